@@ -58,7 +58,8 @@ extension Command {
             definition.format
         case .updateFlag(_, _, let patch): patch.fields.format
         case .putOrganization(let organization):
-            organization.timeZone.isEmpty ? FormatLevel.first : FormatLevel.epochs
+            organization.timeZone.isEmpty && EmbeddedLogo(url: organization.branding.logo) == nil
+                ? FormatLevel.first : FormatLevel.epochs
         case .putEnvironment(let environment):
             environment.approvals == nil && environment.webOrigins == nil
                 ? FormatLevel.first : FormatLevel.epochs

@@ -104,6 +104,19 @@ extension FlagStore {
         self.chosenTenants(organization).flatMap { $0.companies.values.sorted { $0.id < $1.id } }
     }
 
+    /// Calls `body` with each company of an organization, in no particular order.
+    package func visitCompanies(of organization: String, _ body: (Company) -> Void) {
+        guard let companies = self.tenants[organization]?.companies else { return }
+        for company in companies.values { body(company) }
+    }
+
+    /// The size of an organization, without reading its objects.
+    package func size(of organization: String) -> (environments: Int, companies: Int, members: Int)
+    {
+        guard let tenant = self.tenants[organization] else { return (0, 0, 0) }
+        return (tenant.environmentCount, tenant.companies.count, tenant.members.count)
+    }
+
     /// A company of an organization; `nil` when there is none.
     package func company(_ id: String, of organization: String) -> Company? {
         self.tenants[organization]?.companies[id]

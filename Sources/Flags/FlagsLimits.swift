@@ -60,6 +60,10 @@ public enum FlagsLimits {
     public static let patternBytesMax = 1_024
     /// UTF-8 bytes of the address of a logo.
     public static let addressBytesMax = 2_048
+    /// Bytes of an uploaded logo, before it is encoded.
+    ///
+    /// Its `data:` URL must fit in 16 KiB, the longest text that released clients accept.
+    public static let logoBytesMax = 12_000
     /// UTF-8 bytes of a host's name.
     public static let hostBytesMax = 253
     /// UTF-8 bytes of a language tag.

@@ -25,6 +25,12 @@ package struct AuditSelection: Hashable, Sendable {
     package var until: Timestamp?
     /// Kinds whose rows are left out.
     package var hiddenKinds: [String] = []
+    /// Whether the newest row comes first.
+    package var isNewestFirst = false
+    /// Rows before the one with this id; 0 means up to the newest.
+    package var before: UInt64 = 0
+    /// A part of the subject, the actor or the reason; empty means all.
+    package var search = ""
 
     /// Selects rows; by default all of an organization.
     package init(
@@ -44,7 +50,7 @@ package struct AuditSelection: Hashable, Sendable {
     }
 }
 
-/// Rows of history, oldest first.
+/// Rows of history, in the selected order.
 package struct AuditPage: Hashable, Sendable {
     /// The revision that the rows are complete up to, unless there are more.
     package let revision: Revision
@@ -54,7 +60,7 @@ package struct AuditPage: Hashable, Sendable {
 }
 
 extension Ledger {
-    /// Rows of history exactly as they are recorded, oldest first, at most `historyRowsMax` and
+    /// Rows of history exactly as they are recorded, at most `historyRowsMax` and
     /// about `auditBytesMax` at once.
     ///
     /// Rows of one thing are found among all of its organization: those of a flag in a second when
@@ -148,8 +154,19 @@ extension AuditSelection {
             conditions.append("subject = ?")
             arguments += [self.subject]
         }
+        if self.before > 0 {
+            conditions.append("id < ?")
+            arguments += [Int64(clamping: self.before)]
+        }
+        if !self.search.isEmpty {
+            conditions.append(
+                "instr(lower(subject || char(10) || actor || char(10) || reason), lower(?)) > 0"
+            )
+            arguments += [self.search]
+        }
         let sql = """
-            SELECT * FROM release_history WHERE \(conditions.joined(separator: " AND ")) ORDER BY id
+            SELECT * FROM release_history WHERE \(conditions.joined(separator: " AND "))
+            ORDER BY id \(self.isNewestFirst ? "DESC" : "ASC")
             """
         return (sql, arguments)
     }

@@ -48,6 +48,9 @@ extension AuditRequest: ServedRequest {
         selection.actor = self.actor
         selection.since = self.since
         selection.until = self.until
+        selection.isNewestFirst = self.newestFirst
+        selection.before = self.before
+        selection.search = self.search
         if !context.caller.authority.permits(.readAccess, organization: self.organization) {
             selection.hiddenKinds = [ObjectHistoryRow.Kind.member, .token].map(\.rawValue)
         }

@@ -58,7 +58,7 @@ extension TenancyRequest: ServedRequest {
         return TenancyResponse(
             revision: store.applied,
             organizations: only.map { store.organization($0).map { [$0] } ?? [] }
-                ?? store.organizations,
+                ?? store.organizations.map(Self.withoutEmbeddedLogo),
             environments: store.environments(of: only),
             plans: store.plans(of: only),
             companies: page.elements,
@@ -66,6 +66,13 @@ extension TenancyRequest: ServedRequest {
             tokens: managesAccess ? store.tokens(of: only) : [],
             hasMoreCompanies: page.hasMore
         )
+    }
+
+    /// The logos of all organizations together could exceed the size limit of an answer.
+    private static func withoutEmbeddedLogo(_ organization: Organization) -> Organization {
+        var listed = organization
+        if EmbeddedLogo(url: listed.branding.logo) != nil { listed.branding.logo = "" }
+        return listed
     }
 
     /// One company more than an answer may have, if there are so many.

@@ -3916,6 +3916,19 @@ package struct AuditRequest: Hashable, Sendable {
     ///
     /// 0 = to the last.
     package var until: Timestamp?
+    /// Start with the newest row.
+    ///
+    /// To continue, set `before` to the id of the last row of the answer.
+    package var newestFirst: Bool
+    /// Rows before this one.
+    ///
+    /// 0 = up to the newest.
+    package var before: UInt64
+    /// Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII
+    /// letters.
+    ///
+    /// Empty = all.
+    package var search: String
 
     package init(
         organization: String,
@@ -3927,7 +3940,10 @@ package struct AuditRequest: Hashable, Sendable {
         atLeast: Revision = .zero,
         actor: String = "",
         since: Timestamp = Timestamp(milliseconds: 0),
-        until: Timestamp? = nil
+        until: Timestamp? = nil,
+        newestFirst: Bool = false,
+        before: UInt64 = 0,
+        search: String = ""
     ) {
         self.organization = organization
         self.environment = environment
@@ -3939,6 +3955,9 @@ package struct AuditRequest: Hashable, Sendable {
         self.actor = actor
         self.since = since
         self.until = until
+        self.newestFirst = newestFirst
+        self.before = before
+        self.search = search
     }
 
     /// Compares bytes: texts that only look the same differ.
@@ -3947,6 +3966,8 @@ package struct AuditRequest: Hashable, Sendable {
             && lhs.kind.isSame(as: rhs.kind) && lhs.subject.isSame(as: rhs.subject)
             && lhs.after == rhs.after && lhs.limit == rhs.limit && lhs.atLeast == rhs.atLeast
             && lhs.actor.isSame(as: rhs.actor) && lhs.since == rhs.since && lhs.until == rhs.until
+            && lhs.newestFirst == rhs.newestFirst && lhs.before == rhs.before
+            && lhs.search.isSame(as: rhs.search)
     }
 }
 
@@ -3966,6 +3987,9 @@ extension AuditRequest: WireStruct {
         message.actor = arena.bytes(self.actor)
         message.since_ms = self.since.milliseconds
         message.until_ms = self.until?.milliseconds ?? 0
+        message.newest_first = self.newestFirst ? 1 : 0
+        message.before = self.before
+        message.search = arena.bytes(self.search)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__AuditRequest>) throws(WireError) {
@@ -3980,7 +4004,10 @@ extension AuditRequest: WireStruct {
             atLeast: Revision(raw.at_least),
             actor: try raw.actor.identifier("actor"),
             since: Timestamp(milliseconds: raw.since_ms),
-            until: raw.until_ms == 0 ? nil : Timestamp(milliseconds: raw.until_ms)
+            until: raw.until_ms == 0 ? nil : Timestamp(milliseconds: raw.until_ms),
+            newestFirst: raw.newest_first != 0,
+            before: raw.before,
+            search: try raw.search.text("search")
         )
     }
 }
@@ -4123,7 +4150,7 @@ extension AuditRow: WireStruct {
 package struct AuditResponse: Hashable, Sendable {
     /// The revision that the rows are complete up to, unless there are more.
     package var revision: Revision
-    /// Oldest first.
+    /// Oldest first, unless the request has `newest_first`.
     package var rows: [AuditRow]
     /// There are more after the last.
     package var hasMore: Bool

@@ -1,6 +1,6 @@
 extension Sequence where Element: Comparable {
     /// The smallest elements, sorted, at most `count`: one look at each, whatever their number.
-    func smallest(_ count: Int) -> [Element] {
+    package func smallest(_ count: Int) -> [Element] {
         guard count > 0 else { return [] }
         var chosen: [Element] = []
         var limit: Element?

@@ -2520,7 +2520,10 @@ extension Organization: Documented {
 
 /// How an organization presents itself; every part may be empty.
 public struct Branding: Hashable, Sendable {
-    /// An https address of a picture.
+    /// An https URL of an image.
+    ///
+    /// From format level 2 on, also a base64 `data:` URL of a PNG, JPEG, WebP or SVG image; the
+    /// list of all organizations omits those.
     public var logo: String
     /// `#rrggbb`.
     public var primaryColor: String

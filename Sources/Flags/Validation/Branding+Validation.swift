@@ -1,8 +1,12 @@
 extension Branding {
-    /// Requires of each part that is not empty: an https address, `#rrggbb`, a language tag, the
-    /// name of a host.
+    /// Requires of each part that is not empty: an https address or an embedded image, `#rrggbb`, a
+    /// language tag, the name of a host.
     public func validate() throws(FlagsError) {
-        if !self.logo.isEmpty { try Self.check(logo: self.logo) }
+        if let embedded = EmbeddedLogo(url: self.logo) {
+            try embedded.validate()
+        } else if !self.logo.isEmpty {
+            try Self.check(logo: self.logo)
+        }
         try Self.check(color: self.primaryColor, "the primary colour")
         try Self.check(color: self.accentColor, "the accent colour")
         if !self.locale.isEmpty, !Self.isLanguageTag(self.locale) {

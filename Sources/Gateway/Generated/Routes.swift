@@ -22,7 +22,7 @@ extension APIRoute {
     /// Parameters that are true or false.
     static let switches: Set<String> = [
         "access", "approve", "explain", "include_acknowledged", "include_archived",
-        "include_finished", "linearizable", "without_companies",
+        "include_finished", "linearizable", "newest_first", "without_companies",
     ]
 
     private static let getFlag = APIRoute(
@@ -205,7 +205,7 @@ extension APIRoute {
         body: .none,
         names: [
             "organization", "environment", "kind", "subject", "after", "limit", "at_least", "actor",
-            "since", "until",
+            "since", "until", "newest_first", "before", "search",
         ]
     ) { reader throws(FlagsError) in
         .read(
@@ -219,7 +219,10 @@ extension APIRoute {
                 atLeast: try reader.revision("at_least"),
                 actor: try reader.text("actor", default: ""),
                 since: try reader.momentIfAny("since") ?? Timestamp(milliseconds: 0),
-                until: try reader.momentIfAny("until")
+                until: try reader.momentIfAny("until"),
+                newestFirst: try reader.bool("newest_first", default: false),
+                before: try reader.whole("before", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.audit
         )
@@ -231,7 +234,7 @@ extension APIRoute {
         body: .none,
         names: [
             "organization", "environment", "kind", "subject", "after", "limit", "at_least", "actor",
-            "since", "until",
+            "since", "until", "newest_first", "before", "search",
         ]
     ) { reader throws(FlagsError) in
         .read(
@@ -245,7 +248,10 @@ extension APIRoute {
                 atLeast: try reader.revision("at_least"),
                 actor: try reader.text("actor", default: ""),
                 since: try reader.momentIfAny("since") ?? Timestamp(milliseconds: 0),
-                until: try reader.momentIfAny("until")
+                until: try reader.momentIfAny("until"),
+                newestFirst: try reader.bool("newest_first", default: false),
+                before: try reader.whole("before", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.audit
         )

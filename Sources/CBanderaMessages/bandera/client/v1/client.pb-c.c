@@ -11612,7 +11612,7 @@ const ProtobufCMessageDescriptor bandera__v1__alerts_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__alerts_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__audit_request__field_descriptors[10] =
+static const ProtobufCFieldDescriptor bandera__v1__audit_request__field_descriptors[13] =
 {
   {
     "organization",
@@ -11734,15 +11734,54 @@ static const ProtobufCFieldDescriptor bandera__v1__audit_request__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "newest_first",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AuditRequest, newest_first),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "before",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AuditRequest, before),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "search",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AuditRequest, search),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__audit_request__field_indices_by_name[] = {
   7,   /* field[7] = actor */
   4,   /* field[4] = after */
   6,   /* field[6] = at_least */
+  11,   /* field[11] = before */
   1,   /* field[1] = environment */
   2,   /* field[2] = kind */
   5,   /* field[5] = limit */
+  10,   /* field[10] = newest_first */
   0,   /* field[0] = organization */
+  12,   /* field[12] = search */
   8,   /* field[8] = since_ms */
   3,   /* field[3] = subject */
   9,   /* field[9] = until_ms */
@@ -11750,7 +11789,7 @@ static const unsigned bandera__v1__audit_request__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__v1__audit_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor bandera__v1__audit_request__descriptor =
 {
@@ -11760,7 +11799,7 @@ const ProtobufCMessageDescriptor bandera__v1__audit_request__descriptor =
   "Bandera__V1__AuditRequest",
   "bandera.v1",
   sizeof(Bandera__V1__AuditRequest),
-  10,
+  13,
   bandera__v1__audit_request__field_descriptors,
   bandera__v1__audit_request__field_indices_by_name,
   1,  bandera__v1__audit_request__number_ranges,

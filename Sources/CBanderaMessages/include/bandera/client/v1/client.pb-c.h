@@ -2538,10 +2538,22 @@ struct  Bandera__V1__AuditRequest
    * Exclusive. 0 = to the last.
    */
   int64_t until_ms;
+  /*
+   * Start with the newest row. To continue, set `before` to the id of the last row of the answer.
+   */
+  protobuf_c_boolean newest_first;
+  /*
+   * Rows before this one. 0 = up to the newest.
+   */
+  uint64_t before;
+  /*
+   * Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.
+   */
+  ProtobufCBinaryData search;
 };
 #define BANDERA__V1__AUDIT_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__audit_request__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, 0, {0,NULL}, 0, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL} }
 
 
 /*
@@ -2609,7 +2621,7 @@ struct  Bandera__V1__AuditResponse
    */
   uint64_t revision;
   /*
-   * Oldest first.
+   * Oldest first, unless the request has `newest_first`.
    */
   size_t n_rows;
   Bandera__V1__AuditRow **rows;

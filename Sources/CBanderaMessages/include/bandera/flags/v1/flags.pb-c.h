@@ -1650,7 +1650,8 @@ struct  Bandera__Flags__V1__Branding
 {
   ProtobufCMessage base;
   /*
-   * An https address of a picture.
+   * An https URL of an image. From format level 2 on, also a base64 `data:` URL of a PNG, JPEG, WebP or SVG image;
+   * the list of all organizations omits those.
    */
   ProtobufCBinaryData logo;
   /*
