@@ -185,6 +185,17 @@ let package = Package(
             dependencies: ["BanderaClientProtocol", "Ledger", "Replica", "BanderaTLS"],
             swiftSettings: memorySafe
         ),
+        .systemLibrary(
+            name: "CCurl",
+            pkgConfig: "libcurl",
+            providers: [.apt(["libcurl4-openssl-dev"]), .brew(["curl"])]
+        ),
+        .target(name: "WebClient", dependencies: ["CCurl"], swiftSettings: strict),
+        .target(
+            name: "OpenID",
+            dependencies: ["BanderaTLS", "Flags", "Gateway", "WebClient"],
+            swiftSettings: memorySafe
+        ),
         .target(
             name: "Gateway",
             dependencies: [
@@ -207,7 +218,7 @@ let package = Package(
             dependencies: [
                 "Gateway", "Markup", "Panel", "Replica", "RaftStorage", "Ledger", "Service",
                 "BanderaTransport",
-                "BanderaUsage",
+                "BanderaUsage", "OpenID",
                 lifecycle,
                 logging,
                 nioCore, nioPosix,

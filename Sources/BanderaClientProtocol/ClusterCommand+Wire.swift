@@ -12,6 +12,9 @@ extension ClusterCommand {
                 $0.level = level
                 $0.epoch = epoch
             }
+        case .signIn(let change):
+            message.command_case = BANDERA__V1__WRITE_REQUEST__COMMAND_SIGN_IN
+            message.sign_in = change.build(in: arena)
         case .correctTime:
             message.command_case = BANDERA__V1__WRITE_REQUEST__COMMAND_CORRECT_TIME
             message.correct_time = arena.message(bandera__v1__correct_time__init) { _ in }
@@ -34,6 +37,8 @@ extension ClusterCommand {
         case BANDERA__V1__WRITE_REQUEST__COMMAND_RAISE_FORMAT:
             let raise = try require(message.raise_format, "format").pointee
             self.init(.raiseFormat(to: raise.level, epoch: raise.epoch))
+        case BANDERA__V1__WRITE_REQUEST__COMMAND_SIGN_IN:
+            self.init(.signIn(try readMessage(message.sign_in, "sign-in")))
         case BANDERA__V1__WRITE_REQUEST__COMMAND_CORRECT_TIME:
             self = .correctTime
         case BANDERA__V1__WRITE_REQUEST__COMMAND_REVOKE_CERTIFICATES:

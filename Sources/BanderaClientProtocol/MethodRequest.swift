@@ -58,6 +58,13 @@ extension TenancyRequest {
     }
 }
 
+extension SignInLinkRequest {
+    /// Every person has this permission, and no application.
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readCluster, organization: own.organization, environment: own.environment)
+    }
+}
+
 extension AuditRequest {
     /// Rows of members and tokens show who has which rights.
     package func question(own: Authority) -> AccessQuestion {

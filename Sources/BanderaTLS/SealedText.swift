@@ -60,7 +60,7 @@ package enum SealedText {
 }
 
 /// Base 64 for addresses (RFC 4648, section 5), without padding.
-enum Base64Address {
+package enum Base64Address {
     private static let alphabet = Array(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8
     )
@@ -68,7 +68,12 @@ enum Base64Address {
         uniqueKeysWithValues: alphabet.enumerated().map { ($1, UInt32($0)) }
     )
 
-    static func encode(_ bytes: [UInt8]) -> String {
+    /// 256 bits from the system's random source.
+    package static func random() -> String {
+        self.encode((0..<32).map { _ in UInt8.random(in: 0...255) })
+    }
+
+    package static func encode(_ bytes: [UInt8]) -> String {
         var text: [UInt8] = []
         text.reserveCapacity(bytes.count * 4 / 3 + 2)
         var (held, count) = (UInt32(0), 0)
@@ -85,7 +90,7 @@ enum Base64Address {
     }
 
     /// `nil` if a character is none of the alphabet.
-    static func decode(_ text: String) -> [UInt8]? {
+    package static func decode(_ text: String) -> [UInt8]? {
         var bytes: [UInt8] = []
         var (held, count) = (UInt32(0), 0)
         for letter in text.utf8 {

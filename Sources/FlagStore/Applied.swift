@@ -110,6 +110,9 @@ package enum Effect: Hashable, Sendable {
     case token(AccessToken)
     /// The organization and the id of a token that was worth nothing, and is no longer kept.
     case tokenForgotten(String, String)
+    case signIn(SignIn)
+    /// The hash of a session or link that has ended.
+    case signInEnded(String)
     /// An archived flag is gone for good; its row of history follows.
     case flagDeleted(EnvironmentID, FlagKey)
     /// An environment is gone with everything in it, but for its history.

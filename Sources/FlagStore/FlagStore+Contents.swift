@@ -46,6 +46,7 @@ extension FlagStore {
             self.tenants[window.organization]?.window = window.window
         }
         for token in contents.tokens { self.tokens.set(token) }
+        for signIn in contents.signIns { self.signIns.insert(signIn) }
     }
 
     private mutating func restorePlaces(_ contents: FlagStoreContents) {
@@ -96,6 +97,7 @@ extension FlagStore {
             },
             members: self.members(),
             tokens: self.tokens(),
+            signIns: self.signIns.all,
             segments: environments.flatMap { environment in
                 (self.segments(in: environment.id) ?? [])
                     .map { .init(environment: environment.id, segment: $0) }

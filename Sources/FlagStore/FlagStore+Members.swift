@@ -51,7 +51,10 @@ extension FlagStore {
             to: nil,
             stamp
         )
-        return [.memberRemoved(organization, name)]
+        let ended = self.endSignIns(of: organization) {
+            $0.actor == "member/\(organization)/\(name)"
+        }
+        return [.memberRemoved(organization, name)] + ended
             + self.revokeTokens(of: name, in: organization, stamp) + [row]
     }
 }

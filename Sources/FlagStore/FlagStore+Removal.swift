@@ -149,7 +149,7 @@ extension FlagStore {
         self.noteWriteQuota(before.quotas, Quotas())
         self.tenants[id] = nil
         let row = self.history(.organization, id, of: "", from: before, to: nil, stamp)
-        return [.organizationRemoved(id), row]
+        return self.endSignIns(of: id) { _ in true } + [.organizationRemoved(id), row]
     }
 
     /// Keeps count of the environments that ask for approvals: while there are none, no write looks for one.

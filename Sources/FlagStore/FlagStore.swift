@@ -109,6 +109,7 @@ package struct FlagStore: Sendable {
     /// Which organization a host shows.
     var hosts: TreeDictionary<String, String>
     var tokens: TokenTable
+    var signIns = SignInTable()
     /// The organizations that the kept alerts are of.
     var alertHomes: TreeDictionary<Revision, String>
     var agenda: Agenda

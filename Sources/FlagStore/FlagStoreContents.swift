@@ -58,6 +58,8 @@ package struct FlagStoreContents: Hashable, Sendable {
     package var members: [TeamMember]
     /// Sorted by organization and id; revoked and expired ones too.
     package var tokens: [AccessToken]
+    /// Sorted by hash.
+    package var signIns: [SignIn]
     /// Sorted by environment and key.
     package var segments: [EnvironmentSegment]
     /// Sorted by id: those that run, and the last ones that ended.
@@ -87,6 +89,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         flags: [EnvironmentFlag] = [],
         members: [TeamMember] = [],
         tokens: [AccessToken] = [],
+        signIns: [SignIn] = [],
         segments: [EnvironmentSegment] = [],
         releases: [Release] = [],
         alerts: [Alert] = [],
@@ -106,6 +109,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         self.flags = flags
         self.members = members
         self.tokens = tokens
+        self.signIns = signIns
         self.segments = segments
         self.releases = releases
         self.alerts = alerts

@@ -14,6 +14,10 @@ package struct FlagStoreLimits: Hashable, Sendable {
     package var sessionsExpiredPerCommandMax = 64
     /// Tokens of one organization; a revoked or expired one is forgotten for one more.
     package var tokensPerOrganizationMax = FlagsLimits.tokensPerOrganizationMax
+    /// Panel sessions and links of one person; the one that expires first ends for one more.
+    package var signInsPerActorMax = 100
+    /// The same for one organization.
+    package var signInsPerOrganizationMax = 5_000
     /// Releases of one organization that have ended and are still kept; history keeps them all.
     package var endedReleasesMax = FlagsLimits.endedReleasesPerOrganizationMax
     /// Alerts of one organization that are kept; history keeps them all.

@@ -14,6 +14,7 @@ extension FlagStoreContents {
             Self.ascend(self.companies, { [$0.organization, $0.id] }),
             Self.ascend(self.members, { [$0.organization, $0.name] }),
             Self.ascend(self.tokens, { [$0.organization, $0.id] }),
+            Self.ascend(self.signIns, { [$0.sha256] }),
             Self.ascend(self.flags, { Self.path($0.environment, $0.flag.key.rawValue) }),
             Self.ascend(self.segments, { Self.path($0.environment, $0.segment.key) }),
             Self.ascend(self.totals, { Self.path($0.environment, $0.flag.rawValue) }),

@@ -33,6 +33,7 @@ extension Ledger {
                 try state.feed("SELECT * FROM cluster_state ORDER BY id")
                 try state.feed("SELECT * FROM proposals ORDER BY id")
                 try state.feed("SELECT * FROM erased_rows ORDER BY id")
+                try state.feed("SELECT * FROM sign_ins ORDER BY sha256")
                 try Self.feed(.reads, at: try Self.time(database), to: &state)
             }
             let revision = try Self.applied(database)

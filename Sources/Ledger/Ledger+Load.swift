@@ -23,6 +23,8 @@ extension Ledger {
             flags: try Self.flags(database),
             members: try database.objects(),
             tokens: try database.objects(),
+            signIns: try LedgerSchema.has(FormatLevel.epochs, database)
+                ? try database.objects() : [],
             segments: try database.objects(),
             releases: try database.objects(),
             alerts: try database.objects(),

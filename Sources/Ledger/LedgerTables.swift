@@ -12,7 +12,7 @@ enum LedgerTables {
     static let version3 = Self.common + Self.flags + Self.later
 
     /// What schema version 3 has more than the one before.
-    static let later = Self.proposals + Self.reads + Self.cluster
+    static let later = Self.proposals + Self.reads + Self.signIns + Self.cluster
 
     private static let common =
         Self.state + Self.tenancy + Self.objects + Self.history + Self.usage
@@ -67,6 +67,16 @@ enum LedgerTables {
             last_ms INTEGER NOT NULL,
             PRIMARY KEY (start_ms, organization, actor, method)
         ) STRICT, WITHOUT ROWID;
+
+        """
+
+    private static let signIns = """
+        CREATE TABLE sign_ins (
+            sha256 TEXT NOT NULL PRIMARY KEY,
+            actor TEXT NOT NULL,
+            expires_at_ms INTEGER NOT NULL,
+            document TEXT NOT NULL
+        ) STRICT;
 
         """
 

@@ -77,6 +77,8 @@ struct LedgerTransaction {
         case .token(let token): try self.database.write(token)
         case .tokenForgotten(let organization, let id):
             try self.database.remove(AccessToken.self, [organization, id])
+        case .signIn(let signIn): try self.database.write(signIn)
+        case .signInEnded(let sha256): try self.database.remove(SignIn.self, [sha256])
         case .segment(let environment, let segment):
             try self.database.write(
                 FlagStoreContents.EnvironmentSegment(environment: environment, segment: segment)

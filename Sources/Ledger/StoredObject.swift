@@ -181,6 +181,19 @@ extension AccessToken: StoredObject {
     }
 }
 
+extension SignIn: StoredObject {
+    static let table = "sign_ins"
+    static let columns = ["sha256", "actor", "expires_at_ms"]
+    static let keyCount = 1
+
+    var values: [DatabaseValue] {
+        [
+            self.sha256.databaseValue, self.actor.databaseValue,
+            self.expiresAt.milliseconds.databaseValue,
+        ]
+    }
+}
+
 extension FlagStoreContents.EnvironmentFlag: StoredObject {
     static let table = "feature_flags"
     static let columns = [

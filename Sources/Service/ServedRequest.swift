@@ -42,6 +42,8 @@ package enum NodeWork: Sendable {
     case inject(InjectRequest)
     /// Count what an SDK reports.
     case count(UsageReport)
+    /// Store a one-time link to the panel for the caller.
+    case createSignInLink
     /// Stop recording for a moment, so that all nodes can be compared at one revision.
     case holdRecords
     /// Digest what is recorded at a revision.

@@ -129,7 +129,7 @@ extension Command {
 
 extension WriteRequest {
     /// Refuses what nodes of an earlier release would pass over.
-    fileprivate func checkFormat(_ format: UInt32) throws(Status) {
+    package func checkFormat(_ format: UInt32) throws(Status) {
         guard self.format > format else { return }
         throw Status(
             code: .failedPrecondition,

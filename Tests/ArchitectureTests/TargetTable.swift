@@ -108,6 +108,9 @@ enum TargetTable {
                 "Raft", "Replica",
             ]
         ),
+        TargetRow(4, "CCurl", []),
+        TargetRow(4, "WebClient", system.union(["CCurl"])),
+        TargetRow(4, "OpenID", ["BanderaTLS", "Flags", "Gateway", "Synchronization", "WebClient"]),
         TargetRow(
             4,
             "Gateway",
@@ -129,7 +132,7 @@ enum TargetTable {
             "Node",
             system.union(nio).union(files).union([
                 "BanderaChecksum", "BanderaClientProtocol", "Gateway", "BanderaPatterns",
-                "BanderaReleases",
+                "BanderaReleases", "OpenID", "WebClient",
                 "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire", "Flags",
                 "FlagStore", "Ledger", "Logging", "Metrics", "PeerProtocol", "Raft", "RaftStorage",
                 "Markup", "Panel", "Replica", "Service", "ServiceLifecycle",

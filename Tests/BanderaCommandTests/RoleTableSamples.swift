@@ -87,7 +87,7 @@ struct RoleTableSamples {
     /// Whether a call is about the caller or the nodes only.
     static func isPlaceless(_ call: MethodCall) -> Bool {
         switch call {
-        case .whoAmI, .topology, .status: true
+        case .whoAmI, .topology, .status, .signInLink: true
         default: false
         }
     }
@@ -148,6 +148,7 @@ struct RoleTableSamples {
         .merging(Self.administration) { $1 }
 
     private static let reads: [String: Calls] = [
+        "panel": { _ in [.signInLink(SignInLinkRequest())] },
         "whoami": { _ in [.whoAmI(WhoAmIRequest())] },
         "evaluate": { place in
             let context = EvaluationContext(targetingKey: "u")

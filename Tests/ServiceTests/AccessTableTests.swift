@@ -21,7 +21,7 @@ struct AccessTableTests {
             .releases, .proposals,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
         ]
-        let viewer = everybody.union(reads)
+        let viewer = everybody.union(reads).union([.signInLink])
         let developer = viewer.union([.write])
         let administrator = developer.union([.callCounts])
         return [
@@ -51,7 +51,7 @@ struct AccessTableTests {
     func nobodyReachesAnotherOrganization(_ role: Role) throws {
         let caller = Self.caller(role)
         // About the caller and the nodes only.
-        let placeless: Set<ClientMethod> = [.whoAmI, .topology, .status]
+        let placeless: Set<ClientMethod> = [.whoAmI, .topology, .status, .signInLink]
         for method in ClientMethod.allCases where !placeless.contains(method) {
             let call = try Self.call(method, in: Self.foreign)
             #expect(!Self.permits(caller, call), "\(role) \(method)")
@@ -249,6 +249,7 @@ struct AccessTableTests {
         case .metrics: MetricsRequest(environment: environment).encode()
         case .overview: OverviewRequest(organization: organization).encode()
         case .tenancy: TenancyRequest(organization: organization).encode()
+        case .signInLink: SignInLinkRequest().encode()
         case .whoAmI: WhoAmIRequest().encode()
         case .status: StatusRequest().encode()
         case .topology: TopologyRequest().encode()

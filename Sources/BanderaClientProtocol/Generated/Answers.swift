@@ -142,6 +142,17 @@ extension InjectResponse: JSONAnswer {
     }
 }
 
+extension SignInLinkResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("origin", self.origin)
+        json.member("path", self.path)
+        json.member("actor", self.actor)
+        json.member("expires_at", self.expiresAt)
+        json.endObject()
+    }
+}
+
 extension ReleasesResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

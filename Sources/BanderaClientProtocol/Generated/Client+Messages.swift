@@ -299,7 +299,8 @@ extension Command {
             self = .tenancy(try readMessage(message.tenancy, "tenancy"))
         case BANDERA__V1__WRITE_REQUEST__COMMAND_RAISE_FORMAT,
             BANDERA__V1__WRITE_REQUEST__COMMAND_CORRECT_TIME,
-            BANDERA__V1__WRITE_REQUEST__COMMAND_REVOKE_CERTIFICATES:
+            BANDERA__V1__WRITE_REQUEST__COMMAND_REVOKE_CERTIFICATES,
+            BANDERA__V1__WRITE_REQUEST__COMMAND_SIGN_IN:
             self = .cluster(try .init(message))
         default:
             throw WireError(code: .missing, message: "write request without a known command")
@@ -487,6 +488,74 @@ extension TenancyCommand: WireStruct {
     init(_ message: UnsafePointer<Bandera__V1__TenancyCommand>) throws(WireError) {
         let raw = message.pointee
         self.init(kind: try TenancyCommand.Kind(raw))
+    }
+}
+
+extension SignInChange: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__SignInChange>?) {
+        bandera__v1__sign_in_change__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__SignInChange, in arena: Arena) {
+        message.ends = arena.bytes(self.ends)
+        message.begins = self.begins?.build(in: arena)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__SignInChange>) throws(WireError) {
+        let raw = message.pointee
+        self.init(ends: try raw.ends.identifier("ends"), begins: try readMessageIfAny(raw.begins))
+    }
+}
+
+extension SignIn: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__SignIn>?) {
+        bandera__v1__sign_in__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__SignIn, in arena: Arena) {
+        message.sha256 = arena.bytes(self.sha256)
+        message.organization = arena.bytes(self.organization)
+        message.actor = arena.bytes(self.actor)
+        message.token_hash = arena.bytes(self.tokenHash)
+        message.certificate = self.certificate?.build(in: arena)
+        message.link = self.isLink ? 1 : 0
+        message.authenticated_at_ms = self.authenticatedAt.milliseconds
+        message.expires_at_ms = self.expiresAt.milliseconds
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__SignIn>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            sha256: try raw.sha256.identifier("sha256"),
+            organization: try raw.organization.identifier("organization"),
+            actor: try raw.actor.text("actor"),
+            tokenHash: try raw.token_hash.identifier("token hash"),
+            certificate: try readMessageIfAny(raw.certificate),
+            isLink: raw.link != 0,
+            authenticatedAt: Timestamp(milliseconds: raw.authenticated_at_ms),
+            expiresAt: Timestamp(milliseconds: raw.expires_at_ms)
+        )
+    }
+}
+
+extension SignInCertificate: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__SignInCertificate>?) {
+        bandera__v1__sign_in_certificate__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__SignInCertificate, in arena: Arena) {
+        message.serial = arena.bytes(self.serial)
+        message.issued_at_ms = self.issuedAt.milliseconds
+        message.expires_at_ms = self.expiresAt.milliseconds
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__SignInCertificate>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            serial: try raw.serial.identifier("serial"),
+            issuedAt: Timestamp(milliseconds: raw.issued_at_ms),
+            expiresAt: Timestamp(milliseconds: raw.expires_at_ms)
+        )
     }
 }
 
@@ -3126,6 +3195,108 @@ extension WhoAmIResponse: WireMessage {
     ) throws(WireError) -> WhoAmIResponse {
         try arena.unpack(bytes, with: bandera__v1__who_am_iresponse__unpack) {
             (message) throws(WireError) -> WhoAmIResponse in try WhoAmIResponse(message)
+        }
+    }
+}
+
+/// Asks for a one-time link to the panel.
+package struct SignInLinkRequest: Hashable, Sendable {
+
+    package init() {
+    }
+}
+
+extension SignInLinkRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__SignInLinkRequest>?) {
+        bandera__v1__sign_in_link_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__SignInLinkRequest, in arena: Arena) {
+    }
+
+    init(_ _: UnsafePointer<Bandera__V1__SignInLinkRequest>) throws(WireError) {
+        self.init()
+    }
+}
+
+extension SignInLinkRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> SignInLinkRequest {
+        try arena.unpack(bytes, with: bandera__v1__sign_in_link_request__unpack) {
+            (message) throws(WireError) -> SignInLinkRequest in try SignInLinkRequest(message)
+        }
+    }
+}
+
+/// A link that signs the caller in once.
+package struct SignInLinkResponse: Hashable, Sendable {
+    /// Where browsers reach the node, such as `https://flags.example.com`.
+    ///
+    /// Empty = it serves no HTTP.
+    package var origin: String
+    /// The rest of the link, with its secret.
+    ///
+    /// Every node accepts it.
+    package var path: String
+    /// Who the link signs in, as in the history.
+    package var actor: String
+    /// When the link expires.
+    package var expiresAt: Timestamp
+
+    package init(origin: String, path: String, actor: String, expiresAt: Timestamp) {
+        self.origin = origin
+        self.path = path
+        self.actor = actor
+        self.expiresAt = expiresAt
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.origin.isSame(as: rhs.origin) && lhs.path.isSame(as: rhs.path)
+            && lhs.actor.isSame(as: rhs.actor) && lhs.expiresAt == rhs.expiresAt
+    }
+}
+
+extension SignInLinkResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__SignInLinkResponse>?) {
+        bandera__v1__sign_in_link_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__SignInLinkResponse, in arena: Arena) {
+        message.origin = arena.bytes(self.origin)
+        message.path = arena.bytes(self.path)
+        message.actor = arena.bytes(self.actor)
+        message.expires_at_ms = self.expiresAt.milliseconds
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__SignInLinkResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            origin: try raw.origin.text("origin"),
+            path: try raw.path.identifier("path"),
+            actor: try raw.actor.text("actor"),
+            expiresAt: Timestamp(milliseconds: raw.expires_at_ms)
+        )
+    }
+}
+
+extension SignInLinkResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> SignInLinkResponse {
+        try arena.unpack(bytes, with: bandera__v1__sign_in_link_response__unpack) {
+            (message) throws(WireError) -> SignInLinkResponse in try SignInLinkResponse(message)
         }
     }
 }

@@ -100,6 +100,10 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``WhoAmIRequest`` → ``WhoAmIResponse``.
     case whoAmI = "bandera.v1.Tenancy/WhoAmI"
+    /// Creates a one-time link that signs the caller in to the panel.
+    ///
+    /// ``SignInLinkRequest`` → ``SignInLinkResponse``.
+    case signInLink = "bandera.v1.Tenancy/SignInLink"
     /// Releases, newest first.
     ///
     /// ``ReleasesRequest`` → ``ReleasesResponse``.
@@ -155,6 +159,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .inject: InjectRequest.self
         case .tenancy: TenancyRequest.self
         case .whoAmI: WhoAmIRequest.self
+        case .signInLink: SignInLinkRequest.self
         case .releases: ReleasesRequest.self
         case .proposals: ProposalsRequest.self
         case .alerts: AlertsRequest.self
@@ -197,6 +202,7 @@ package enum MethodCall: Hashable, Sendable {
     case inject(InjectRequest)
     case tenancy(TenancyRequest)
     case whoAmI(WhoAmIRequest)
+    case signInLink(SignInLinkRequest)
     case releases(ReleasesRequest)
     case proposals(ProposalsRequest)
     case alerts(AlertsRequest)
@@ -229,6 +235,7 @@ package enum MethodCall: Hashable, Sendable {
         case .inject: self = .inject(try InjectRequest.decode(body))
         case .tenancy: self = .tenancy(try TenancyRequest.decode(body))
         case .whoAmI: self = .whoAmI(try WhoAmIRequest.decode(body))
+        case .signInLink: self = .signInLink(try SignInLinkRequest.decode(body))
         case .releases: self = .releases(try ReleasesRequest.decode(body))
         case .proposals: self = .proposals(try ProposalsRequest.decode(body))
         case .alerts: self = .alerts(try AlertsRequest.decode(body))
@@ -263,6 +270,7 @@ package enum MethodCall: Hashable, Sendable {
         case .inject(let request): request
         case .tenancy(let request): request
         case .whoAmI(let request): request
+        case .signInLink(let request): request
         case .releases(let request): request
         case .proposals(let request): request
         case .alerts(let request): request
@@ -297,6 +305,7 @@ package enum MethodCall: Hashable, Sendable {
         case .inject(let request): request.question(own: own)
         case .tenancy(let request): request.question(own: own)
         case .whoAmI(let request): request.question(own: own)
+        case .signInLink(let request): request.question(own: own)
         case .releases(let request): request.question(own: own)
         case .proposals(let request): request.question(own: own)
         case .alerts(let request): request.question(own: own)
@@ -606,6 +615,13 @@ extension WhoAmIRequest: MethodRequest {
 }
 
 extension WhoAmIRequest: JSONRequest {}
+
+extension SignInLinkRequest: MethodRequest {
+    package typealias Answer = SignInLinkResponse
+    package static let method = ClientMethod.signInLink
+}
+
+extension SignInLinkRequest: JSONRequest {}
 
 extension ReleasesRequest: MethodRequest {
     package typealias Answer = ReleasesResponse

@@ -11,6 +11,8 @@ public struct ClusterCommand: Hashable, Sendable {
         case correctTime
         /// The cluster no longer accepts the certificates.
         case revokeCertificates(CertificateSelection, CertificateRevocationTerms)
+        /// By a node: a person signs in to the panel, or out.
+        case signIn(SignInChange)
     }
 
     package let kind: Kind
@@ -30,7 +32,7 @@ public struct ClusterCommand: Hashable, Sendable {
     /// Whether only nodes write it.
     package var isOwn: Bool {
         switch self.kind {
-        case .raiseFormat: true
+        case .raiseFormat, .signIn: true
         case .correctTime, .revokeCertificates: false
         }
     }

@@ -148,6 +148,7 @@ extension ClientLoop {
         case .count(let report):
             let dropped = self.surroundings.usage.report(report, self.store, now: self.now)
             call.answer(UsageReceipt(dropped: dropped))
+        case .createSignInLink: try self.createSignInLink(for: call, caller)
         case .inject(let request): try self.inject(request, for: call, caller)
         case .holdRecords: try self.holdRecords(call)
         case .digestRecords(let revision): self.digestRecords(call, at: revision)

@@ -35,8 +35,27 @@ extension ClientLoop {
     /// Writes the next batch of what was counted.
     func postUsage() {
         guard let write = self.surroundings.usage.next() else { return }
+        self.submitOwn(write, .usage)
+    }
+
+    /// Commits a change of the panel's sessions; ends the call if that fails.
+    func submit(
+        _ change: SignInChange,
+        for call: any ServiceCall,
+        then proceed: @escaping (Revision) -> Void
+    ) {
+        let write = WriteRequest(command: .cluster(ClusterCommand(.signIn(change))))
+        do throws(Status) {
+            try write.checkFormat(self.store.cluster.format)
+            self.submitOwn(write, .signIn(call, proceed))
+        } catch {
+            call.refuse(error)
+        }
+    }
+
+    private func submitOwn(_ write: WriteRequest, _ pending: PendingCall) {
         let surroundings = self.surroundings
-        self.ask(.usage) { id in
+        self.ask(pending) { id in
             .submit(
                 surroundings.submission(
                     id,

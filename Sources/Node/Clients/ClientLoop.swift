@@ -20,6 +20,7 @@ final class ClientLoop: TransportService {
         let local: Member
         let incarnation: UInt64
         let access: AccessPolicy
+        let web: NodeConfiguration.Web?
         let certificates: NodeCertificates
         let ledger: LedgerThread
         let answers: AnswerThread
@@ -72,6 +73,8 @@ final class ClientLoop: TransportService {
         case administer(any ServiceCall)
         /// What the node itself writes of what it counted.
         case usage
+        /// A change of the panel's sessions, and how the call goes on with its revision.
+        case signIn(any ServiceCall, (Revision) -> Void)
         /// A linearizable read, and how it goes on with the revision that it must see.
         case read(any ServiceCall, (Revision) -> Void)
         /// Whether the cluster has the revision that a watch continues from.
@@ -81,7 +84,7 @@ final class ClientLoop: TransportService {
         var call: (any ServiceCall)? {
             switch self {
             case .write(let call, _, _), .routed(let call, _), .nodes(let call, _),
-                .administer(let call), .read(let call, _):
+                .administer(let call), .read(let call, _), .signIn(let call, _):
                 call
             case .usage, .basis: nil
             }
@@ -221,6 +224,10 @@ final class ClientLoop: TransportService {
         case (.write(let call, let attempt, _), .judged(.refused(let refusal))):
             if refusal.code == .permissionDenied { self.surroundings.usage.denied(attempt) }
             call.refuse(self.status(refusal, of: call))
+        case (.signIn(_, let proceed), .judged(.done(let revision))):
+            proceed(revision)
+        case (.signIn(let call, _), .judged(.refused(let refusal))):
+            call.refuse(Status(refusal))
         case (.routed(let call, _), .routed(let body)):
             call.answer(evaluation: body)
         case (.routed(let call, let request), .routeUnavailable):

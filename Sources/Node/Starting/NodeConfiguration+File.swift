@@ -88,15 +88,7 @@ extension NodeConfiguration {
                 default: self.snapshotBytesPerSecond
             )
         }
-        if let web = try reader.partIfAny("web", ["address", "certificate", "key"]) {
-            self.web = Web(address: try web.text("address"))
-            if web.has("certificate") || web.has("key") {
-                self.web?.certificate = Web.Certificate(
-                    path: resolve(try web.text("certificate")),
-                    key: resolve(try web.text("key"))
-                )
-            }
-        }
+        self.web = try reader.partIfAny("web", Web.names).map { try Web($0, resolve: resolve) }
         if let listen = try reader.partIfAny("listen", ["peer", "client"]) {
             self.listen = Listen(
                 peer: try listen.textIfAny("peer"),

@@ -1,4 +1,5 @@
 internal import FoundationEssentials
+package import OpenID
 package import PeerProtocol
 package import Raft
 package import Replica
@@ -65,6 +66,15 @@ package struct NodeConfiguration: Sendable {
         /// The paths of a public certificate with its intermediates, and of its key; `nil` serves without
         /// TLS, for a proxy on the same machine.
         package var certificate: Certificate?
+        /// Where browsers reach the node, if not at `address`: `https://flags.example.com`.
+        package var url: String?
+        /// The OpenID Connect providers, by organization.
+        package var providers: [String: ProviderSettings] = [:]
+
+        /// The scheme, host and port of links to the panel.
+        package var origin: String {
+            self.url ?? "\(self.certificate == nil ? "http" : "https")://\(self.address)"
+        }
 
         package struct Certificate: Sendable, Equatable {
             package var path: String
@@ -244,7 +254,7 @@ extension NodeConfiguration {
         )
     }
 
-    private static func require(_ holds: Bool, _ message: String) throws(NodeError) {
+    static func require(_ holds: Bool, _ message: String) throws(NodeError) {
         guard holds else { throw NodeError(.configuration, "configuration: \(message)") }
     }
 }

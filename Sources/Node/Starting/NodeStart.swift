@@ -202,6 +202,7 @@ struct NodeStart {
             local: self.configuration.local,
             incarnation: incarnation,
             access: access,
+            web: self.configuration.web,
             certificates: certificates,
             ledger: threads.ledger,
             answers: threads.answers,

@@ -112,6 +112,7 @@ enum EveryMethod {
         case .revocations: _ = try await client.call(RevocationsRequest())
         case .inject: _ = try await client.call(InjectRequest(fault: .none))
         case .tenancy: _ = try await client.tenancy(organization: owner)
+        case .signInLink: _ = try await client.call(SignInLinkRequest())
         case .whoAmI: _ = try await client.whoAmI()
         case .segments: _ = try await client.segments(in: place)
         case .rules: _ = try await client.call(RulesRequest(environment: place))
@@ -138,7 +139,7 @@ enum EveryMethod {
 
     /// Those that are about nobody's objects.
     static let ofNobody: Set<ClientMethod> = [
-        .whoAmI, .topology, .status, .administer, .stateHash, .revocations, .inject,
+        .whoAmI, .topology, .status, .administer, .stateHash, .revocations, .inject, .signInLink,
     ]
 }
 

@@ -457,6 +457,141 @@ void   bandera__v1__revoke_certificates__free_unpacked
   assert(message->base.descriptor == &bandera__v1__revoke_certificates__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__sign_in_change__init
+                     (Bandera__V1__SignInChange         *message)
+{
+  static const Bandera__V1__SignInChange init_value = BANDERA__V1__SIGN_IN_CHANGE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__sign_in_change__get_packed_size
+                     (const Bandera__V1__SignInChange *message)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_change__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__sign_in_change__pack
+                     (const Bandera__V1__SignInChange *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_change__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__sign_in_change__pack_to_buffer
+                     (const Bandera__V1__SignInChange *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_change__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__SignInChange *
+       bandera__v1__sign_in_change__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__SignInChange *)
+     protobuf_c_message_unpack (&bandera__v1__sign_in_change__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__sign_in_change__free_unpacked
+                     (Bandera__V1__SignInChange *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__sign_in_change__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__sign_in__init
+                     (Bandera__V1__SignIn         *message)
+{
+  static const Bandera__V1__SignIn init_value = BANDERA__V1__SIGN_IN__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__sign_in__get_packed_size
+                     (const Bandera__V1__SignIn *message)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__sign_in__pack
+                     (const Bandera__V1__SignIn *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__sign_in__pack_to_buffer
+                     (const Bandera__V1__SignIn *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__SignIn *
+       bandera__v1__sign_in__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__SignIn *)
+     protobuf_c_message_unpack (&bandera__v1__sign_in__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__sign_in__free_unpacked
+                     (Bandera__V1__SignIn *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__sign_in__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__sign_in_certificate__init
+                     (Bandera__V1__SignInCertificate         *message)
+{
+  static const Bandera__V1__SignInCertificate init_value = BANDERA__V1__SIGN_IN_CERTIFICATE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__sign_in_certificate__get_packed_size
+                     (const Bandera__V1__SignInCertificate *message)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_certificate__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__sign_in_certificate__pack
+                     (const Bandera__V1__SignInCertificate *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_certificate__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__sign_in_certificate__pack_to_buffer
+                     (const Bandera__V1__SignInCertificate *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_certificate__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__SignInCertificate *
+       bandera__v1__sign_in_certificate__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__SignInCertificate *)
+     protobuf_c_message_unpack (&bandera__v1__sign_in_certificate__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__sign_in_certificate__free_unpacked
+                     (Bandera__V1__SignInCertificate *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__sign_in_certificate__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__create_flag__init
                      (Bandera__V1__CreateFlag         *message)
 {
@@ -3742,6 +3877,96 @@ void   bandera__v1__who_am_iresponse__free_unpacked
   assert(message->base.descriptor == &bandera__v1__who_am_iresponse__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__sign_in_link_request__init
+                     (Bandera__V1__SignInLinkRequest         *message)
+{
+  static const Bandera__V1__SignInLinkRequest init_value = BANDERA__V1__SIGN_IN_LINK_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__sign_in_link_request__get_packed_size
+                     (const Bandera__V1__SignInLinkRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_link_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__sign_in_link_request__pack
+                     (const Bandera__V1__SignInLinkRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_link_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__sign_in_link_request__pack_to_buffer
+                     (const Bandera__V1__SignInLinkRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_link_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__SignInLinkRequest *
+       bandera__v1__sign_in_link_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__SignInLinkRequest *)
+     protobuf_c_message_unpack (&bandera__v1__sign_in_link_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__sign_in_link_request__free_unpacked
+                     (Bandera__V1__SignInLinkRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__sign_in_link_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__sign_in_link_response__init
+                     (Bandera__V1__SignInLinkResponse         *message)
+{
+  static const Bandera__V1__SignInLinkResponse init_value = BANDERA__V1__SIGN_IN_LINK_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__sign_in_link_response__get_packed_size
+                     (const Bandera__V1__SignInLinkResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_link_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__sign_in_link_response__pack
+                     (const Bandera__V1__SignInLinkResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_link_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__sign_in_link_response__pack_to_buffer
+                     (const Bandera__V1__SignInLinkResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__sign_in_link_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__SignInLinkResponse *
+       bandera__v1__sign_in_link_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__SignInLinkResponse *)
+     protobuf_c_message_unpack (&bandera__v1__sign_in_link_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__sign_in_link_response__free_unpacked
+                     (Bandera__V1__SignInLinkResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__sign_in_link_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__segments_request__init
                      (Bandera__V1__SegmentsRequest         *message)
 {
@@ -5002,7 +5227,7 @@ void   bandera__v1__overview_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__overview_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descriptors[36] =
+static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descriptors[37] =
 {
   {
     "session",
@@ -5425,6 +5650,18 @@ static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descript
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "sign_in",
+    41,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__WriteRequest, command_case),
+    offsetof(Bandera__V1__WriteRequest, sign_in),
+    &bandera__v1__sign_in_change__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "proposal",
     50,
     PROTOBUF_C_LABEL_NONE,
@@ -5449,7 +5686,7 @@ static const unsigned bandera__v1__write_request__field_indices_by_name[] = {
   12,   /* field[12] = dry_run */
   22,   /* field[22] = emergency_rollback */
   2,   /* field[2] = open_session */
-  35,   /* field[35] = proposal */
+  36,   /* field[36] = proposal */
   6,   /* field[6] = put_company */
   4,   /* field[4] = put_environment */
   13,   /* field[13] = put_member */
@@ -5471,6 +5708,7 @@ static const unsigned bandera__v1__write_request__field_indices_by_name[] = {
   1,   /* field[1] = sequence */
   0,   /* field[0] = session */
   18,   /* field[18] = set_override */
+  35,   /* field[35] = sign_in */
   23,   /* field[23] = start_release */
   33,   /* field[33] = tenancy */
   8,   /* field[8] = update_flag */
@@ -5479,8 +5717,8 @@ static const ProtobufCIntRange bandera__v1__write_request__number_ranges[3 + 1] 
 {
   { 1, 0 },
   { 40, 34 },
-  { 50, 35 },
-  { 0, 36 }
+  { 50, 36 },
+  { 0, 37 }
 };
 const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
 {
@@ -5490,7 +5728,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   "Bandera__V1__WriteRequest",
   "bandera.v1",
   sizeof(Bandera__V1__WriteRequest),
-  36,
+  37,
   bandera__v1__write_request__field_descriptors,
   bandera__v1__write_request__field_indices_by_name,
   3,  bandera__v1__write_request__number_ranges,
@@ -5940,6 +6178,250 @@ const ProtobufCMessageDescriptor bandera__v1__revoke_certificates__descriptor =
   bandera__v1__revoke_certificates__field_indices_by_name,
   1,  bandera__v1__revoke_certificates__number_ranges,
   (ProtobufCMessageInit) bandera__v1__revoke_certificates__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__sign_in_change__field_descriptors[2] =
+{
+  {
+    "ends",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignInChange, ends),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "begins",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignInChange, begins),
+    &bandera__v1__sign_in__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__sign_in_change__field_indices_by_name[] = {
+  1,   /* field[1] = begins */
+  0,   /* field[0] = ends */
+};
+static const ProtobufCIntRange bandera__v1__sign_in_change__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__sign_in_change__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.SignInChange",
+  "SignInChange",
+  "Bandera__V1__SignInChange",
+  "bandera.v1",
+  sizeof(Bandera__V1__SignInChange),
+  2,
+  bandera__v1__sign_in_change__field_descriptors,
+  bandera__v1__sign_in_change__field_indices_by_name,
+  1,  bandera__v1__sign_in_change__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__sign_in_change__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__sign_in__field_descriptors[8] =
+{
+  {
+    "sha256",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignIn, sha256),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "organization",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignIn, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "actor",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignIn, actor),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "token_hash",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignIn, token_hash),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "certificate",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignIn, certificate),
+    &bandera__v1__sign_in_certificate__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "link",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignIn, link),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "authenticated_at_ms",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignIn, authenticated_at_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expires_at_ms",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignIn, expires_at_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__sign_in__field_indices_by_name[] = {
+  2,   /* field[2] = actor */
+  6,   /* field[6] = authenticated_at_ms */
+  4,   /* field[4] = certificate */
+  7,   /* field[7] = expires_at_ms */
+  5,   /* field[5] = link */
+  1,   /* field[1] = organization */
+  0,   /* field[0] = sha256 */
+  3,   /* field[3] = token_hash */
+};
+static const ProtobufCIntRange bandera__v1__sign_in__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 8 }
+};
+const ProtobufCMessageDescriptor bandera__v1__sign_in__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.SignIn",
+  "SignIn",
+  "Bandera__V1__SignIn",
+  "bandera.v1",
+  sizeof(Bandera__V1__SignIn),
+  8,
+  bandera__v1__sign_in__field_descriptors,
+  bandera__v1__sign_in__field_indices_by_name,
+  1,  bandera__v1__sign_in__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__sign_in__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__sign_in_certificate__field_descriptors[3] =
+{
+  {
+    "serial",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignInCertificate, serial),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "issued_at_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignInCertificate, issued_at_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expires_at_ms",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignInCertificate, expires_at_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__sign_in_certificate__field_indices_by_name[] = {
+  2,   /* field[2] = expires_at_ms */
+  1,   /* field[1] = issued_at_ms */
+  0,   /* field[0] = serial */
+};
+static const ProtobufCIntRange bandera__v1__sign_in_certificate__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__sign_in_certificate__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.SignInCertificate",
+  "SignInCertificate",
+  "Bandera__V1__SignInCertificate",
+  "bandera.v1",
+  sizeof(Bandera__V1__SignInCertificate),
+  3,
+  bandera__v1__sign_in_certificate__field_descriptors,
+  bandera__v1__sign_in_certificate__field_indices_by_name,
+  1,  bandera__v1__sign_in_certificate__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__sign_in_certificate__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__create_flag__field_descriptors[2] =
@@ -10753,6 +11235,101 @@ const ProtobufCMessageDescriptor bandera__v1__who_am_iresponse__descriptor =
   (ProtobufCMessageInit) bandera__v1__who_am_iresponse__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+#define bandera__v1__sign_in_link_request__field_descriptors NULL
+#define bandera__v1__sign_in_link_request__field_indices_by_name NULL
+#define bandera__v1__sign_in_link_request__number_ranges NULL
+const ProtobufCMessageDescriptor bandera__v1__sign_in_link_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.SignInLinkRequest",
+  "SignInLinkRequest",
+  "Bandera__V1__SignInLinkRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__SignInLinkRequest),
+  0,
+  bandera__v1__sign_in_link_request__field_descriptors,
+  bandera__v1__sign_in_link_request__field_indices_by_name,
+  0,  bandera__v1__sign_in_link_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__sign_in_link_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__sign_in_link_response__field_descriptors[4] =
+{
+  {
+    "origin",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignInLinkResponse, origin),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "path",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignInLinkResponse, path),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "actor",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignInLinkResponse, actor),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expires_at_ms",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SignInLinkResponse, expires_at_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__sign_in_link_response__field_indices_by_name[] = {
+  2,   /* field[2] = actor */
+  3,   /* field[3] = expires_at_ms */
+  0,   /* field[0] = origin */
+  1,   /* field[1] = path */
+};
+static const ProtobufCIntRange bandera__v1__sign_in_link_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__sign_in_link_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.SignInLinkResponse",
+  "SignInLinkResponse",
+  "Bandera__V1__SignInLinkResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__SignInLinkResponse),
+  4,
+  bandera__v1__sign_in_link_response__field_descriptors,
+  bandera__v1__sign_in_link_response__field_indices_by_name,
+  1,  bandera__v1__sign_in_link_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__sign_in_link_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor bandera__v1__segments_request__field_descriptors[4] =
 {
   {
@@ -13661,13 +14238,15 @@ void bandera__v1__drills__init (Bandera__V1__Drills_Service *service,
                                      &bandera__v1__drills__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }
-static const ProtobufCMethodDescriptor bandera__v1__tenancy__method_descriptors[2] =
+static const ProtobufCMethodDescriptor bandera__v1__tenancy__method_descriptors[3] =
 {
   { "List", &bandera__v1__tenancy_request__descriptor, &bandera__v1__tenancy_response__descriptor },
   { "WhoAmI", &bandera__v1__who_am_irequest__descriptor, &bandera__v1__who_am_iresponse__descriptor },
+  { "SignInLink", &bandera__v1__sign_in_link_request__descriptor, &bandera__v1__sign_in_link_response__descriptor },
 };
 const unsigned bandera__v1__tenancy__method_indices_by_name[] = {
   0,        /* List */
+  2,        /* SignInLink */
   1         /* WhoAmI */
 };
 const ProtobufCServiceDescriptor bandera__v1__tenancy__descriptor =
@@ -13677,7 +14256,7 @@ const ProtobufCServiceDescriptor bandera__v1__tenancy__descriptor =
   "Tenancy",
   "Bandera__V1__Tenancy",
   "bandera.v1",
-  2,
+  3,
   bandera__v1__tenancy__method_descriptors,
   bandera__v1__tenancy__method_indices_by_name
 };
@@ -13696,6 +14275,14 @@ void bandera__v1__tenancy__who_am_i(ProtobufCService *service,
 {
   assert(service->descriptor == &bandera__v1__tenancy__descriptor);
   service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__tenancy__sign_in_link(ProtobufCService *service,
+                                        const Bandera__V1__SignInLinkRequest *input,
+                                        Bandera__V1__SignInLinkResponse_Closure closure,
+                                        void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__tenancy__descriptor);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__tenancy__init (Bandera__V1__Tenancy_Service *service,
                                  Bandera__V1__Tenancy_ServiceDestroy destroy)

@@ -26,6 +26,9 @@ typedef struct Bandera__V1__OpenSession Bandera__V1__OpenSession;
 typedef struct Bandera__V1__RaiseFormat Bandera__V1__RaiseFormat;
 typedef struct Bandera__V1__CorrectTime Bandera__V1__CorrectTime;
 typedef struct Bandera__V1__RevokeCertificates Bandera__V1__RevokeCertificates;
+typedef struct Bandera__V1__SignInChange Bandera__V1__SignInChange;
+typedef struct Bandera__V1__SignIn Bandera__V1__SignIn;
+typedef struct Bandera__V1__SignInCertificate Bandera__V1__SignInCertificate;
 typedef struct Bandera__V1__CreateFlag Bandera__V1__CreateFlag;
 typedef struct Bandera__V1__UpdateFlag Bandera__V1__UpdateFlag;
 typedef struct Bandera__V1__ArchiveFlag Bandera__V1__ArchiveFlag;
@@ -99,6 +102,8 @@ typedef struct Bandera__V1__TenancyRequest Bandera__V1__TenancyRequest;
 typedef struct Bandera__V1__TenancyResponse Bandera__V1__TenancyResponse;
 typedef struct Bandera__V1__WhoAmIRequest Bandera__V1__WhoAmIRequest;
 typedef struct Bandera__V1__WhoAmIResponse Bandera__V1__WhoAmIResponse;
+typedef struct Bandera__V1__SignInLinkRequest Bandera__V1__SignInLinkRequest;
+typedef struct Bandera__V1__SignInLinkResponse Bandera__V1__SignInLinkResponse;
 typedef struct Bandera__V1__SegmentsRequest Bandera__V1__SegmentsRequest;
 typedef struct Bandera__V1__SegmentsResponse Bandera__V1__SegmentsResponse;
 typedef struct Bandera__V1__RulesRequest Bandera__V1__RulesRequest;
@@ -220,7 +225,8 @@ typedef enum {
   BANDERA__V1__WRITE_REQUEST__COMMAND_RAISE_FORMAT = 32,
   BANDERA__V1__WRITE_REQUEST__COMMAND_CORRECT_TIME = 33,
   BANDERA__V1__WRITE_REQUEST__COMMAND_TENANCY = 34,
-  BANDERA__V1__WRITE_REQUEST__COMMAND_REVOKE_CERTIFICATES = 40
+  BANDERA__V1__WRITE_REQUEST__COMMAND_REVOKE_CERTIFICATES = 40,
+  BANDERA__V1__WRITE_REQUEST__COMMAND_SIGN_IN = 41
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__WRITE_REQUEST__COMMAND__CASE)
 } Bandera__V1__WriteRequest__CommandCase;
 
@@ -361,6 +367,10 @@ struct  Bandera__V1__WriteRequest
      */
     Bandera__V1__TenancyCommand *tenancy;
     Bandera__V1__RevokeCertificates *revoke_certificates;
+    /*
+     * Written by nodes only.
+     */
+    Bandera__V1__SignInChange *sign_in;
   };
   Bandera__V1__WriteRequest__BasisCase basis_case;
   union {
@@ -524,6 +534,64 @@ struct  Bandera__V1__RevokeCertificates
 #define BANDERA__V1__REVOKE_CERTIFICATES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__revoke_certificates__descriptor) \
     , {0,NULL}, {0,NULL}, 0, 0 }
+
+
+/*
+ * Ends one sign-in of the panel and begins another, atomically.
+ */
+struct  Bandera__V1__SignInChange
+{
+  ProtobufCMessage base;
+  /*
+   * The hash of the one that ends, which must exist. Empty = none.
+   */
+  ProtobufCBinaryData ends;
+  Bandera__V1__SignIn *begins;
+};
+#define BANDERA__V1__SIGN_IN_CHANGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__sign_in_change__descriptor) \
+    , {0,NULL}, NULL }
+
+
+/*
+ * A session of the panel, or a one-time link that opens one.
+ */
+struct  Bandera__V1__SignIn
+{
+  ProtobufCMessage base;
+  /*
+   * Of the secret in the cookie or link.
+   */
+  ProtobufCBinaryData sha256;
+  ProtobufCBinaryData organization;
+  /*
+   * As in the history.
+   */
+  ProtobufCBinaryData actor;
+  /*
+   * The credential that was presented. Neither = an identity provider.
+   */
+  ProtobufCBinaryData token_hash;
+  Bandera__V1__SignInCertificate *certificate;
+  protobuf_c_boolean link;
+  int64_t authenticated_at_ms;
+  int64_t expires_at_ms;
+};
+#define BANDERA__V1__SIGN_IN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__sign_in__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, 0, 0 }
+
+
+struct  Bandera__V1__SignInCertificate
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData serial;
+  int64_t issued_at_ms;
+  int64_t expires_at_ms;
+};
+#define BANDERA__V1__SIGN_IN_CERTIFICATE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__sign_in_certificate__descriptor) \
+    , {0,NULL}, 0, 0 }
 
 
 struct  Bandera__V1__CreateFlag
@@ -2169,6 +2237,46 @@ struct  Bandera__V1__WhoAmIResponse
 
 
 /*
+ * Asks for a one-time link to the panel.
+ */
+struct  Bandera__V1__SignInLinkRequest
+{
+  ProtobufCMessage base;
+};
+#define BANDERA__V1__SIGN_IN_LINK_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__sign_in_link_request__descriptor) \
+     }
+
+
+/*
+ * A link that signs the caller in once.
+ */
+struct  Bandera__V1__SignInLinkResponse
+{
+  ProtobufCMessage base;
+  /*
+   * Where browsers reach the node, such as `https://flags.example.com`. Empty = it serves no HTTP.
+   */
+  ProtobufCBinaryData origin;
+  /*
+   * The rest of the link, with its secret. Every node accepts it.
+   */
+  ProtobufCBinaryData path;
+  /*
+   * Who the link signs in, as in the history.
+   */
+  ProtobufCBinaryData actor;
+  /*
+   * When the link expires.
+   */
+  int64_t expires_at_ms;
+};
+#define BANDERA__V1__SIGN_IN_LINK_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__sign_in_link_response__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0 }
+
+
+/*
  * Asks for the segments of an environment.
  */
 struct  Bandera__V1__SegmentsRequest
@@ -3195,6 +3303,63 @@ Bandera__V1__RevokeCertificates *
                       const uint8_t       *data);
 void   bandera__v1__revoke_certificates__free_unpacked
                      (Bandera__V1__RevokeCertificates *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__SignInChange methods */
+void   bandera__v1__sign_in_change__init
+                     (Bandera__V1__SignInChange         *message);
+size_t bandera__v1__sign_in_change__get_packed_size
+                     (const Bandera__V1__SignInChange   *message);
+size_t bandera__v1__sign_in_change__pack
+                     (const Bandera__V1__SignInChange   *message,
+                      uint8_t             *out);
+size_t bandera__v1__sign_in_change__pack_to_buffer
+                     (const Bandera__V1__SignInChange   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__SignInChange *
+       bandera__v1__sign_in_change__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__sign_in_change__free_unpacked
+                     (Bandera__V1__SignInChange *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__SignIn methods */
+void   bandera__v1__sign_in__init
+                     (Bandera__V1__SignIn         *message);
+size_t bandera__v1__sign_in__get_packed_size
+                     (const Bandera__V1__SignIn   *message);
+size_t bandera__v1__sign_in__pack
+                     (const Bandera__V1__SignIn   *message,
+                      uint8_t             *out);
+size_t bandera__v1__sign_in__pack_to_buffer
+                     (const Bandera__V1__SignIn   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__SignIn *
+       bandera__v1__sign_in__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__sign_in__free_unpacked
+                     (Bandera__V1__SignIn *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__SignInCertificate methods */
+void   bandera__v1__sign_in_certificate__init
+                     (Bandera__V1__SignInCertificate         *message);
+size_t bandera__v1__sign_in_certificate__get_packed_size
+                     (const Bandera__V1__SignInCertificate   *message);
+size_t bandera__v1__sign_in_certificate__pack
+                     (const Bandera__V1__SignInCertificate   *message,
+                      uint8_t             *out);
+size_t bandera__v1__sign_in_certificate__pack_to_buffer
+                     (const Bandera__V1__SignInCertificate   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__SignInCertificate *
+       bandera__v1__sign_in_certificate__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__sign_in_certificate__free_unpacked
+                     (Bandera__V1__SignInCertificate *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__V1__CreateFlag methods */
 void   bandera__v1__create_flag__init
@@ -4583,6 +4748,44 @@ Bandera__V1__WhoAmIResponse *
 void   bandera__v1__who_am_iresponse__free_unpacked
                      (Bandera__V1__WhoAmIResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__SignInLinkRequest methods */
+void   bandera__v1__sign_in_link_request__init
+                     (Bandera__V1__SignInLinkRequest         *message);
+size_t bandera__v1__sign_in_link_request__get_packed_size
+                     (const Bandera__V1__SignInLinkRequest   *message);
+size_t bandera__v1__sign_in_link_request__pack
+                     (const Bandera__V1__SignInLinkRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__sign_in_link_request__pack_to_buffer
+                     (const Bandera__V1__SignInLinkRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__SignInLinkRequest *
+       bandera__v1__sign_in_link_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__sign_in_link_request__free_unpacked
+                     (Bandera__V1__SignInLinkRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__SignInLinkResponse methods */
+void   bandera__v1__sign_in_link_response__init
+                     (Bandera__V1__SignInLinkResponse         *message);
+size_t bandera__v1__sign_in_link_response__get_packed_size
+                     (const Bandera__V1__SignInLinkResponse   *message);
+size_t bandera__v1__sign_in_link_response__pack
+                     (const Bandera__V1__SignInLinkResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__sign_in_link_response__pack_to_buffer
+                     (const Bandera__V1__SignInLinkResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__SignInLinkResponse *
+       bandera__v1__sign_in_link_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__sign_in_link_response__free_unpacked
+                     (Bandera__V1__SignInLinkResponse *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__SegmentsRequest methods */
 void   bandera__v1__segments_request__init
                      (Bandera__V1__SegmentsRequest         *message);
@@ -5147,6 +5350,15 @@ typedef void (*Bandera__V1__CorrectTime_Closure)
 typedef void (*Bandera__V1__RevokeCertificates_Closure)
                  (const Bandera__V1__RevokeCertificates *message,
                   void *closure_data);
+typedef void (*Bandera__V1__SignInChange_Closure)
+                 (const Bandera__V1__SignInChange *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__SignIn_Closure)
+                 (const Bandera__V1__SignIn *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__SignInCertificate_Closure)
+                 (const Bandera__V1__SignInCertificate *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__CreateFlag_Closure)
                  (const Bandera__V1__CreateFlag *message,
                   void *closure_data);
@@ -5365,6 +5577,12 @@ typedef void (*Bandera__V1__WhoAmIRequest_Closure)
                   void *closure_data);
 typedef void (*Bandera__V1__WhoAmIResponse_Closure)
                  (const Bandera__V1__WhoAmIResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__SignInLinkRequest_Closure)
+                 (const Bandera__V1__SignInLinkRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__SignInLinkResponse_Closure)
+                 (const Bandera__V1__SignInLinkResponse *message,
                   void *closure_data);
 typedef void (*Bandera__V1__SegmentsRequest_Closure)
                  (const Bandera__V1__SegmentsRequest *message,
@@ -5672,6 +5890,10 @@ struct Bandera__V1__Tenancy_Service
                    const Bandera__V1__WhoAmIRequest *input,
                    Bandera__V1__WhoAmIResponse_Closure closure,
                    void *closure_data);
+  void (*sign_in_link)(Bandera__V1__Tenancy_Service *service,
+                       const Bandera__V1__SignInLinkRequest *input,
+                       Bandera__V1__SignInLinkResponse_Closure closure,
+                       void *closure_data);
 };
 typedef void (*Bandera__V1__Tenancy_ServiceDestroy)(Bandera__V1__Tenancy_Service *);
 void bandera__v1__tenancy__init (Bandera__V1__Tenancy_Service *service,
@@ -5681,7 +5903,8 @@ void bandera__v1__tenancy__init (Bandera__V1__Tenancy_Service *service,
 #define BANDERA__V1__TENANCY__INIT(function_prefix__) \
     { BANDERA__V1__TENANCY__BASE_INIT,\
       function_prefix__ ## list,\
-      function_prefix__ ## who_am_i  }
+      function_prefix__ ## who_am_i,\
+      function_prefix__ ## sign_in_link  }
 void bandera__v1__tenancy__list(ProtobufCService *service,
                                 const Bandera__V1__TenancyRequest *input,
                                 Bandera__V1__TenancyResponse_Closure closure,
@@ -5690,6 +5913,10 @@ void bandera__v1__tenancy__who_am_i(ProtobufCService *service,
                                     const Bandera__V1__WhoAmIRequest *input,
                                     Bandera__V1__WhoAmIResponse_Closure closure,
                                     void *closure_data);
+void bandera__v1__tenancy__sign_in_link(ProtobufCService *service,
+                                        const Bandera__V1__SignInLinkRequest *input,
+                                        Bandera__V1__SignInLinkResponse_Closure closure,
+                                        void *closure_data);
 typedef struct Bandera__V1__Releases_Service Bandera__V1__Releases_Service;
 struct Bandera__V1__Releases_Service
 {
@@ -5796,6 +6023,9 @@ extern const ProtobufCMessageDescriptor bandera__v1__open_session__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__raise_format__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__correct_time__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__revoke_certificates__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__sign_in_change__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__sign_in__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__sign_in_certificate__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__create_flag__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__update_flag__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__archive_flag__descriptor;
@@ -5869,6 +6099,8 @@ extern const ProtobufCMessageDescriptor bandera__v1__tenancy_request__descriptor
 extern const ProtobufCMessageDescriptor bandera__v1__tenancy_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__who_am_irequest__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__who_am_iresponse__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__sign_in_link_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__sign_in_link_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__segments_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__segments_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__rules_request__descriptor;

@@ -1,0 +1,25 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Flags
+internal import Service
+
+/// The panel's one-time links.
+extension ClientLoop {
+    /// Stores a link for the caller, and answers with its secret.
+    func createSignInLink(for call: any ServiceCall, _ caller: Caller) throws(Status) {
+        var secret = SignInSecret()
+        let link = try SignIn.link(secret, for: call, of: caller, now: self.now)
+        let origin = self.surroundings.web?.origin ?? ""
+        self.submit(SignInChange(begins: link), for: call) { revision in
+            secret.revision = revision
+            call.answer(
+                SignInLinkResponse(
+                    origin: origin,
+                    path: "/panel/sign-in/link?code=\(secret.text)",
+                    actor: link.actor,
+                    expiresAt: link.expiresAt
+                )
+            )
+        }
+    }
+}

@@ -1,0 +1,58 @@
+internal import Flags
+internal import FoundationEssentials
+internal import OpenID
+internal import WebClient
+
+extension NodeConfiguration.Web {
+    static let names = ["address", "certificate", "key", "url", "identity_providers"]
+
+    /// Reads the part `web` of the configuration file.
+    ///
+    /// - Parameter resolve: completes a relative path.
+    init(_ web: DocumentReader, resolve: (String) -> String) throws {
+        self.init(address: try web.text("address"))
+        if web.has("certificate") || web.has("key") {
+            self.certificate = Certificate(
+                path: resolve(try web.text("certificate")),
+                key: resolve(try web.text("key"))
+            )
+        }
+        self.url = try web.textIfAny("url")
+        try NodeConfiguration.require(
+            self.url.map { RemoteURL($0)?.isOrigin == true } ?? true,
+            "\"web.url\" must be an HTTPS URL without a path, such as https://flags.example.com"
+        )
+        let names = ["organization", "issuer", "client_id", "client_secret_file", "claim", "ca"]
+        for part in try web.parts("identity_providers", names) {
+            let provider = try ProviderSettings(part, resolve: resolve)
+            try NodeConfiguration.require(
+                self.providers.updateValue(provider, forKey: provider.organization) == nil,
+                "\"web.identity_providers\" lists the organization \(provider.organization) twice"
+            )
+        }
+    }
+}
+
+extension ProviderSettings {
+    fileprivate init(_ reader: DocumentReader, resolve: (String) -> String) throws {
+        let organization = try reader.text("organization")
+        let place = "configuration: the identity provider of \(organization)"
+        guard let issuer = RemoteURL(try reader.text("issuer")) else {
+            throw NodeError(.configuration, "\(place): \"issuer\" must be an HTTPS URL")
+        }
+        self.init(
+            organization: organization,
+            issuer: issuer,
+            clientID: try reader.text("client_id")
+        )
+        self.claim = try reader.text("claim", default: self.claim)
+        self.authorityPath = try reader.textIfAny("ca").map(resolve)
+        guard let path = try reader.textIfAny("client_secret_file").map(resolve) else { return }
+        guard let contents = try? Data(contentsOf: URL(filePath: path)),
+            let secret = String(decoding: contents, as: UTF8.self).split(
+                whereSeparator: \.isNewline
+            ).first
+        else { throw NodeError(.configuration, "\(place): \(path) is empty or cannot be read") }
+        self.clientSecret = String(secret)
+    }
+}

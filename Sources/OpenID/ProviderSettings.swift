@@ -1,0 +1,27 @@
+package import WebClient
+
+/// The identity provider of one organization, as the node's configuration names it.
+package struct ProviderSettings: Hashable, Sendable {
+    package let organization: String
+    package let issuer: RemoteURL
+    package let clientID: String
+    /// `nil` for a public client.
+    package var clientSecret: String?
+    /// The claim of the ID token that holds the member's name.
+    package var claim = "email"
+    /// A PEM file with the provider's certificate authority; `nil` uses the system's.
+    package var authorityPath: String?
+
+    package init(organization: String, issuer: RemoteURL, clientID: String) {
+        self.organization = organization
+        self.issuer = issuer
+        self.clientID = clientID
+    }
+}
+
+/// Why a sign-in through a provider failed; the message is for the node's log.
+package struct OpenIDError: Error, Equatable {
+    package let message: String
+
+    init(_ message: String) { self.message = message }
+}

@@ -1,0 +1,52 @@
+/// A GET request, or a POST request with a form.
+package struct OutgoingRequest: Sendable {
+    package let url: RemoteURL
+    /// URL-encoded; `nil` for GET.
+    package var form: String?
+    /// For HTTP Basic authentication.
+    package var credentials: (user: String, password: String)?
+
+    package init(_ url: RemoteURL) { self.url = url }
+}
+
+/// The response to an ``OutgoingRequest``.
+package struct IncomingResponse: Sendable {
+    package let status: Int
+    package let body: [UInt8]
+}
+
+/// Why a request got no response.
+package struct WebClientError: Error {
+    package let message: String
+
+    init(_ message: String) { self.message = message }
+}
+
+/// A URL that may receive secrets: HTTPS, or plain HTTP to this machine.
+package struct RemoteURL: Hashable, Sendable {
+    private static let bytesMax = 2_048
+
+    package let text: String
+    /// Whether it uses HTTP without TLS.
+    package let isPlain: Bool
+    /// Whether it has only a scheme, a host and a port.
+    package let isOrigin: Bool
+
+    /// `nil` for any other URL, and for one with a user, a fragment, a blank or a non-ASCII character.
+    package init?(_ text: String) {
+        self.text = text
+        self.isPlain = text.hasPrefix("http://")
+        guard self.isPlain || text.hasPrefix("https://"), text.utf8.count <= Self.bytesMax,
+            text.utf8.allSatisfy({ (0x21...0x7E).contains($0) && !"#\\".utf8.contains($0) })
+        else { return nil }
+        let rest = text.dropFirst(self.isPlain ? "http://".count : "https://".count)
+        let authority = rest.prefix { $0 != "/" && $0 != "?" }
+        self.isOrigin = authority == rest
+        let isLoopback = ["127.0.0.1", "localhost", "[::1]"].contains {
+            authority == $0 || authority.hasPrefix($0 + ":")
+        }
+        guard !authority.isEmpty, !authority.contains("@"), isLoopback || !self.isPlain else {
+            return nil
+        }
+    }
+}

@@ -1,0 +1,63 @@
+internal import Glibc
+internal import Synchronization
+
+/// Sends HTTPS requests through the system's libcurl, so that the process keeps one TLS library.
+///
+/// Each request blocks a thread of its own, never an event loop. Use one client for each remote
+/// service: a slow service then uses up only its own limit.
+package final class WebClient: Sendable {
+    /// Requests of one client that run at the same time.
+    static let requestsMax = 16
+    /// For a whole request, with the name lookup and the connection.
+    static let timeoutMilliseconds = 4_000
+    static let responseBytesMax = 256 * 1_024
+
+    private let authorityPath: String?
+    private let running = Atomic(0)
+
+    /// - Parameter authorityPath: a PEM file of certificate authorities; `nil` uses the system's.
+    package init(authorityPath: String? = nil) { self.authorityPath = authorityPath }
+
+    /// Sends a request, and does not follow redirects.
+    package func send(_ request: OutgoingRequest) async throws(WebClientError) -> IncomingResponse {
+        let count = self.running.add(1, ordering: .relaxed).newValue
+        defer { self.running.subtract(1, ordering: .relaxed) }
+        guard count <= Self.requestsMax else {
+            throw WebClientError("\(Self.requestsMax) requests are already waiting")
+        }
+        let result: Result<IncomingResponse, WebClientError> = await withCheckedContinuation {
+            done in
+            let job = Job {
+                done.resume(returning: Transfer.perform(request, authorityPath: self.authorityPath))
+            }
+            if !job.start() {
+                done.resume(returning: .failure(WebClientError("no thread is left")))
+            }
+        }
+        return try result.get()
+    }
+}
+
+/// Work for a detached thread.
+private final class Job: Sendable {
+    private let work: @Sendable () -> Void
+
+    init(_ work: @escaping @Sendable () -> Void) { self.work = work }
+
+    /// - Returns: whether the system has started a thread.
+    func start() -> Bool {
+        let job = Unmanaged.passRetained(self)
+        var thread = pthread_t()
+        let code = pthread_create(
+            &thread,
+            nil,
+            { pointer in
+                if let pointer { Unmanaged<Job>.fromOpaque(pointer).takeRetainedValue().work() }
+                return nil
+            },
+            job.toOpaque()
+        )
+        if code == 0 { pthread_detach(thread) } else { job.release() }
+        return code == 0
+    }
+}
