@@ -200,6 +200,11 @@ extension FlagStore {
         (self.states[environment]?.totals.values).map { $0.sorted { $0.flag < $1.flag } } ?? []
     }
 
+    /// Everything that was ever reported of one flag; `nil` when nothing was.
+    package func totals(_ environment: EnvironmentID, _ key: FlagKey) -> UsageTotals? {
+        self.states[environment]?.totals[key]
+    }
+
     /// How a flag does; `nil` when nothing was ever reported of it.
     package func metrics(_ environment: EnvironmentID, _ key: FlagKey) -> FeatureMetrics? {
         guard let totals = self.states[environment]?.totals[key],

@@ -174,7 +174,7 @@ start_cluster() {
     for id in $(node_ids); do start_node "$id"; done
     wait_until_up
     touch "$home/initialized"
-    "$program" example load >/dev/null
+    "$program" example load --with-activity >/dev/null
 }
 
 stop_cluster() {

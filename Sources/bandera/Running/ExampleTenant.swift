@@ -15,7 +15,7 @@ enum ExampleTenant {
     private static let plans = [
         ("FREE", "Free"), ("PREMIUM", "Premium"), ("ENTERPRISE", "Enterprise"),
     ]
-    private static let companies = [
+    static let companies = [
         ("globex", "Globex México", "ENTERPRISE", "MX"),
         ("initech", "Initech Colombia", "PREMIUM", "CO"),
         ("umbrella", "Umbrella Argentina", "PREMIUM", "AR"),
@@ -56,10 +56,13 @@ enum ExampleTenant {
         return secret
     }
 
-    /// The objects that ``load(into:)`` would create.
+    /// The objects that ``load(into:)`` would create, and those of `more` that do not exist.
     ///
     /// - Throws: when the caller may not look.
-    static func missing(in client: AdministrationClient) async throws -> [Difference] {
+    static func missing(
+        in client: AdministrationClient,
+        and more: [Command] = []
+    ) async throws -> [Difference] {
         let state = try await client.tenancy(organization: self.organization)
         var present = CurrentState()
         if state.environments.contains(where: { $0.id == self.environment }) {
@@ -74,29 +77,27 @@ enum ExampleTenant {
                 + (present.segments[self.environment] ?? [:]).keys.map { "segment \($0)" }
                 + (present.flags[self.environment] ?? [:]).keys.map { "flag \($0)" }
         )
-        return try self.everything.filter { !known.contains("\($0.kind) \($0.subject)") }
+        return try self.everything(and: more).filter { !known.contains("\($0.kind) \($0.subject)") }
     }
 
     /// The objects in the order of creation, without the token and the release.
-    private static var everything: [Difference] {
-        get throws {
-            let commands =
-                self.tenancy + [self.pilots]
-                + [try self.features, self.search, self.mail].map {
-                    .createFlag(self.environment, $0)
-                }
-            return commands.compactMap { command in
-                switch command {
-                case .putOrganization(let item): self.creation("organization", item.id, item)
-                case .putEnvironment(let item):
-                    self.creation("environment", item.id.description, item)
-                case .putMember(let item): self.creation("member", item.name, item)
-                case .putPlan(let item): self.creation("plan", item.id, item)
-                case .putCompany(let item): self.creation("company", item.id, item)
-                case .putSegment(_, let item): self.creation("segment", item.key, item)
-                case .createFlag(_, let item): self.creation("flag", item.key.rawValue, item)
-                default: nil
-                }
+    private static func everything(and more: [Command]) throws -> [Difference] {
+        let commands =
+            self.tenancy + [self.pilots]
+            + [try self.features, self.search, self.mail].map {
+                .createFlag(self.environment, $0)
+            }
+        return (commands + more).compactMap { command in
+            switch command {
+            case .putOrganization(let item): self.creation("organization", item.id, item)
+            case .putEnvironment(let item):
+                self.creation("environment", item.id.description, item)
+            case .putMember(let item): self.creation("member", item.name, item)
+            case .putPlan(let item): self.creation("plan", item.id, item)
+            case .putCompany(let item): self.creation("company", item.id, item)
+            case .putSegment(_, let item): self.creation("segment", item.key, item)
+            case .createFlag(_, let item): self.creation("flag", item.key.rawValue, item)
+            default: nil
             }
         }
     }
@@ -110,7 +111,7 @@ enum ExampleTenant {
     }
 
     /// Creates an object; returns `false` if it exists.
-    private static func create(
+    static func create(
         _ command: Command,
         in client: AdministrationClient
     ) async throws -> Bool {

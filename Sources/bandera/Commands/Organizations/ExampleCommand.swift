@@ -23,6 +23,14 @@ struct ExampleCommand: AsyncParsableCommand {
                 """
         )
 
+        @ArgumentParser.Flag(
+            help: """
+                Also add members, the environment staging, an hour of simulated usage and a \
+                rollback. Has no effect if acme/staging exists.
+                """
+        )
+        var withActivity = false
+
         @OptionGroup var trial: TrialOption
         @OptionGroup var connection: ConnectionOptions
 
@@ -32,7 +40,10 @@ struct ExampleCommand: AsyncParsableCommand {
                 doing: Texts.cannot("load", "the example")
             ) { session in
                 guard !self.trial.isDryRun else {
-                    let missing = try await ExampleTenant.missing(in: session.client)
+                    let more =
+                        self.withActivity
+                        ? try await ExampleActivity.missing(in: session.client) : []
+                    let missing = try await ExampleTenant.missing(in: session.client, and: more)
                     session.answer(DifferenceRendering.document(missing))
                     return
                 }
@@ -43,6 +54,7 @@ struct ExampleCommand: AsyncParsableCommand {
                             + "\(secret.text)\n"
                     )
                 }
+                if self.withActivity { try await ExampleActivity.load(into: session.client) }
                 let flag = try await session.client.getFlag(
                     ExampleTenant.flag,
                     in: ExampleTenant.environment

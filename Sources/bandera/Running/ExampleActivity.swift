@@ -1,0 +1,72 @@
+internal import BanderaClient
+internal import BanderaClientProtocol
+internal import Flags
+
+/// What `example load --with-activity` adds: a team, a staging environment, usage and a rollback.
+enum ExampleActivity {
+    /// A flag that causes errors. It is rolled back and archived.
+    static let faulty = FlagKey("price_rounding_v2")
+
+    private static let production = ExampleTenant.environment
+    private static let staging = Environment(
+        id: EnvironmentID(organization: Self.production.organization, environment: "staging"),
+        name: "Staging"
+    )
+    private static let members: [(String, Role)] = [
+        ("valeria@acme.example", .organizationAdmin), ("sofia@acme.example", .releaseManager),
+        ("mateo@acme.example", .developer), ("camila@acme.example", .viewer),
+    ]
+
+    /// Adds the activity, unless the staging environment exists.
+    static func load(into client: AdministrationClient) async throws {
+        guard try await ExampleTenant.create(.putEnvironment(self.staging), in: client) else {
+            return
+        }
+        for command in try self.objects { _ = try await ExampleTenant.create(command, in: client) }
+        let isOwn = try await ExampleTenant.create(self.rounding, in: client)
+        try await ExampleUsage(client).report(to: client)
+        guard isOwn else { return }
+        _ = try await client.write(
+            .emergencyRollback(self.production, self.faulty),
+            on: WriteTerms(reason: "totals off by one cent")
+        )
+        _ = try await client.write(.archiveFlag(self.production, self.faulty))
+    }
+
+    /// The objects that ``load(into:)`` would create if they do not exist.
+    static func missing(in client: AdministrationClient) async throws -> [Command] {
+        let state = try await client.tenancy(organization: self.production.organization)
+        guard !state.environments.contains(where: { $0.id == self.staging.id }) else { return [] }
+        return try [.putEnvironment(self.staging)] + self.objects + [self.rounding]
+    }
+
+    private static var objects: [Command] {
+        get throws {
+            let checkout = FlagDefinition(
+                key: FlagKey("one_page_checkout"),
+                name: "Checkout on one page",
+                enabled: true,
+                status: .active,
+                rollout: try RolloutPercentage(parsing: "50")
+            )
+            let organization = self.production.organization
+            return self.members.map { name, role in
+                Command.putMember(TeamMember(organization: organization, name: name, role: role))
+            } + [.createFlag(self.staging.id, checkout)]
+        }
+    }
+
+    private static var rounding: Command {
+        .createFlag(
+            self.production,
+            FlagDefinition(
+                key: self.faulty,
+                name: "Price rounding",
+                description: "Rounds each line of an invoice instead of its total.",
+                enabled: true,
+                status: .active,
+                rollout: .all
+            )
+        )
+    }
+}
