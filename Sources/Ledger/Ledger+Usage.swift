@@ -51,25 +51,59 @@ extension Ledger {
     /// Periods that are over by the store's clock are not given, whether they have been removed or
     /// not. May be called from any thread.
     package func usage(_ selection: UsageSelection) throws(LedgerError) -> UsagePage {
-        let most = self.limits.usageRowsMax
-        return try self.read { database in
-            let revision = try Self.applied(database)
-            let periods = selection.periods(at: try Self.time(database))
-            let statement = try database.cachedStatement(sql: selection.query)
-            var page: [UsageRow] = []
-            var start = periods.lowerBound
-            // One search for each period, and retention leaves only some thousand of them.
-            while start < periods.upperBound {
-                let arguments = selection.arguments(start, limit: most + 1 - page.count)
-                for row in try Row.fetchAll(statement, arguments: arguments) {
-                    page.append(try selection.row(row))
-                }
-                guard page.count <= most else {
-                    return UsagePage(revision: revision, rows: page.dropLast(), isCut: true)
-                }
-                start += selection.resolution.milliseconds
+        try self.read { database in
+            var rows: [UsageRow] = []
+            let periods = selection.starts(at: try Self.time(database))
+            let isCut = try selection.visit(periods, in: database, self.limits.usageRowsMax) {
+                rows.append($0)
             }
-            return UsagePage(revision: revision, rows: page, isCut: false)
+            return UsagePage(revision: try Self.applied(database), rows: rows, isCut: isCut)
+        }
+    }
+
+    /// Passes at most `rowsMax` rows to `take`, newest period first; returns whether there are more.
+    package func visitUsage(
+        _ selection: UsageSelection,
+        rowsMax: Int,
+        _ take: (UsageRow) -> Void
+    ) throws(LedgerError) -> Bool {
+        try self.read { database in
+            let periods = selection.starts(at: try Self.time(database))
+            return try selection.visit(periods.reversed(), in: database, rowsMax, take)
+        }
+    }
+
+    /// The evaluations of some flags in each period, by the period's beginning.
+    ///
+    /// Takes one index search for each flag and period, however many other flags there are.
+    package func evaluations(
+        of flags: [FlagKey],
+        _ selection: UsageSelection
+    ) throws(LedgerError) -> [FlagKey: [Timestamp: UInt64]] {
+        try self.read { database in
+            let periods = selection.starts(at: try Self.time(database))
+            var rows = try StatementRows(
+                database,
+                sql: """
+                    SELECT flag, start_ms, evaluations FROM feature_usage
+                    WHERE resolution = ? AND start_ms IN (SELECT value FROM json_each(?))
+                        AND organization = ? AND environment = ? AND dimension = 'total'
+                        AND flag IN (SELECT value FROM json_each(?))
+                    """,
+                [
+                    selection.resolution.rawValue, periods.description,
+                    selection.environment.organization, selection.environment.environment,
+                    Value.array(flags.map { .string($0.rawValue) }).json,
+                ]
+            )
+            var found: [FlagKey: [Timestamp: UsageCounts]] = [:]
+            while try rows.next() {
+                var counts = UsageCounts()
+                counts.evaluations = UInt64(clamping: rows.integer(2))
+                let start = Timestamp(milliseconds: rows.integer(1))
+                found[FlagKey(rows.string(0)), default: [:]][start, default: .init()].add(counts)
+            }
+            return found.mapValues { $0.mapValues(\.evaluations) }
         }
     }
 }
@@ -80,7 +114,7 @@ extension UsageSelection {
 
     /// The beginnings of the periods that are asked for and kept; reports may be a little ahead of
     /// the clock.
-    fileprivate func periods(at clock: Timestamp) -> Range<Int64> {
+    fileprivate func starts(at clock: Timestamp) -> [Int64] {
         func bounded(_ time: Timestamp) -> Int64 {
             min(max(time.milliseconds, -Self.timeMax), Self.timeMax)
         }
@@ -91,12 +125,34 @@ extension UsageSelection {
         let from = max(bounded(self.from), self.resolution.oldestKept(at: now).milliseconds)
         var first = self.resolution.start(of: Timestamp(milliseconds: from)).milliseconds
         if first < from { first += length }
-        return first..<max(first, end)
+        return Array(stride(from: first, to: end, by: Int(length)))
     }
 
-    fileprivate var query: String {
+    /// Searches each period; retention leaves some thousand. Returns whether rows were left out.
+    fileprivate func visit(
+        _ periods: [Int64],
+        in database: Database,
+        _ rowsMax: Int,
+        _ take: (UsageRow) -> Void
+    ) throws -> Bool {
+        let sql = self.query
+        var room = rowsMax
+        for start in periods {
+            var rows = try StatementRows(database, sql: sql, self.arguments(start, limit: room + 1))
+            while try rows.next() {
+                guard room > 0 else { return true }
+                room -= 1
+                take(self.row(rows))
+            }
+        }
+        return false
+    }
+
+    private var query: String {
         """
-        SELECT * FROM feature_usage
+        SELECT flag, variation, value, start_ms, evaluations, views, clicks, errors, conversions,
+            latencies, latency_us, feedbacks, feedback_thousandths
+        FROM feature_usage
         WHERE resolution = ? AND start_ms = ? AND organization = ? AND environment = ?
             AND dimension = ?\(self.flag.isEmpty ? "" : " AND flag = ?")\
         \(self.value.isEmpty ? "" : " AND value = ?")
@@ -104,7 +160,7 @@ extension UsageSelection {
         """
     }
 
-    fileprivate func arguments(_ start: Int64, limit: Int) -> StatementArguments {
+    private func arguments(_ start: Int64, limit: Int) -> StatementArguments {
         var arguments: StatementArguments = [
             self.resolution.rawValue, start, self.environment.organization,
             self.environment.environment, self.dimension.rawValue,
@@ -114,27 +170,24 @@ extension UsageSelection {
         return arguments + [limit]
     }
 
-    fileprivate func row(_ row: Row) throws -> UsageRow {
-        func count(_ column: String) throws -> UInt64 {
-            UInt64(clamping: try row.integer(column))
-        }
+    private func row(_ row: borrowing StatementRows) -> UsageRow {
         var counts = UsageCounts()
-        counts.evaluations = try count("evaluations")
-        counts.views = try count("views")
-        counts.clicks = try count("clicks")
-        counts.errors = try count("errors")
-        counts.conversions = try count("conversions")
-        counts.latencies = try count("latencies")
-        counts.latencyMicroseconds = try count("latency_us")
-        counts.feedbacks = try count("feedbacks")
-        counts.feedbackThousandths = try count("feedback_thousandths")
+        counts.evaluations = UInt64(clamping: row.integer(4))
+        counts.views = UInt64(clamping: row.integer(5))
+        counts.clicks = UInt64(clamping: row.integer(6))
+        counts.errors = UInt64(clamping: row.integer(7))
+        counts.conversions = UInt64(clamping: row.integer(8))
+        counts.latencies = UInt64(clamping: row.integer(9))
+        counts.latencyMicroseconds = UInt64(clamping: row.integer(10))
+        counts.feedbacks = UInt64(clamping: row.integer(11))
+        counts.feedbackThousandths = UInt64(clamping: row.integer(12))
         return UsageRow(
             environment: self.environment,
-            flag: FlagKey(try row.text("flag")),
-            variation: try row.text("variation"),
+            flag: FlagKey(row.string(0)),
+            variation: row.string(1),
             dimension: self.dimension,
-            value: try row.text("value"),
-            start: try row.timestamp("start_ms"),
+            value: row.string(2),
+            start: Timestamp(milliseconds: row.integer(3)),
             counts: counts
         )
     }

@@ -22,6 +22,8 @@ package final class Ledger: Sendable {
     let hash: HashFunction
     /// The disk error after which the files are left alone.
     let failure = Mutex<LedgerError?>(nil)
+    /// Recent results of slow reads, for callers that repeat them.
+    package let slowReads = SlowReads()
 
     private init(
         pool: DatabasePool,

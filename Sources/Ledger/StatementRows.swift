@@ -39,6 +39,10 @@ struct StatementRows: ~Copyable {
         unsafe sqlite3_column_type(self.statement, column) == SQLITE_NULL
     }
 
+    func string(_ column: Int32) -> String {
+        unsafe String(decoding: self.text(column), as: UTF8.self)
+    }
+
     /// The bytes of a text, which stay until the next row is asked for.
     func text(_ column: Int32) -> UnsafeBufferPointer<UInt8> {
         let start = unsafe sqlite3_column_text(self.statement, column)
