@@ -218,7 +218,7 @@ let package = Package(
             dependencies: [
                 "Gateway", "Markup", "Panel", "Replica", "RaftStorage", "Ledger", "Service",
                 "BanderaTransport",
-                "BanderaUsage", "OpenID",
+                "BanderaUsage", "Drills", "OpenID",
                 lifecycle,
                 logging,
                 nioCore, nioPosix,

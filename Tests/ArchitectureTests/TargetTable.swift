@@ -132,7 +132,7 @@ enum TargetTable {
             "Node",
             system.union(nio).union(files).union([
                 "BanderaChecksum", "BanderaClientProtocol", "Gateway", "BanderaPatterns",
-                "BanderaReleases", "OpenID", "WebClient",
+                "BanderaReleases", "Drills", "OpenID", "WebClient",
                 "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire", "Flags",
                 "FlagStore", "Ledger", "Logging", "Metrics", "PeerProtocol", "Raft", "RaftStorage",
                 "Markup", "Panel", "Replica", "Service", "ServiceLifecycle",

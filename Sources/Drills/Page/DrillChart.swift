@@ -27,30 +27,33 @@ struct DrillChart {
     /// A value as people read it.
     let text: (Double) -> String
 
-    /// The classes of the lines, which differ in colour and in dashes.
-    static let kinds: [HTML] = ["a", "b"]
-
     /// The chart with its heading, its legend and its table.
     var html: HTML {
-        let legend = zip(self.lines, Self.kinds).map { line, kind -> HTML in
-            self.lines.count == 1
-                ? "<span class=\"one\"><b>\(line.sum)</b> \(self.words[line.name])</span>\n"
-                : "<span class=\"key \(kind)\">\(self.words[line.name]) <b>\(line.sum)</b></span>\n"
+        let time = ChartAxis(
+            from: self.intervals.first?.at ?? 0,
+            to: self.intervals.last.map { $0.at + $0.length } ?? 1
+        )
+        var chart = LineChart(
+            self.words[self.title],
+            lines: self.lines.map {
+                LineChart.Line(self.words[$0.name], $0.values, summary: $0.sum)
+            },
+            points: self.intervals.map {
+                LineChart.Place(self.offset($0.at), at: time.share($0.at + $0.length / 2))
+            },
+            language: self.words.language,
+            text: self.text
+        )
+        let faults = self.faults.filter { $0.fault != .nothing }
+        chart.ticks = time.steps(most: 6).map {
+            LineChart.Place(self.offset($0), at: time.share($0))
         }
-        return """
-            <figure class="chart"><figcaption><h2>\(self.words[self.title])</h2>
-            \(legend)\(self.period)</figcaption>
-            <div class="plot">\(self.drawing)</div>
-            <details class="data"><summary>\(self.words[.table])</summary>
-            \(self.table)</details></figure>
-
-            """
-    }
-
-    /// What the drawing shows, for those who do not see it.
-    var label: String {
-        let sums = self.lines.map { "\(self.words[$0.name]) \($0.sum)" }
-        return "\(self.words[self.title]): \(sums.joined(separator: ", "))"
+        chart.shades = faults.map { (time.share($0.from), time.share($0.to)) }
+        chart.marks = faults.map {
+            LineChart.Place(self.words.name(of: $0.fault, $0.direction), at: time.share($0.from))
+        }
+        chart.note = self.period
+        return chart.html
     }
 
     /// How long it is counted for each value.
@@ -60,29 +63,8 @@ struct DrillChart {
         return "<small>\(self.words.either("each point: \(time)", "cada punto: \(time)"))</small>"
     }
 
-    private var table: HTML {
-        let heads = self.lines.map { line -> HTML in
-            "<th scope=\"col\" class=\"r\">\(self.words[line.name])</th>"
-        }
-        let rows = self.intervals.indices.map { index -> HTML in
-            let cells = self.lines.map { line -> HTML in
-                "<td class=\"r num\">\(line.values[index].map(self.text) ?? "\u{2013}")</td>"
-            }
-            return
-                "<tr><th scope=\"row\">\(self.offset(self.intervals[index].at))</th>\(cells)</tr>\n"
-        }
-        return """
-            <div class="scroll tall" tabindex="0" role="group" \
-            aria-label="\(self.words[self.title])">
-            <table class="small"><thead>\
-            <tr><th scope="col">\(self.words[.time])</th>\(heads)</tr></thead>
-            <tbody>
-            \(rows)</tbody></table></div>
-            """
-    }
-
     /// The time from the first fault, with its sign.
-    func offset(_ milliseconds: Double) -> String {
+    private func offset(_ milliseconds: Double) -> String {
         milliseconds == 0
             ? "0"
             : (milliseconds > 0 ? "+" : "") + self.words.duration(milliseconds: milliseconds)

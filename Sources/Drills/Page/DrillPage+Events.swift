@@ -39,9 +39,7 @@ extension DrillPage {
                 <tr><th scope="row"><span class="name">\(DrillWords.line(move.region))</span></th>\
                 <td>\(self.name(of: move.from))</td>\
                 <td>\(self.name(of: move.to))</td>\
-                <td class="num"><svg class="bar" aria-hidden="true">\
-                <rect width="100%" height="100%"/>\
-                <rect class="v" width="\(DrillChart.coordinate(share))%" height="100%"/></svg> \
+                <td class="num">\(HTML.bar(percent: share)) \
                 \(self.words.number(move.clients))</td>\
                 <td class="r num">\(self.words.duration(milliseconds: move.downtime))</td>\
                 <td class="r num">\(returned)</td></tr>

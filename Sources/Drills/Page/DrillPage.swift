@@ -25,31 +25,39 @@ package struct DrillPage: Sendable {
             \(Self.style)</style>
             </head>
             <body>
-            \(DrillIcon.sprite)
             <main>
-            \(self.verdict)
-            \(self.figures)
-            <div class="cols">
-            <div>
-            \(self.hypothesis)
-            \(self.objectives)
-            </div>
-            \(self.timeline)
-            </div>
-            \(self.charts)
-            <div class="cols">
-            <div>
-            \(self.moves)
-            \(self.faults)
-            </div>
-            \(self.nodes)
-            </div>
+            <p class="crumbs">\(self.words[.drill]) / \(self.title)</p>
+            \(self.contents)
             </main>
             </body>
             </html>
 
             """
         return document.text
+    }
+
+    /// The report without a document around it.
+    package var contents: HTML {
+        """
+        \(DrillIcon.sprite)
+        \(self.verdict)
+        \(self.figures)
+        <div class="cols">
+        <div>
+        \(self.hypothesis)
+        \(self.objectives)
+        </div>
+        \(self.timeline)
+        </div>
+        \(self.charts)
+        <div class="cols">
+        <div>
+        \(self.moves)
+        \(self.faults)
+        </div>
+        \(self.nodes)
+        </div>
+        """
     }
 
     /// The page may load nothing and run nothing; only its own style counts.
@@ -61,7 +69,7 @@ package struct DrillPage: Sendable {
     )
 
     /// What the drill is called.
-    private var title: String {
+    package var title: String {
         let title = DrillWords.line(self.report.title[self.words.language])
         return title.isEmpty ? DrillWords.line(self.report.drill) : title
     }
@@ -81,7 +89,6 @@ package struct DrillPage: Sendable {
         let place = (cluster.isEmpty ? "" : "\(cluster), ") + self.words.period(of: self.report)
         let starter = self.words.either("Started by \(actor).", "Iniciado por \(actor).")
         return """
-            <p class="crumbs">\(self.words[.drill]) / \(self.title)</p>
             <header class="now \(kind)">\(icon.html)
             <div><h1>\(self.words.verdict(of: self.report))</h1>
             <p>\(self.words.summary(of: self.report))</p>

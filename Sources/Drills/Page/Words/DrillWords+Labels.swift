@@ -7,7 +7,7 @@ extension DrillWords {
         case writeThroughput, writesPerSecond, errors, retried, failed
         case latency, median, slowest
         case evaluations, answered
-        case table, time, timeline
+        case timeline
         case clients, region, from, to, moved, downtime, returned, notReturned
         case writesByNode, node, leader, acknowledged, found, checksum, differs, noChecksum
     }
@@ -44,8 +44,6 @@ extension DrillWords {
         case .slowest: ("slowest", "máxima")
         case .evaluations: ("Evaluations", "Evaluaciones")
         case .answered: ("answered", "respondidas")
-        case .table: ("Table", "Tabla")
-        case .time: ("Time", "Tiempo")
         case .timeline: ("Timeline", "Cronología")
         case .clients: ("Client failover", "Failover de clientes")
         case .region: ("Region", "Región")

@@ -3,6 +3,7 @@ internal import Drills
 internal import Flags
 internal import FoundationEssentials
 internal import Markup
+internal import Node
 
 /// The reports of earlier drills, in a folder of the user's.
 enum DrillArchive {
@@ -37,10 +38,9 @@ enum DrillArchive {
     /// All reports, newest first.
     static func all() throws(CommandFailure) -> [DrillReport] {
         let folder = try self.folder()
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
-        let newest = names.filter { $0.hasSuffix(".json") }.sorted(by: >).prefix(self.listedMax)
+        let newest = DrillFolder(folder).names.prefix(self.listedMax)
         // A file of somebody else's is none of them.
-        return newest.compactMap { try? self.read("\(folder)/\($0)") }
+        return newest.compactMap { try? self.read("\(folder)/\($0).json") }
     }
 
     /// The report in a file, or by its name.
@@ -68,10 +68,7 @@ enum DrillArchive {
                 next: "'bandera drill report' lists the reports"
             )
         }
-        let decoder = JSONDecoder()
-        decoder.keyDecodingStrategy = .convertFromSnakeCase
-        guard let report = try? decoder.decode(DrillReport.self, from: Data(bytes)),
-            report.form <= DrillReport.newestForm
+        guard let report = DrillFolder.decode(bytes)
         else { throw .usage(Texts.cannotRead(path, "it is not a drill report of this version")) }
         return report
     }

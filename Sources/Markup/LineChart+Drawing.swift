@@ -1,0 +1,73 @@
+extension LineChart {
+    /// The height of the line of zero. The greatest value is `roof` below the upper edge.
+    private static let floor = 149.0
+    private static let roof = 26.0
+
+    /// The drawing. Texts are placed by percent and keep their size; only the lines are stretched.
+    var drawing: HTML {
+        let highest = self.lines.flatMap(\.values).compactMap(\.self).filter(\.isFinite).max() ?? 0
+        let axis = ChartAxis(from: 0, to: highest)
+        let steps = ChartAxis.steps(upTo: highest, most: 3)
+        let rules = steps.map { value -> HTML in
+            let y = ChartAxis.coordinate(Self.height(value, axis))
+            return "<line class=\"rule\" x2=\"100%\" y1=\"\(y)\" y2=\"\(y)\"/>\n"
+        }
+        let values = steps.dropFirst().map { value -> HTML in
+            let y = ChartAxis.coordinate(Self.height(value, axis))
+            return "<text y=\"\(y)\" dy=\"-6\">\(self.text(value))</text>\n"
+        }
+        let ticks = self.ticks.map { tick -> HTML in
+            let anchor = tick.share < 3 ? "start" : tick.share > 97 ? "end" : "middle"
+            let x = ChartAxis.coordinate(tick.share)
+            return "<text x=\"\(x)%\" y=\"166\" text-anchor=\"\(anchor)\">\(tick.text)</text>\n"
+        }
+        let shades = self.shades.map { from, to -> HTML in
+            """
+            <rect class="shade" x="\(ChartAxis.coordinate(from))%" \
+            width="\(ChartAxis.coordinate(max(0, to - from)))%" height="149"/>
+            """
+        }
+        let paths = zip(self.lines, Self.kinds).map { self.paths($0, kind: $1, axis) }
+        let label = self.lines.map { "\($0.name) \($0.summary)" }.joined(separator: ", ")
+        return """
+            <svg height="170" role="img" aria-label="\(self.title): \(label)">
+            \(shades)\(rules)<svg viewBox="0 0 1000 150" width="100%" height="150" \
+            preserveAspectRatio="none">
+            \(paths)</svg>
+            \(self.events)\(values)\(ticks)</svg>
+            """
+    }
+
+    private static func height(_ value: Double, _ axis: ChartAxis) -> Double {
+        Self.floor - axis.share(value) / 100 * (Self.floor - Self.roof)
+    }
+
+    private func paths(_ line: Line, kind: String, _ axis: ChartAxis) -> HTML {
+        let points = zip(self.points, line.values).map { point, value -> ChartPath.Point? in
+            value.flatMap { $0.isFinite ? (point.share * 10, Self.height($0, axis)) : nil }
+        }
+        let path = ChartPath(points.dropLast(self.isLastOpen ? 1 : 0))
+        let under: HTML =
+            self.lines.count == 1
+            ? "<path class=\"under\" d=\"\(path.area(downTo: Self.floor))\"/>\n" : ""
+        let open: HTML =
+            self.isLastOpen
+            ? "<path class=\"partial\" d=\"\(ChartPath(points.suffix(2)).line)\"/>\n" : ""
+        return "\(under)<path class=\"\(kind)\" d=\"\(path.line)\"/>\n\(open)"
+    }
+
+    private var events: [HTML] {
+        var names: [String] = []
+        return self.marks.map { mark in
+            let x = ChartAxis.coordinate(mark.share)
+            let line: HTML = "<line class=\"mark\" x1=\"\(x)%\" x2=\"\(x)%\" y2=\"149\"/>"
+            guard !names.contains(mark.text), names.count < 2 else { return line }
+            names.append(mark.text)
+            let side: HTML = mark.share > 50 ? "dx=\"-5\" text-anchor=\"end\"" : "dx=\"5\""
+            return """
+                \(line)<text class="mark" x="\(x)%" \(side) y="\(names.count * 12 - 3)">\
+                \(mark.text)</text>
+                """
+        }
+    }
+}
