@@ -54,6 +54,9 @@ package struct EnvironmentView: Sendable, EvaluationScope {
         return found
     }
 
+    /// How many flags are active and enabled.
+    package var servingCount: Int { self.stored.values.count { $0.flag.isServing } }
+
     /// What the flag named `key` is for `context` at `now`.
     package func evaluate(
         _ key: FlagKey,

@@ -29,11 +29,11 @@ package struct ChartPath {
 }
 
 extension HTML {
-    /// A horizontal bar that is filled to `percent`. Its value must also be shown as text.
-    package static func bar(percent: Double, kind: String = "") -> HTML {
+    /// A horizontal bar that is filled to a share from 0 to 1.
+    package static func bar(_ share: Double, class name: String = "") -> HTML {
         """
-        <svg class="bar \(kind)" aria-hidden="true"><rect width="100%" height="100%"/>\
-        <rect class="v" width="\(ChartAxis.coordinate(percent))%" height="100%"/></svg>
+        <svg class="bar \(name)" aria-hidden="true"><rect width="100%" height="100%"/>\
+        <rect class="v" width="\(ChartAxis.coordinate(min(1, max(0, share)) * 100))%" height="100%"/></svg>
         """
     }
 }

@@ -10,4 +10,15 @@ package enum Language: String, CaseIterable, Codable, Sendable {
         case .spanish: spanish
         }
     }
+
+    /// The name of a month, from 1 to 12.
+    package func monthName(_ month: Int) -> String {
+        let months = self.either(
+            "January February March April May June "
+                + "July August September October November December",
+            "enero febrero marzo abril mayo junio "
+                + "julio agosto septiembre octubre noviembre diciembre"
+        ).split(separator: " ")
+        return String(months[month - 1])
+    }
 }

@@ -64,7 +64,7 @@ print_config() {
     printf ' "key": "certificates/node-%d-key.pem"},\n' "$id"
     printf ' "tokens": [{"sha256": "%s", "identity": "spiffe://%s/operator/dev"}],\n' \
         "$(tr -d '\n' <"$home/web-token" | sha256sum | cut -d ' ' -f 1)" "$cluster_name"
-    printf ' "web": {"address": "%s"},\n "drills": true}\n' "$(web_address "$id")"
+    printf ' "web": {"address": "%s", "drill_reports": "drills"},\n "drills": true}\n' "$(web_address "$id")"
 }
 
 # Nodes that run must not be configured differently from those that are about to join them.
@@ -80,6 +80,12 @@ write_configs() {
         print_config "$id" >"$(config_of "$id")"
         install -d -m 700 "$home/data-$id"
     done
+}
+
+# Lets the panel show the reports that `bandera drill run` saves.
+link_drill_reports() {
+    [[ -e "$home/drills" || -L "$home/drills" ]] ||
+        ln -s "${XDG_STATE_HOME:-${HOME:-}/.local/state}/bandera/drills" "$home/drills"
 }
 
 # A file to source, after which bandera needs no flags.
@@ -170,6 +176,7 @@ start_cluster() {
     make_certificates
     make_web_token
     write_configs
+    link_drill_reports
     write_environment
     for id in $(node_ids); do start_node "$id"; done
     wait_until_up

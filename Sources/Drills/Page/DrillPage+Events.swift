@@ -31,7 +31,7 @@ extension DrillPage {
     var moves: HTML {
         let most = self.report.moves.map(\.clients).max() ?? 0
         let rows = self.report.moves.map { move -> HTML in
-            let share = most > 0 ? Double(move.clients) / Double(most) * 100 : 0
+            let share = most > 0 ? Double(move.clients) / Double(most) : 0
             let returned =
                 move.returned.map { self.words.moment($0, in: self.report) }
                 ?? self.words[.notReturned]
@@ -39,7 +39,7 @@ extension DrillPage {
                 <tr><th scope="row"><span class="name">\(DrillWords.line(move.region))</span></th>\
                 <td>\(self.name(of: move.from))</td>\
                 <td>\(self.name(of: move.to))</td>\
-                <td class="num">\(HTML.bar(percent: share)) \
+                <td class="num">\(HTML.bar(share)) \
                 \(self.words.number(move.clients))</td>\
                 <td class="r num">\(self.words.duration(milliseconds: move.downtime))</td>\
                 <td class="r num">\(returned)</td></tr>

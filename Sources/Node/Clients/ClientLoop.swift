@@ -29,6 +29,7 @@ final class ClientLoop: TransportService {
         let time: ClusterTime
         let startedAt: NIODeadline
         let drills: DrillFaults?
+        let drillReports: DrillFolder?
         /// Hands requests to the consensus loop.
         let ask: @Sendable ([ConsensusRequest]) -> Void
         let logger: Logger

@@ -4,13 +4,14 @@ internal import OpenID
 internal import WebClient
 
 extension NodeConfiguration.Web {
-    static let names = ["address", "certificate", "key", "url", "identity_providers"]
+    static let names = ["address", "certificate", "key", "drill_reports", "url", "identity_providers"]
 
     /// Reads the part `web` of the configuration file.
     ///
     /// - Parameter resolve: completes a relative path.
     init(_ web: DocumentReader, resolve: (String) -> String) throws {
         self.init(address: try web.text("address"))
+        self.drillReports = try web.textIfAny("drill_reports").map(resolve)
         if web.has("certificate") || web.has("key") {
             self.certificate = Certificate(
                 path: resolve(try web.text("certificate")),

@@ -68,6 +68,8 @@ package struct NodeConfiguration: Sendable {
         package var certificate: Certificate?
         /// Where browsers reach the node, if not at `address`: `https://flags.example.com`.
         package var url: String?
+        /// The folder of the drill reports that the panel shows to operators.
+        package var drillReports: String?
         /// The OpenID Connect providers, by organization.
         package var providers: [String: ProviderSettings] = [:]
 

@@ -215,6 +215,7 @@ struct NodeStart {
             time: self.time,
             startedAt: self.time.clock.moment,
             drills: self.drills,
+            drillReports: self.configuration.web?.drillReports.map(DrillFolder.init),
             ask: { requests in
                 // On a shared loop the requests join the turn that is being taken.
                 if eventLoop.inEventLoop {

@@ -1,4 +1,5 @@
 internal import Flags
+internal import Markup
 
 extension DrillWords {
     /// A number with separators: `1,000`, in Spanish as in Mexico.
@@ -92,13 +93,7 @@ extension DrillWords {
             "Sunday Monday Tuesday Wednesday Thursday Friday Saturday",
             "domingo lunes martes miércoles jueves viernes sábado"
         ).split(separator: " ")
-        let months = self.either(
-            "January February March April May June "
-                + "July August September October November December",
-            "enero febrero marzo abril mayo junio "
-                + "julio agosto septiembre octubre noviembre diciembre"
-        ).split(separator: " ")
-        let names = (weekdays[Int(weekday)], months[Int(month) - 1])
+        let names = (weekdays[Int(weekday)], self.language.monthName(Int(month)))
         return self.either(
             "\(names.0) \(day) \(names.1) \(year)",
             "\(names.0) \(day) de \(names.1) de \(year)"
