@@ -204,13 +204,20 @@ let package = Package(
             ],
             swiftSettings: memorySafe
         ),
+        .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
+        .target(
+            name: "PanelAssets",
+            dependencies: ["BanderaTLS", "CZlib"],
+            resources: [.embedInCode("Files")],
+            swiftSettings: memorySafe
+        ),
         .target(
             name: "Panel",
             dependencies: [
                 "BanderaClientProtocol", "BanderaReleases", "BanderaTLS", "BanderaWire", "Flags",
-                "Gateway", "Markup", "Service",
+                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Markup", "PanelAssets",
+                "Service", "Sheets", "TimeZones",
             ],
-            resources: [.embedInCode("Assets")],
             swiftSettings: memorySafe
         ),
         .target(

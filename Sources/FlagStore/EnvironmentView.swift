@@ -21,6 +21,12 @@ package struct EnvironmentView: Sendable, EvaluationScope {
     /// How many flags there are, with those that are archived.
     package var flagCount: Int { self.stored.count }
 
+    /// How many flags are not archived.
+    package var unarchivedCount: Int { self.stored.values.count { !$0.compiled.flag.isArchived } }
+
+    /// All flags, archived ones too, in no order: quicker than `flags` for a search.
+    package var unsortedFlags: some Sequence<FlagStore.StoredFlag> { self.stored.values }
+
     /// The first `limit` segments whose keys come after one, sorted by key.
     package func segments(after key: String? = nil, limit: Int = .max) -> [Segment] {
         var found: [Segment] = []

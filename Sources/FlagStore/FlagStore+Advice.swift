@@ -20,16 +20,21 @@ extension FlagStore {
             return words + ", which the operators of the cluster have"
         }
         guard own.isHuman, question.organization == authority.organization,
-            let members = self.tenants[question.organization]?.members
+            self.tenants[question.organization] != nil
         else { return words }
+        let names = self.members(who: question).joined(separator: ", ")
+        return words + (names.isEmpty ? ", which no member has" : ": ask \(names)")
+    }
+
+    /// The names of a few members who have a right, sorted.
+    package func members(who question: AccessQuestion) -> [String] {
+        guard let members = self.tenants[question.organization]?.members else { return [] }
         var names: [String] = []
         for member in members.values where names.count < Self.helpersMax {
             if member.authority.role(in: question.environment).permits(question.action) {
                 names.append(member.name)
             }
         }
-        return words
-            + (names.isEmpty
-                ? ", which no member has" : ": ask \(names.sorted().joined(separator: ", "))")
+        return names.sorted()
     }
 }

@@ -1,5 +1,5 @@
 internal import BanderaReleases
-internal import Flags
+package import Flags
 internal import HashTreeCollections
 
 /// Changes of what users get that others must approve first.
@@ -45,6 +45,14 @@ extension FlagStore {
                 + "every change of what users get: propose it, such as with 'bandera flag update "
                 + "--propose', and let others approve it"
         )
+    }
+
+    /// Applies a command as if it were approved: for dry runs on a copy of the state.
+    package mutating func applyAsApproved(_ command: Command, stamp: CommandStamp) -> Applied {
+        let guarded = self.guardedCount
+        self.guardedCount = 0
+        defer { self.guardedCount += guarded }
+        return self.apply(command, stamp: stamp)
     }
 
     /// How many must approve a change of what users get.

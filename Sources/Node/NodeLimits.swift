@@ -58,8 +58,8 @@ enum NodeLimits {
     static let followedAnswersPerOrganizationMax = 200
     static let followInterval = TimeAmount.milliseconds(50)
     static let followTimeout = TimeAmount.seconds(2)
-    /// Organizations that a page of the panel offers.
-    static let organizationsShownMax = 50
+    /// How long the panel waits for one call.
+    static let panelCallTimeout = TimeAmount.seconds(10)
     /// How long something long rests between two of its parts, so that the loop reads its sockets.
     static let turnPause = TimeAmount.microseconds(20)
     /// Watches whose right is checked before other calls are served.

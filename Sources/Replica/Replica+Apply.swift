@@ -60,6 +60,13 @@ extension Replica {
         let applied = self.store.apply(request.command, stamp: stamp)
         if case .cluster = request.command { self.followFormat() }
         if let change = applied.change { self.changes.append(change) }
+        if case .recordUsage = request.command {
+            for case .alert(let alert) in applied.effects {
+                self.changedOrganizations.insert(alert.environment.organization)
+            }
+        } else if !applied.effects.isEmpty {
+            self.changedOrganizations.insert(request.command.organization)
+        }
         self.unrecorded.append(AppliedRecord(revision: revision, applied: applied))
         guard command.origin == self.configuration.local.id,
             command.incarnation == self.configuration.incarnation

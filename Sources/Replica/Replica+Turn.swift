@@ -112,6 +112,8 @@ extension Replica {
             changes: self.changes,
             isReplaced: self.isReplaced
         )
+        turn.publication?.organizations = self.changedOrganizations
+        self.changedOrganizations = []
         self.isReplaced = false
         self.changes.removeAll(keepingCapacity: true)
     }

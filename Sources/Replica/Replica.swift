@@ -79,6 +79,7 @@ package struct Replica {
     /// Gathered for the turn's answer.
     var replies: [Reply] = []
     var changes: [Change] = []
+    var changedOrganizations: Set<String> = []
     var nextVitals: Tick
     var lastTick = Tick(0)
     /// Memory for the messages inside log entries; shared by copies of this value, so a replica

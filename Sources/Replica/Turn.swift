@@ -65,6 +65,8 @@ package struct Publication: Sendable {
     /// Whether a snapshot took the state's place: what changed since the last publication is not
     /// known, and every watch starts again.
     package var isReplaced: Bool
+    /// The organizations in which anything but usage has changed.
+    package var organizations: Set<String> = []
 
     package init(store: FlagStore, changes: [Change], isReplaced: Bool = false) {
         self.store = store

@@ -8,9 +8,7 @@ internal import Replica
 /// A change: tried on a copy of the state, or handed to the leader.
 extension WriteRequest: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<WriteResponse> {
-        try self.command.checkOrigin()
-        try self.command.checkNames()
-        try self.checkFormat(context.store.cluster.format)
+        try self.checkCommand(at: context.store.cluster.format)
         if case .cluster(let command) = self.command,
             case .revokeCertificates(let certificates, let terms) = command.kind
         {
@@ -55,15 +53,7 @@ extension WriteRequest: ServedRequest {
     func checkedAnswer(
         in context: ServiceContext
     ) throws(Status) -> AnswerSource<WriteResponse> {
-        do throws(FlagsError) {
-            try self.command.checkPatterns()
-        } catch {
-            throw Status(
-                code: .invalidArgument,
-                message: error.message,
-                detail: ErrorDetail(reason: Refusal.Code.invalid.rawValue)
-            )
-        }
+        try self.checkPatterns()
         guard !self.isDryRun else { return .state(try self.preview(in: context)) }
         do throws(Refusal) {
             try context.store.checkWriteQuota(
@@ -87,16 +77,7 @@ extension WriteRequest: ServedRequest {
     /// Applies the write to a copy of the state, which costs nothing, and says what it changed.
     private func preview(in context: ServiceContext) throws(Status) -> WriteResponse {
         var copy = context.store
-        let stamp = CommandStamp(
-            revision: Revision(copy.applied.rawValue + 1),
-            time: context.now,
-            actor: context.caller.actor,
-            authority: context.caller.authority,
-            token: context.caller.token,
-            reason: self.reason,
-            basedOn: self.basedOn,
-            isProposal: self.isProposal
-        )
+        let stamp = self.stamp(after: copy, by: context.caller, at: context.now)
         let applied = copy.apply(self.command, stamp: stamp)
         if case .refused(let refusal) = applied.outcome {
             throw Status(refusal, to: context.caller.authority, in: context.store)
@@ -128,6 +109,36 @@ extension Command {
 }
 
 extension WriteRequest {
+    /// Refuses commands that no caller may send, or not at this format level.
+    func checkCommand(at format: UInt32) throws(Status) {
+        try self.command.checkOrigin()
+        try self.command.checkNames()
+        try self.checkFormat(format)
+    }
+
+    /// Refuses regular expressions that do not compile.
+    func checkPatterns() throws(Status) {
+        do throws(FlagsError) {
+            try self.command.checkPatterns()
+        } catch {
+            throw Status(Refusal(code: .invalid, message: error.message))
+        }
+    }
+
+    /// The stamp that the write would get as the next entry of the log.
+    func stamp(after store: FlagStore, by caller: Caller, at now: Timestamp) -> CommandStamp {
+        CommandStamp(
+            revision: Revision(store.applied.rawValue + 1),
+            time: now,
+            actor: caller.actor,
+            authority: caller.authority,
+            token: caller.token,
+            reason: self.reason,
+            basedOn: self.basedOn,
+            isProposal: self.isProposal
+        )
+    }
+
     /// Refuses what nodes of an earlier release would pass over.
     package func checkFormat(_ format: UInt32) throws(Status) {
         guard self.format > format else { return }
@@ -142,7 +153,7 @@ extension WriteRequest {
 
 extension WritePreview {
     /// What an effect changes for people; `nil` for what is only counted.
-    fileprivate init?(_ effect: Effect) {
+    init?(_ effect: Effect) {
         switch effect {
         case .flag(let row):
             self.init(

@@ -18,6 +18,9 @@ public struct TimeZoneRules: Equatable, Sendable {
         let offset: Int64
     }
 
+    /// Where the operating system keeps a file for each zone.
+    package static let systemFolder = "/usr/share/zoneinfo"
+
     /// Clocks that show UTC.
     public static let utc = TimeZoneRules(name: "UTC", changes: [], first: 0, rule: nil)
 

@@ -119,12 +119,15 @@ enum TargetTable {
                 "NIOHTTP2", "Service",
             ])
         ),
+        TargetRow(2, "CZlib", []),
+        TargetRow(4, "PanelAssets", ["BanderaTLS", "CZlib"]),
         TargetRow(
             4,
             "Panel",
             [
                 "BanderaClientProtocol", "BanderaReleases", "BanderaTLS", "BanderaWire", "Flags",
-                "Gateway", "Markup", "Service",
+                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Markup", "PanelAssets",
+                "Service", "Sheets", "TimeZones",
             ]
         ),
         TargetRow(
@@ -135,7 +138,7 @@ enum TargetTable {
                 "BanderaReleases", "Drills", "OpenID", "WebClient",
                 "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire", "Flags",
                 "FlagStore", "Ledger", "Logging", "Metrics", "PeerProtocol", "Raft", "RaftStorage",
-                "Markup", "Panel", "Replica", "Service", "ServiceLifecycle",
+                "Markup", "Panel", "Replica", "Service", "ServiceLifecycle", "TimeZones",
             ])
         ),
         TargetRow(

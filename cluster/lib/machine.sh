@@ -14,6 +14,7 @@ missing_packages() {
     has_library protobuf libprotobuf-dev
     /usr/bin/python3 -c "import google.protobuf" 2>/dev/null || echo python3-protobuf
     has_library sqlite3 libsqlite3-dev
+    has_library zlib zlib1g-dev
     [[ -e /usr/share/zoneinfo/UTC ]] || echo tzdata
 }
 

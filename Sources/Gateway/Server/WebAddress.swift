@@ -36,22 +36,23 @@ package struct WebAddress: Hashable, Sendable {
         }
         // `/flags/` is meant as `/flags`.
         if path.last == "" { path.removeLast() }
-        var query: [Parameter] = []
-        if let mark {
-            for pair in target[target.index(after: mark)...].utf8.split(
-                separator: UInt8(ascii: "&")
-            ) {
-                let equals = pair.firstIndex(of: UInt8(ascii: "=")) ?? pair.endIndex
-                let value =
-                    equals < pair.endIndex ? pair[pair.index(after: equals)...] : pair[equals...]
-                guard let name = Self.decode(Substring(pair[..<equals]), plusIsSpace: true),
-                    let value = Self.decode(Substring(value), plusIsSpace: true)
-                else { return nil }
-                query.append(Parameter(name: name, value: value))
-            }
-        }
+        guard let query = Self.parameters(mark.map { Substring(bytes[$0...].dropFirst()) } ?? "")
+        else { return nil }
         self.path = path
         self.query = query
+    }
+
+    /// Reads a query, or the body of a form; `nil` if it is not encoded correctly.
+    package static func parameters(_ text: Substring) -> [Parameter]? {
+        var parameters: [Parameter] = []
+        for pair in text.utf8.split(separator: UInt8(ascii: "&")) {
+            let equals = pair.firstIndex(of: UInt8(ascii: "=")) ?? pair.endIndex
+            guard let name = Self.decode(Substring(pair[..<equals]), plusIsSpace: true),
+                let value = Self.decode(Substring(pair[equals...].dropFirst()), plusIsSpace: true)
+            else { return nil }
+            parameters.append(Parameter(name: name, value: value))
+        }
+        return parameters
     }
 
     /// The first value of a parameter; `nil` when there is none.

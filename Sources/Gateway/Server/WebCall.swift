@@ -19,8 +19,6 @@ package final class WebCall: ServiceCall {
     package var headers: [WebResponse.Field] = []
     /// The right that the address has in it.
     package var ticket: (text: String, purpose: Ticket.Purpose)?
-    /// What a browser shows of somebody who has signed in.
-    package var session: String?
     package let deadline: NIODeadline
 
     /// That of the token in hexadecimal; `nil` without one.
@@ -44,7 +42,6 @@ package final class WebCall: ServiceCall {
     }
 
     package var credentials: Credentials {
-        if let session { return Credentials(session: session) }
         if let ticket { return Credentials(ticket: ticket) }
         return Credentials(tokenHash: self.tokenHash)
     }

@@ -193,5 +193,5 @@ extension MethodCall {
     }
 
     /// The organization that the request names, as the caller wrote it; may be empty.
-    fileprivate var namedOrganization: String { self.question(own: .platform).organization }
+    var namedOrganization: String { self.question(own: .platform).organization }
 }

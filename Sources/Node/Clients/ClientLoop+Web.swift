@@ -131,6 +131,7 @@ extension ClientLoop: GatewayService {
 
     func cancelled(_ call: WebCall) {
         self.stopFollowing(call)
+        self.endPanelJob(of: call)
         self.abandon(call)
     }
 

@@ -58,6 +58,8 @@ final class ClientLoop: TransportService {
     /// Answers that clients of HTTP follow, by their calls.
     var followed: [ObjectIdentifier: FollowedAnswer] = [:]
     var isFollowing = false
+    /// Requests that the panel works on, by their calls.
+    var panelJobs: [ObjectIdentifier: PanelJob] = [:]
     /// Whether the watch hub gets a turn by itself.
     var isTurnScheduled = false
     /// Where the consensus loop leaves its news.
@@ -129,6 +131,8 @@ final class ClientLoop: TransportService {
             loop.sendWatchesElsewhere()
             if loop.index == 0, loop.surroundings.usage.isPressing { loop.postUsage() }
         }
+        // Usage, clocks and the health of nodes change without a write.
+        self.repeats(every: NodeLimits.followTimeout) { $0.updatePages(of: nil) }
         // The nodes of a cluster that was started at once report at different times.
         let jitter = Int64.random(in: 0..<NodeLimits.usageInterval.nanoseconds)
         if self.index == 0 {
@@ -192,6 +196,7 @@ final class ClientLoop: TransportService {
         if let publication = delivery.publication {
             self.hub.now = self.now
             self.hub.adopt(publication)
+            self.updatePages(of: publication.organizations)
             // The answers of this turn go out before the fan-out, which may take long.
             if publication.changes.contains(where: \.isUrgent) {
                 self.sendUrgent()
@@ -206,7 +211,7 @@ final class ClientLoop: TransportService {
 
     /// Asks to be woken for publications exactly while somebody here waits for them.
     func updateWatching() {
-        let isWatching = self.hub.count > 0 || !self.followed.isEmpty
+        let isWatching = self.hub.count > 0 || !self.followed.isEmpty || !self.panelJobs.isEmpty
         guard isWatching != self.isWatching else { return }
         self.isWatching = isWatching
         self.port?.setWatching(isWatching)

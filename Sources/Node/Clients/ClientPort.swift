@@ -74,6 +74,7 @@ extension ClientDelivery {
                 self.publication = publication
             } else {
                 self.publication?.store = publication.store
+                self.publication?.organizations.formUnion(publication.organizations)
                 if publication.isReplaced {
                     self.publication?.isReplaced = true
                     self.publication?.changes = []

@@ -5,7 +5,7 @@ internal import TimeZones
 
 /// The time zones in which dates are read and shown.
 enum OrganizationTime {
-    private static let folder = "/usr/share/zoneinfo"
+    private static let folder = TimeZoneRules.systemFolder
 
     /// The time zone of the organization that a command is about.
     ///

@@ -1,0 +1,137 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import NIOCore
+internal import Panel
+internal import Service
+internal import TimeZones
+
+/// Connects the task of one panel request with the client loop that received it.
+struct PanelBridge: PanelBackend {
+    private let bound: NIOLoopBound<(loop: ClientLoop, web: WebCall)>
+    private let surroundings: ClientLoop.Surroundings
+
+    init(_ loop: ClientLoop, _ web: WebCall) {
+        self.bound = NIOLoopBound((loop, web), eventLoop: loop.eventLoop)
+        self.surroundings = loop.surroundings
+    }
+
+    private func onLoop<Found: Sendable>(
+        _ act: @escaping @Sendable (ClientLoop, WebCall) -> Found
+    ) async -> Found {
+        await withCheckedContinuation { continuation in
+            self.bound.eventLoop.execute {
+                continuation.resume(returning: act(self.bound.value.loop, self.bound.value.web))
+            }
+        }
+    }
+
+    var access: AccessPolicy { self.surroundings.access }
+
+    func state() async -> PanelState {
+        await self.onLoop { loop, _ in
+            loop.collect()
+            return PanelState(store: loop.store, now: loop.now, isBehind: loop.isBehind)
+        }
+    }
+
+    func admit(_ caller: Caller, isLive: Bool) async throws(Status) {
+        let share = ClientLoop.PanelShare(
+            organization: caller.authority.organization,
+            isLive: isLive
+        )
+        guard await self.onLoop({ $0.admit($1, to: share) }) else {
+            throw Status(
+                code: .unavailable,
+                message: "this organization has too many pages open on this node; try again",
+                detail: ErrorDetail(reason: "OVERLOADED")
+            )
+        }
+    }
+
+    func authorize(_ call: MethodCall, by caller: Caller, in store: FlagStore) throws(Status) {
+        let (usage, format) = (self.surroundings.usage, store.cluster.format)
+        do {
+            try self.access.check(caller, makes: call, in: store)
+        } catch {
+            usage.denied(
+                caller.counted(
+                    type(of: call.request).method.rawValue,
+                    of: call.namedOrganization,
+                    at: format
+                )
+            )
+            throw error
+        }
+        if let read = caller.read(by: call, at: format) { usage.read(read) }
+    }
+
+    func call(
+        _ method: ClientMethod,
+        _ request: [UInt8],
+        as credentials: Credentials
+    ) async throws(Status) -> [UInt8] {
+        guard !Task.isCancelled else { throw Status(code: .cancelled) }
+        let asked = try MethodCall(reading: request, of: method.rawValue)
+        return try await withCheckedContinuation { (continuation: PanelCall.Continuation) in
+            self.bound.eventLoop.execute {
+                let loop = self.bound.value.loop
+                loop.collect()
+                loop.dispatch(
+                    PanelCall(credentials, on: loop, continuation),
+                    method: method.rawValue
+                ) { _ throws(Status) in
+                    (asked, request)
+                } watch: { _ throws(Status) in
+                    preconditionFailure("the panel opens no watches")
+                }
+            }
+        }.get()
+    }
+
+    func changes(of organization: String) async -> AsyncStream<Void> {
+        let (stream, changes) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+        changes.yield()
+        await self.onLoop { loop, web in
+            loop.panelJobs[ObjectIdentifier(web)]?.live = (organization, changes)
+            loop.updateWatching()
+        }
+        return stream
+    }
+
+    func send(event: String, _ data: Value) async -> Bool {
+        let bytes = Self.event(event, data)
+        return await self.onLoop { _, web in
+            if !web.isWatching { web.beginStream(ServerSentEvent.headers) }
+            guard web.isWritable else { return false }
+            web.send(bytes)
+            return true
+        }
+    }
+
+    func timeZone(named name: String) -> TimeZoneRules? { SystemTimeZones.named(name) }
+
+    /// Sends the response; a stream gets it as the event `end`.
+    func finish(with response: WebResponse) async {
+        await self.onLoop { loop, web in
+            loop.endPanelJob(of: web)
+            guard web.isWatching else { return web.respond(response) }
+            let html = String(decoding: response.body, as: UTF8.self)
+            web.send(
+                Self.event(
+                    "end",
+                    .document(["status": .whole(response.status), "html": .string(html)])
+                )
+            )
+            web.endStream()
+        }
+    }
+
+    private static func event(_ name: String, _ data: Value) -> ByteBuffer {
+        var bytes: [UInt8] = []
+        ServerSentEvent.write(id: nil, name: name, to: &bytes) { $0.value(data) }
+        return ByteBuffer(bytes: bytes)
+    }
+}

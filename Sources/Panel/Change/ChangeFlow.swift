@@ -1,0 +1,91 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// The steps of every change: merge, dry run, review, commit.
+///
+/// The node keeps nothing between two steps. The review carries the form and a fingerprint of the
+/// difference, and the commit happens only if the same form still gives the same difference.
+struct ChangeFlow: PanelView {
+    let context: PanelContext
+
+    func response() async -> WebResponse {
+        guard self.context.request.verb == "POST" else {
+            return .redirect(to: PanelAddress.link([self.environment.organization]))
+        }
+        let step: ChangeStep
+        do {
+            step = try await self.step(PanelForm(self.context.request))
+        } catch {
+            step = ChangeOutcome(context: self.context).failure(error)
+        }
+        return PanelFrame(context: self.context).response(
+            title: step.title,
+            step.html(in: self.context),
+            status: step.status
+        )
+    }
+
+    private func step(_ form: PanelForm) async throws -> ChangeStep {
+        guard let action = PanelActions.all.first(where: { [$0.name] == self.context.address.rest })
+        else { throw Status(code: .notFound) }
+        if let advice = self.whoMay(action.right) {
+            return ChangeOutcome(context: self.context).forbidden(advice)
+        }
+        let change: PanelChange
+        do {
+            change = try await action.init(context: self.context).change(form)
+        } catch let conflict as MergeConflict {
+            return ConflictView(context: self.context, conflict: conflict).step(form)
+        }
+        guard !change.isImmediate else { return await self.commit(change, change.writes, form) }
+        let run = try DryRun(change.writes, in: self.context)
+        let review = ChangeReview(self.context, change, run, form)
+        guard form.has("_seen"), !run.writes.isEmpty else { return review.step() }
+        if let objection = review.objection { return review.step(objection: objection) }
+        return await self.commit(change, run.writes, form)
+    }
+
+    private func commit(
+        _ change: PanelChange,
+        _ writes: [WriteRequest],
+        _ form: PanelForm
+    ) async -> ChangeStep {
+        let outcome = ChangeOutcome(context: self.context)
+        let commit = ChangeCommit(context: self.context, reason: form["_reason"])
+        let result = await commit.send(writes, together: change.isUnordered)
+        if let failure = result.failure {
+            return outcome.failure(failure, saved: result.count, of: writes.count)
+        }
+        return writes.contains(where: \.isProposal)
+            ? outcome.proposed : outcome.saved(change, at: result.revision)
+    }
+}
+
+/// What one step shows: in a dialog, or as a page in a browser without JavaScript.
+struct ChangeStep {
+    let title: String
+    var status = 200
+    let contents: HTML
+
+    func html(in context: PanelContext) -> HTML {
+        let tag: HTML = context.wantsFragment ? "h2" : "h1"
+        return """
+            <section class="step"><\(tag) id="review-title" tabindex="-1">\(self.title)</\(tag)>
+            \(self.contents)</section>
+            """
+    }
+}
+
+extension PanelView {
+    /// Leaves a step of a change.
+    func backButton(_ label: String) -> HTML {
+        let home = self.context.may(open: .flags) ? self.link(.flags) : PanelAddress.home
+        return self.context.wantsFragment
+            ? "<button class=\"button\" type=\"button\" commandfor=\"review\" command=\"close\">\(label)</button>"
+            : "<a class=\"button\" href=\"\(home)\">\(label)</a>"
+    }
+}

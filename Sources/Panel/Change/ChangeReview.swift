@@ -1,0 +1,89 @@
+internal import BanderaClientProtocol
+internal import BanderaTLS
+internal import FlagStore
+internal import Flags
+internal import Markup
+
+/// Shows what a change would do, and asks for the reason and the confirmation.
+struct ChangeReview: PanelView {
+    let context: PanelContext
+    private let change: PanelChange
+    private let run: DryRun
+    private let form: PanelForm
+    private let difference: HTML
+
+    init(_ context: PanelContext, _ change: PanelChange, _ run: DryRun, _ form: PanelForm) {
+        self.context = context
+        self.change = change
+        self.run = run
+        self.form = form
+        self.difference = change.summary ?? DifferenceView(context: context).html(run.previews)
+    }
+
+    /// Identifies what the reader has seen.
+    private var fingerprint: String {
+        SHA256.hex(
+            Array("\(self.run.needsApproval) \(self.run.writes.count) \(self.difference.text)".utf8)
+        )
+    }
+
+    /// Why the submitted review does not confirm the change; `nil` if it does.
+    var objection: String? {
+        guard self.form["_seen"] == self.fingerprint else {
+            return self.say(
+                "Nothing was saved: the difference has changed since you saw it. Check it again.",
+                "No se guardó nada: la diferencia cambió desde que la viste. Revísala de nuevo."
+            )
+        }
+        guard let name = self.change.confirmation, self.form["_typed"] != name else { return nil }
+        return self.prompt(name)
+    }
+
+    func step(objection: String = "") -> ChangeStep {
+        let back = self.backButton(self.say("Back", "Volver"))
+        guard !self.run.writes.isEmpty || self.change.summary != nil else {
+            let text = self.say("This would change nothing.", "Esto no cambiaría nada.")
+            return ChangeStep(
+                title: self.change.title,
+                contents: "<div data-effect><p>\(text)</p></div><div class=\"acts\">\(back)</div>"
+            )
+        }
+        let verb =
+            self.run.needsApproval
+            ? self.here("Request approval", "Solicitar aprobación") : self.change.verb
+        let button: HTML =
+            "<button class=\"button \(self.change.isDestructive ? "stop" : "go")\">\(verb)</button>"
+        let reason = self.say("Reason, for the history", "Motivo, para el historial")
+        return ChangeStep(
+            title: self.change.title,
+            status: objection.isEmpty ? 200 : 409,
+            contents: """
+                <form method="post" action="\(self.context.address.link)">
+                \(self.form.carried)\(HTML.hidden([("_seen", self.fingerprint)]))
+                \(if: !objection.isEmpty, .notice(.warn, "\(objection)"))
+                <div data-effect>\(self.difference)
+                \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")
+                \(each: self.run.warnings, { .notice(.warn, "<span lang=\"en\">\($0)</span>") })</div>
+                \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
+                \(HTML.field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
+                \(if: self.run.needsApproval, self.approvalNotice)
+                <progress hidden aria-label="\(self.say("Saving", "Guardando"))"></progress>
+                <div class="acts">\(back)\(if: !self.run.writes.isEmpty, button)</div></form>
+                """
+        )
+    }
+
+    private func prompt(_ name: String) -> String {
+        self.say("Type \(name) to confirm", "Escribe \(name) para confirmar")
+    }
+
+    private var approvalNotice: HTML {
+        .notice(
+            .people,
+            self.tell(
+                "<b>This change requires approval</b> by another release manager or administrator. It takes effect after that.",
+                "<b>Este cambio requiere la aprobación</b> de otro release manager o administrador. Se aplica después."
+            )
+        )
+    }
+}

@@ -1,0 +1,77 @@
+internal import BanderaClientProtocol
+internal import Flags
+internal import Markup
+
+/// The difference between two states of objects, in words.
+struct DifferenceView: PanelView {
+    /// One field that differs.
+    struct Row {
+        let label: String
+        let removed: [String]
+        let added: [String]
+
+        var html: HTML {
+            let hasBoth = !self.removed.isEmpty && !self.added.isEmpty
+            return """
+                \(each: self.removed, { "<del>\($0)</del> " })\(if: hasBoth, "\(icon: .right) ")\
+                \(each: self.added, { "<ins>\($0)</ins> " })
+                """
+        }
+    }
+
+    let context: PanelContext
+
+    /// Fields that the cluster sets by itself, or that are secret.
+    private static let unsaid: Set = [
+        "revision", "created_revision", "created_at", "created_by", "updated_at", "updated_by",
+        "revoked_at", "release", "recorded_start", "recorded_end", "salt", "sha256", "organization",
+    ]
+    /// Objects that only accompany the change of another one.
+    private static let sideEffects: Set = ["release", "alert", "proposal"]
+
+    /// The fields in which two documents differ; null stands for an object that does not exist.
+    func rows(_ before: Value, _ after: Value) -> [Row] {
+        let words = FieldWords(context: self.context)
+        let (old, new) = (before.fields, after.fields)
+        return Set(old.keys).union(new.keys).subtracting(Self.unsaid).sorted().flatMap {
+            name -> [Row] in
+            let (was, now) = (old[name] ?? .null, new[name] ?? .null)
+            guard was != now, name != "archived" || before != .null else { return [] }
+            if name == "branding" || name == "quotas" { return self.rows(was, now) }
+            let (removed, added) = words.difference(name, was, now)
+            return removed.isEmpty && added.isEmpty
+                ? [] : [Row(label: words.label(name), removed: removed, added: added)]
+        }
+    }
+
+    /// A line for each field, as a history shows them.
+    func lines(_ before: Value, _ after: Value) -> HTML {
+        "\(each: self.rows(before, after), { "<p class=\"diff\">\($0.label) \($0.html)</p>" })"
+    }
+
+    /// The list of a review.
+    func html(_ previews: [WritePreview]) -> HTML {
+        let all = previews.filter { !Self.sideEffects.contains($0.kind) }
+        var items: [HTML]
+        if all.count == 1, let only = all.first, only.before != .null, only.after != .null {
+            items = self.rows(only.before, only.after).map {
+                "<li><b>\($0.label)</b>\($0.html)</li>"
+            }
+        } else {
+            items = all.prefix(PanelLimits.differencesMax).map {
+                "<li><b>\($0.subject)</b>\(self.lines($0.before, $0.after))</li>"
+            }
+        }
+        if all.count > PanelLimits.differencesMax {
+            items.append("<li>\(self.more(all.count - PanelLimits.differencesMax))</li>")
+        }
+        return "\(if: !items.isEmpty, "<ul class=\"deltas\">\(items)</ul>")"
+    }
+}
+
+extension PanelView {
+    /// The end of a list that was cut.
+    func more(_ number: Int) -> String {
+        self.say("and \(self.format.whole(number)) more", "y \(self.format.whole(number)) más")
+    }
+}

@@ -1,0 +1,57 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Service
+
+/// What writes would do, found by applying them to a copy of the state.
+struct DryRun {
+    /// The state after all writes, as if they were approved.
+    private(set) var store: FlagStore
+    /// One for each object that changes.
+    private(set) var previews: [WritePreview] = []
+    private(set) var warnings: [String] = []
+    /// The writes that change something; those that need approval are proposals.
+    private(set) var writes: [WriteRequest] = []
+    private var positions: [[String]: Int] = [:]
+
+    var needsApproval: Bool { self.writes.contains(where: \.isProposal) }
+
+    /// Throws what the cluster would answer to the first write that it rejects.
+    init(_ writes: [WriteRequest], in context: PanelContext) throws {
+        self.store = context.store
+        for var write in writes {
+            try Task.checkCancellation()
+            // The limits of the wire protocol apply to forms, too.
+            _ = try WriteRequest.decode(write.encode())
+            let trial = try write.rehearse(on: &self.store, by: context.caller, at: context.now)
+            guard !trial.previews.isEmpty else { continue }
+            write.isProposal = trial.needsApproval
+            self.writes.append(write)
+            if self.warnings.count < PanelLimits.differencesMax {
+                self.warnings += trial.warnings.filter { !self.warnings.contains($0) }
+            }
+            for preview in trial.previews where !self.add(preview) && write.isProposal {
+                // Approving the first proposal would make the second one outdated.
+                throw InputError(
+                    context.say(
+                        "This environment requires approvals: propose one change of \(preview.subject) at a time.",
+                        "Este entorno requiere aprobaciones: propón un solo cambio de \(preview.subject) a la vez."
+                    )
+                )
+            }
+        }
+    }
+
+    /// Returns whether this is the first change of its object.
+    private mutating func add(_ preview: WritePreview) -> Bool {
+        let key = [preview.kind, preview.subject]
+        if let position = self.positions[key] {
+            self.previews[position].after = preview.after
+            return false
+        }
+        self.positions[key] = self.previews.count
+        self.previews.append(preview)
+        return true
+    }
+}

@@ -1,0 +1,57 @@
+internal import BanderaClientProtocol
+internal import Flags
+internal import Markup
+
+/// Turns a form into writes; `ChangeFlow` reviews and commits them.
+protocol PanelAction: PanelView {
+    /// The last part of its address, `…/do/NAME`.
+    static var name: String { get }
+    /// The least right that it needs; the service layer checks each write again.
+    static var right: AccessAction { get }
+
+    init(context: PanelContext)
+
+    /// What the form asks for, given the current state.
+    ///
+    /// Runs for the review and again for the commit, and must not change anything itself.
+    func change(_ form: PanelForm) async throws -> PanelChange
+}
+
+/// Writes that a person asks for, and the words of their review.
+struct PanelChange {
+    /// The heading of the review: "Turn off new_search".
+    var title: String
+    /// The last button: "Turn off in production".
+    var verb: String
+    /// In order; `basedOn` is the revision of the object that the action has read.
+    var writes: [WriteRequest]
+    /// What else will happen, in a sentence.
+    var effect = ""
+    /// Replaces the list of differences; it may contain further inputs.
+    var summary: HTML?
+    /// The page to open afterwards, given the last revision; `nil` stays on the page.
+    var destination: ((Revision) -> String)?
+    /// Shown once after the commit, such as the secret of a token.
+    var result: HTML?
+    /// A button that takes the change back, given its revision.
+    var undo: ((Revision) -> HTML)?
+    /// A name that must be typed to confirm.
+    var confirmation: String?
+    /// Whether it takes something away: the last button is red.
+    var isDestructive = false
+    /// Whether it grants access or deletes for good, and so needs a recent sign-in.
+    var isSensitive = false
+    /// Whether its form is confirmation enough, so that there is no review.
+    var isImmediate = false
+    /// Whether the order of the writes does not matter, so that they are sent together.
+    var isUnordered = false
+    /// New texts for the `data-words` elements of an editor: their kind, and the text.
+    var sentences: [(String, String)] = []
+}
+
+extension PanelView {
+    /// A verb with the environment: "Save in production".
+    func here(_ english: String, _ spanish: String) -> String {
+        self.say("\(english) in ", "\(spanish) en ") + self.environment.environment
+    }
+}

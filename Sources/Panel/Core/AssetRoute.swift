@@ -1,0 +1,33 @@
+package import Gateway
+internal import PanelAssets
+
+/// Serves the shared files at addresses that change with them, so that browsers can keep them.
+package enum AssetRoute {
+    /// No organization can have this name.
+    private static let folder = "_assets"
+    private static let prefix = PanelAddress.link([Self.folder, PanelAssets.version]) + "/"
+
+    /// The address of a file.
+    static func link(_ name: String) -> String { self.prefix + name }
+
+    /// The file that a request asks for; `nil` if it asks for something else.
+    package static func response(for request: WebRequest) -> WebResponse? {
+        let path = request.address.path.dropFirst(PanelAddress.root.count)
+        guard request.verb == "GET", path.count == 3, path.first == self.folder,
+            let name = path.last,
+            let file = PanelAssets.files[name] ?? PanelBrand.sheet(named: name)
+        else { return nil }
+        // During an upgrade, pages of another release ask for their files.
+        let isCurrent = path.dropFirst().first == PanelAssets.version
+        var response = WebResponse(
+            status: 200,
+            headers: [
+                ("content-type", file.type), ("x-content-type-options", "nosniff"),
+                ("cache-control", "public, max-age=" + (isCurrent ? "31536000, immutable" : "60")),
+            ],
+            body: file.body
+        )
+        response.compress(for: request) { _ in file.compressed }
+        return response
+    }
+}

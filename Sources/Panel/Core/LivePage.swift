@@ -1,0 +1,46 @@
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+internal import Service
+
+/// Keeps an open page current: renders it after each change, and sends it if it differs.
+///
+/// Each round checks the session and the right again, so the stream ends with them.
+struct LivePage {
+    let type: any PanelPage.Type
+    let first: PanelContext
+
+    /// Runs until the browser leaves, or the page can no longer be shown.
+    func run() async -> WebResponse {
+        let (backend, address) = (self.first.backend, self.first.address)
+        var shown = ""
+        for await _ in await backend.changes(of: address.environment.organization) {
+            let start = ContinuousClock.now
+            do {
+                let context = try await PanelContext(self.first.request, at: address, backend)
+                try backend.access.check(
+                    context.caller,
+                    makes: address.section.method(in: address.environment)
+                )
+                let page = try await self.type.init(context)
+                let html = await PanelFrame(context: context).liveParts(of: page).text
+                let update = Value.document([
+                    "revision": .string(context.format.revision(context.store.applied)),
+                    "html": html.isSame(as: shown) ? .null : .string(html),
+                ])
+                if await backend.send(event: "update", update) { shown = html }
+            } catch {
+                let status = PanelFailure(error, language: self.first.format.language).status
+                    .httpStatus
+                // An overloaded node gets another round.
+                guard status == 503 else { return WebResponse(status: status) }
+            }
+            try? await Task.sleep(
+                for: min(.seconds(2), (.now - start) * PanelLimits.liveRestFactor)
+            )
+        }
+        return WebResponse(status: 503)
+    }
+}

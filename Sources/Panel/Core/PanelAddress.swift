@@ -1,0 +1,49 @@
+internal import Flags
+internal import Gateway
+
+/// An address of the panel: `/panel/ORGANIZATION/ENVIRONMENT/SECTION/…`.
+package struct PanelAddress: Hashable, Sendable {
+    /// Where all addresses of the panel begin.
+    package static let root = ["panel"]
+    static let home = Self.link([])
+    static let signIn = Self.link(["sign-in"])
+    /// Stands for the organization or the environment while there is none.
+    static let none = "_"
+
+    let environment: EnvironmentID
+    let section: PanelSection
+    /// The parts of the path after the section, such as the key of a flag.
+    let rest: [String]
+
+    init(_ environment: EnvironmentID, _ section: PanelSection = .overview, _ rest: [String] = []) {
+        self.environment = environment
+        self.section = section
+        self.rest = rest
+    }
+
+    /// Reads the parts of a path after the root; `nil` if they name no section.
+    init?(path: [String]) {
+        guard path.count >= 2, let section = PanelSection(rawValue: path.dropFirst(2).first ?? "")
+        else { return nil }
+        let environment = EnvironmentID(organization: path[0], environment: path[1])
+        self.init(environment, section, Array(path.dropFirst(3)))
+    }
+
+    var link: String {
+        let place = [self.environment.organization, self.environment.environment]
+        return Self.link(
+            place + (self.section == .overview ? [] : [self.section.rawValue]) + self.rest
+        )
+    }
+
+    /// The link with those parameters that have a value.
+    func link(_ query: [(String, String)]) -> String {
+        let given = query.filter { !$0.1.isEmpty }
+        return given.isEmpty ? self.link : "\(self.link)?\(WebAddress.encode(query: given))"
+    }
+
+    /// A link to any path below the root.
+    static func link(_ parts: [String]) -> String {
+        "/" + (self.root + parts).map(WebAddress.encode).joined(separator: "/")
+    }
+}

@@ -1,0 +1,70 @@
+package import BanderaClientProtocol
+package import BanderaWire
+package import FlagStore
+package import Flags
+package import Service
+package import TimeZones
+
+/// What the panel needs from a node to answer one request.
+package protocol PanelBackend: Sendable {
+    /// Decides who a caller is, and what they may do.
+    var access: AccessPolicy { get }
+
+    /// The state that the node has applied.
+    func state() async -> PanelState
+
+    /// Counts the request against the limit of its caller's organization.
+    func admit(_ caller: Caller, isLive: Bool) async throws(Status)
+
+    /// Checks the right to a method without calling it, and counts that for the audit log.
+    func authorize(_ call: MethodCall, by caller: Caller, in store: FlagStore) throws(Status)
+
+    /// Calls a method of the service layer with a packed request, and returns the packed answer.
+    func call(
+        _ method: ClientMethod,
+        _ request: [UInt8],
+        as credentials: Credentials
+    ) async throws(Status) -> [UInt8]
+
+    /// Has an element after each change of an organization, and every few seconds.
+    func changes(of organization: String) async -> AsyncStream<Void>
+
+    /// Sends a server-sent event; the first one turns the response into a stream.
+    ///
+    /// - Returns: `false` if the event was dropped, because the client does not keep up.
+    @discardableResult
+    func send(event: String, _ data: Value) async -> Bool
+
+    /// A time zone by its IANA name; `nil` if the machine has no such zone.
+    func timeZone(named name: String) -> TimeZoneRules?
+}
+
+/// A node's state at one moment.
+package struct PanelState: Sendable {
+    let store: FlagStore
+    /// The cluster's time.
+    let now: Timestamp
+    /// Whether the node is cut off from the cluster, or behind it.
+    let isBehind: Bool
+
+    package init(store: FlagStore, now: Timestamp, isBehind: Bool) {
+        self.store = store
+        self.now = now
+        self.isBehind = isBehind
+    }
+}
+
+extension PanelBackend {
+    /// Calls a method of the service layer.
+    func ask<Request: MethodRequest>(
+        _ request: Request,
+        as credentials: Credentials
+    ) async throws(Status) -> Request.Answer {
+        let answer = try await self.call(Request.method, request.encode(), as: credentials)
+        do throws(WireError) {
+            return try Request.Answer.decode(answer)
+        } catch {
+            throw Status(code: .internal, message: "the answer cannot be read: \(error)")
+        }
+    }
+}

@@ -1,0 +1,80 @@
+internal import BanderaWire
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// Wrong input, explained in the reader's language.
+struct InputError: Error {
+    let message: String
+
+    let code: StatusCode
+
+    init(_ message: String, code: StatusCode = .invalidArgument) {
+        self.message = message
+        self.code = code
+    }
+}
+
+/// Why a page or a change failed, for the reader.
+struct PanelFailure {
+    let status: Status
+    private let language: Language
+    /// Messages of the service layer are in English.
+    private let isTranslated: Bool
+
+    init(_ error: any Error, language: Language) {
+        self.language = language
+        self.isTranslated = error is InputError
+        self.status =
+            switch error {
+            case let status as Status: status
+            case let error as InputError: Status(code: error.code, message: error.message)
+            case let error as FlagsError: Status(code: .invalidArgument, message: error.message)
+            case let error as WireError: Status(code: .invalidArgument, message: error.message)
+            default: Status(code: .internal, message: "\(error)")
+            }
+    }
+
+    var title: String {
+        let say = self.language.either
+        return switch self.status.code {
+        case .permissionDenied, .unauthenticated:
+            say("You do not have permission", "No tienes permiso")
+        case .notFound, .unimplemented: say("Not found", "No se encontró")
+        case .invalidArgument, .outOfRange: say("Check your input", "Revisa los datos")
+        case .alreadyExists: say("This name is taken", "Este nombre ya existe")
+        case .aborted: say("Somebody else changed it first", "Alguien más lo cambió antes")
+        case .failedPrecondition: say("Not possible in this state", "No es posible en este estado")
+        case .resourceExhausted: say("A limit was reached", "Se alcanzó un límite")
+        case .unavailable, .deadlineExceeded:
+            say("The cluster did not answer", "El clúster no respondió")
+        default: say("The request failed", "La solicitud falló")
+        }
+    }
+
+    /// The cause.
+    var detail: HTML {
+        let message = self.status.message
+        return self.isTranslated
+            ? "\(message)"
+            : "<span lang=\"en\">\(message.prefix(1).uppercased() + message.dropFirst())</span>"
+    }
+
+    /// What stands in place of a page.
+    var contents: HTML {
+        """
+        <div class="empty"><h1>\(self.title)</h1><p>\(self.detail)</p>
+        <p class="acts"><a class="button" href="\(PanelAddress.home)">\
+        \(self.language.either("Go to the start page", "Ir al inicio"))</a></p></div>
+        """
+    }
+
+    /// A page without navigation, for a reader who has no access to the address.
+    func page(theme: String) -> WebResponse {
+        let document = PanelDocument(language: self.language, title: self.title, theme: theme)
+        return .page(
+            document.html("<main id=\"main\">\(self.contents)</main>", class: "bare"),
+            status: self.status.httpStatus
+        )
+    }
+}

@@ -1,0 +1,85 @@
+internal import BanderaClientProtocol
+internal import Flags
+internal import Markup
+
+/// The parts of the panel, by their names in addresses.
+enum PanelSection: String, CaseIterable, Sendable {
+    case overview = ""
+    case flags, releases, alerts, plans, companies, segments, playground, analytics, cluster
+    case report, people, audit, branding, organizations, settings, search, emergency
+    case newFlag = "new-flag"
+    /// Takes forms: see `PanelActions`.
+    case action = "do"
+
+    /// The entries of the navigation.
+    static let navigation: [Self] = [
+        .overview, .flags, .releases, .alerts, .plans, .companies, .segments, .playground,
+        .analytics, .cluster, .report, .people, .audit, .branding, .organizations,
+    ]
+
+    /// The page at the rest of a path; `nil` if there is none.
+    func page(at rest: [String]) -> (any PanelPage.Type)? {
+        switch (self, rest.count) {
+        // Releasing.
+
+        // Monitoring.
+
+        // Administration.
+
+        // People.
+
+        default: nil
+        }
+    }
+
+    /// The method whose right a visit needs, and as which the audit log counts it.
+    func method(in id: EnvironmentID) -> MethodCall {
+        let organization = id.organization == PanelAddress.none ? "" : id.organization
+        return switch self {
+        case .overview, .report: .overview(OverviewRequest(organization: organization))
+        case .flags, .newFlag, .playground, .emergency:
+            .listFlags(ListFlagsRequest(environment: id))
+        case .releases, .alerts: .releases(ReleasesRequest(environment: id))
+        case .segments: .segments(SegmentsRequest(environment: id))
+        case .analytics: .metrics(MetricsRequest(environment: id))
+        case .plans, .companies, .branding, .organizations:
+            .tenancy(TenancyRequest(organization: organization))
+        case .people: .tenancy(TenancyRequest(organization: organization, wantsAccess: true))
+        case .audit: .audit(AuditRequest(organization: organization, environment: id.environment))
+        case .cluster: .status(StatusRequest())
+        case .settings, .search, .action: .whoAmI(WhoAmIRequest())
+        }
+    }
+
+    /// Whether the section can only be shown in an environment that exists.
+    var needsEnvironment: Bool {
+        ![.organizations, .cluster, .settings, .search, .action].contains(self)
+    }
+
+    /// The icon and the name.
+    func label(in language: Language) -> (icon: PanelIcon, name: String) {
+        let say = language.either
+        return switch self {
+        case .overview: (.home, say("Overview", "Resumen"))
+        case .flags: (.flag, "Flags")
+        case .releases: (.steps, say("Releases", "Lanzamientos"))
+        case .alerts: (.bolt, say("Alerts", "Alertas"))
+        case .plans: (.grid, say("Plans", "Planes"))
+        case .companies: (.firm, say("Companies", "Empresas"))
+        case .segments: (.sets, say("Segments", "Segmentos"))
+        case .playground: (.person, say("Playground", "Simulador"))
+        case .analytics: (.chart, say("Analytics", "Analítica"))
+        case .cluster: (.nodes, say("Cluster", "Clúster"))
+        case .report: (.page, say("Report", "Informe"))
+        case .people: (.people, say("People", "Personas"))
+        case .audit: (.log, say("Audit log", "Auditoría"))
+        case .branding: (.drop, say("Branding", "Marca"))
+        case .organizations: (.globe, say("Organizations", "Organizaciones"))
+        case .settings: (.edit, say("Settings", "Ajustes"))
+        case .search: (.search, say("Search", "Buscar"))
+        case .emergency: (.undo, say("Emergency rollback", "Rollback de emergencia"))
+        case .newFlag: (.plus, say("New flag", "Nuevo flag"))
+        case .action: (.check, say("Review", "Revisión"))
+        }
+    }
+}

@@ -1,0 +1,129 @@
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+package import Gateway
+internal import Markup
+internal import PanelAssets
+internal import Service
+
+/// Answers one request below `/panel`.
+package struct PanelSite: Sendable {
+    private let request: WebRequest
+    private let backend: any PanelBackend
+    private let visit: PanelVisit
+
+    package init(_ request: WebRequest, backend: any PanelBackend) {
+        self.request = request
+        self.backend = backend
+        self.visit = PanelVisit(request)
+    }
+
+    /// The response; if events were sent before, it is the last of them.
+    package func response() async -> WebResponse {
+        var response: WebResponse
+        do {
+            response = try await self.route()
+        } catch {
+            let failure = PanelFailure(error, language: self.visit.language())
+            response =
+                failure.status.code == .unauthenticated
+                ? SignInRoute.redirect(from: self.request) : failure.page(theme: self.visit.theme)
+        }
+        response.headers += self.visit.headers
+        // Answers to forms can contain secrets, which their compressed length could reveal.
+        if self.request.verb == "GET", !self.isLive {
+            response.compress(for: self.request) { Gzip.compress($0, level: 4) }
+        }
+        return response
+    }
+
+    private var isLive: Bool {
+        self.request.verb == "GET" && self.request.header("accept") == ServerSentEvent.type
+    }
+
+    private func route() async throws -> WebResponse {
+        let path = Array(self.request.address.path.dropFirst(PanelAddress.root.count))
+        guard self.request.verb == "GET" || PanelVisit.isOwn(self.request) else {
+            throw Status(
+                code: .permissionDenied,
+                message: "this form was sent by another site",
+                detail: ErrorDetail(reason: "FOREIGN_FORM")
+            )
+        }
+        let signIn = SignInRoute(request: self.request, visit: self.visit, backend: self.backend)
+        if let response = try await signIn.response(at: path) { return response }
+        guard path.count >= 2 else {
+            return .redirect(to: try await self.home(of: path.first).link)
+        }
+        guard let address = PanelAddress(path: path) else { throw Status(code: .notFound) }
+        let context = try await PanelContext(self.request, at: address, self.backend)
+        try await self.backend.admit(context.caller, isLive: self.isLive)
+        if address.section == .action { return await ChangeFlow(context: context).response() }
+        do {
+            return try await self.page(context)
+        } catch {
+            let failure = PanelFailure(error, language: context.format.language)
+            return PanelFrame(context: context).response(
+                title: failure.title,
+                failure.contents,
+                status: failure.status.httpStatus
+            )
+        }
+    }
+
+    private func page(_ context: PanelContext) async throws -> WebResponse {
+        let address = context.address
+        guard self.request.verb == "GET" else { throw Status.notAllowed(["GET"]) }
+        guard let type = address.section.page(at: address.rest) else {
+            throw Status(code: .notFound)
+        }
+        try self.backend.authorize(
+            address.section.method(in: address.environment),
+            by: context.caller,
+            in: context.store
+        )
+        if self.isLive { return await LivePage(type: type, first: context).run() }
+        let page = try await type.init(context)
+        let name = context.parameter("download")
+        guard !name.isEmpty else { return await PanelFrame(context: context).response(page) }
+        guard let file = try await page.download(name) else { throw Status(code: .notFound) }
+        return file
+    }
+
+    /// The first page of an organization: the named one, the caller's, or that of the host.
+    private func home(of named: String?) async throws(Status) -> PanelAddress {
+        let state = await self.backend.state()
+        let store = state.store
+        let authority = try self.backend.access.caller(
+            with: self.visit.credentials,
+            in: store,
+            now: state.now
+        ).authority
+        var organization = named ?? authority.organization
+        if organization.isEmpty {
+            let first =
+                PanelBrand.organization(hosting: self.request, in: store)
+                ?? store.organizations.first
+            organization = first?.id ?? PanelAddress.none
+        }
+        let all = store.environments(of: organization).map(\.id).filter {
+            authority.permits(.readFlags, in: $0)
+        }
+        guard let first = all.first(where: \.isProduction) ?? all.first else {
+            return PanelAddress(
+                EnvironmentID(organization: organization, environment: PanelAddress.none),
+                .organizations
+            )
+        }
+        return PanelAddress(first, authority.environment.isEmpty ? .overview : .flags)
+    }
+}
+
+extension EnvironmentID {
+    /// Whether the name marks a production environment: `production`, `prod`, `eu-prod`.
+    var isProduction: Bool {
+        let words = self.environment.split(separator: "-")
+        return words.contains { ["production", "prod", "produccion"].contains($0) }
+            && !words.contains { ["pre", "non"].contains($0) }
+    }
+}

@@ -1,0 +1,42 @@
+/// A search for words, without regard to letter case or Spanish accents.
+struct TextSearch {
+    private let words: [[UInt8]]
+
+    init(_ text: String) {
+        var folded: [UInt8] = []
+        Self.fold(text, into: &folded)
+        self.words = folded.split { $0 <= 0x20 }.prefix(PanelLimits.searchWordsMax).map(Array.init)
+    }
+
+    var isEmpty: Bool { self.words.isEmpty }
+
+    /// Whether each word is part of one of the texts.
+    func matches(_ texts: @autoclosure () -> [String]) -> Bool {
+        guard !self.isEmpty else { return true }
+        var all: [UInt8] = []
+        all.reserveCapacity(128)
+        for text in texts() {
+            Self.fold(text, into: &all)
+            all.append(0x20)
+        }
+        return self.words.allSatisfy { word in
+            all.indices.contains { all[$0] == word[0] && all[$0...].starts(with: word) }
+        }
+    }
+
+    /// The letters of U+00E0 to U+00FF without their accents.
+    private static let plain = Array("aaaaaaaceeeeiiiidnooooo/ouuuuyty".utf8)
+
+    private static func fold(_ text: String, into bytes: inout [UInt8]) {
+        for scalar in text.unicodeScalars {
+            switch scalar.value {
+            case 0x41...0x5A: bytes.append(UInt8(scalar.value) | 0x20)
+            case ..<0x80: bytes.append(UInt8(scalar.value))
+            case 0xC0...0xFF: bytes.append(self.plain[Int(scalar.value & 0x1F)])
+            // Combining accents.
+            case 0x300...0x36F: continue
+            default: bytes.append(contentsOf: scalar.properties.lowercaseMapping.utf8)
+            }
+        }
+    }
+}

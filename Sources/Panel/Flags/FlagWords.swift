@@ -1,0 +1,156 @@
+internal import Flags
+internal import Markup
+
+/// The parts of a flag, in words.
+struct FlagWords: PanelView {
+    let context: PanelContext
+
+    func name(_ status: FlagStatus) -> String {
+        switch status {
+        case .draft: self.say("Draft", "Borrador")
+        case .active: self.say("Active", "Activo")
+        case .paused: self.say("Paused", "En pausa")
+        case .completed: self.say("Completed", "Terminado")
+        case .rolledBack: self.say("Rolled back", "Revertido")
+        }
+    }
+
+    static func icon(_ flag: Flag) -> PanelIcon {
+        if flag.isArchived { return .archived }
+        if flag.release != nil, flag.status == .active { return .release }
+        return PanelIcon(rawValue: flag.status.rawValue) ?? .flag
+    }
+
+    func stateName(_ flag: Flag) -> String {
+        flag.isArchived ? self.say("Archived", "Archivado") : self.name(flag.status)
+    }
+
+    /// The state with its icon.
+    func state(_ flag: Flag) -> HTML {
+        let icon = Self.icon(flag)
+        return "<span class=\"state \(icon.rawValue)\">\(icon: icon)\(self.stateName(flag))</span>"
+    }
+
+    /// The key of a flag, as a link to its page.
+    func anchor(_ key: FlagKey) -> HTML {
+        "<a href=\"\(self.link(.flags, key.rawValue))\">\(key.rawValue)</a>"
+    }
+
+    /// The name of a variation; its square is full unless it is the off variation.
+    static func variation(_ name: String, of flag: Flag) -> HTML {
+        "<span class=\"var\(if: name != flag.offVariation, " on")\">\(name)</span>"
+    }
+
+    func percent(_ rollout: RolloutPercentage) -> String {
+        self.format.percent(rollout.share, digits: 3)
+    }
+
+    /// One text for each list of an audience that restricts it.
+    func audience(_ audience: Audience) -> [String] {
+        [audience.plans, audience.companies, audience.roles, audience.regions].filter {
+            !$0.isEmpty
+        }.map { self.some($0) }
+    }
+
+    /// `a, b and 3 more`.
+    func some(_ items: [String], max: Int = 3) -> String {
+        let first = items.prefix(max).joined(separator: ", ")
+        return items.count > max ? "\(first) \(self.more(items.count - max))" : first
+    }
+
+    func name(_ level: OverrideLevel) -> String {
+        switch level {
+        case .platform: self.say("Platform", "Plataforma")
+        case .organization: self.say("Organization", "Organización")
+        case .plan: "Plan"
+        case .company: self.say("Company", "Empresa")
+        case .user: self.say("User", "Usuario")
+        }
+    }
+
+    func override(_ override: Override) -> String {
+        let place = "\(self.name(override.level)) \(override.subject)".trimmed
+        return "\(place): \(override.variation)"
+            + (override.isLocked ? self.say(", locked", ", bloqueada") : "")
+    }
+
+    func prerequisite(_ other: Prerequisite) -> String {
+        let variations = other.variations.joined(separator: self.say(" or ", " o "))
+        return "\(other.flag) \(self.say("must serve", "debe dar")) \(variations)"
+    }
+
+    func shares(_ weights: [WeightedVariation]) -> String {
+        weights.map {
+            "\($0.variation) \(self.format.percent(Double($0.weight) / Double(WeightedVariation.total), digits: 3))"
+        }
+        .joined(separator: ", ")
+    }
+
+    func serve(_ serve: Serve) -> String {
+        switch serve {
+        case .variation(let name): name
+        case .split(let split): self.shares(split.weights)
+        }
+    }
+
+    func rule(_ rule: Rule) -> String {
+        "\(self.clauses(rule.clauses)): \(self.serve(rule.serve))"
+            + (rule.description.isEmpty ? "" : " (\(rule.description))")
+    }
+
+    /// Conditions that must all hold, as a sentence.
+    func clauses(_ clauses: [Clause]) -> String {
+        clauses.isEmpty
+            ? self.say("Everybody", "Todos")
+            : clauses.map(self.clause).joined(separator: self.say(" and ", " y "))
+    }
+
+    func clause(_ clause: Clause) -> String {
+        let subject =
+            clause.comparison == .segment ? self.say("the user", "el usuario") : clause.attribute
+        let values = self.some(clause.values.map(ValueText.text), max: PanelLimits.differencesMax)
+        return
+            "\(subject) \(self.comparison(clause.comparison, isNegated: clause.isNegated)) \(values)"
+            .trimmed
+            + (clause.ignoresCase
+                ? self.say(" (any letter case)", " (sin distinguir mayúsculas)") : "")
+    }
+
+    func comparison(_ comparison: ClauseOperator, isNegated: Bool) -> String {
+        let (english, spanish) =
+            Self.comparisons[comparison] ?? ("is \(comparison)", "es \(comparison)")
+        guard isNegated else { return self.say(english, spanish) }
+        return self.say(
+            Self.negations[comparison] ?? "is not\(english.dropFirst(2))",
+            "no \(spanish)"
+        )
+    }
+
+    private static let comparisons: [ClauseOperator: (String, String)] = [
+        .isIn: ("is", "es"), .startsWith: ("starts with", "empieza con"),
+        .endsWith: ("ends with", "termina con"),
+        .contains: ("contains", "contiene"), .matches: ("matches", "coincide con"),
+        .numberEqual: ("is equal to", "es igual a"), .numberLess: ("is below", "es menor que"),
+        .numberLessOrEqual: ("is at most", "es como máximo"),
+        .numberGreater: ("is above", "es mayor que"),
+        .numberGreaterOrEqual: ("is at least", "es al menos"),
+        .before: ("is before", "es anterior a"),
+        .after: ("is after", "es posterior a"), .versionEqual: ("is version", "es la versión"),
+        .versionLess: ("is below version", "es menor que la versión"),
+        .versionLessOrEqual: ("is at most version", "es como máximo la versión"),
+        .versionGreater: ("is above version", "es mayor que la versión"),
+        .versionGreaterOrEqual: ("is at least version", "es al menos la versión"),
+        .inNetwork: ("is in the network", "está en la red"), .exists: ("is set", "tiene valor"),
+        .segment: ("is in the segment", "está en el segmento"),
+    ]
+
+    private static let negations: [ClauseOperator: String] = [
+        .startsWith: "does not start with", .endsWith: "does not end with",
+        .contains: "does not contain", .matches: "does not match",
+    ]
+}
+
+extension RolloutPercentage {
+    /// From 0 to 1.
+    var share: Double { Double(self.thousandths) / Double(WeightedVariation.total) }
+}

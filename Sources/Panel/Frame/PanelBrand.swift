@@ -1,0 +1,53 @@
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+internal import PanelAssets
+
+/// How an organization's pages look.
+struct PanelBrand {
+    private let organization: Organization?
+
+    init(_ organization: Organization?) { self.organization = organization }
+
+    /// The organization whose own host a request names.
+    static func organization(hosting request: WebRequest, in store: FlagStore) -> Organization? {
+        let host = (request.header("host") ?? "").prefix { $0 != ":" }.lowercased()
+        return host.isEmpty ? nil : store.organizations.first { $0.branding.host == host }
+    }
+
+    /// The name in the titles of pages.
+    var name: String { "Panel 365" }
+
+    /// The contents of `.brand`.
+    var mark: HTML { "\(icon: .mark)<span>\(self.name)</span>" }
+
+    /// The sources of `img-src` in the Content-Security-Policy.
+    var imageSources: String { "'self'" }
+
+    /// Elements of `head`: the colour has a stylesheet of its own, as inline styles are forbidden.
+    var head: HTML {
+        let colour = self.organization?.branding.primaryColor.dropFirst() ?? ""
+        let sheet = AssetRoute.link("brand-\(colour.lowercased()).css")
+        return """
+            <link rel="icon" href="\(AssetRoute.link("mark.svg"))">
+            \(if: Self.isColour(colour), "<link rel=\"stylesheet\" href=\"\(sheet)\">")
+            """
+    }
+
+    /// The stylesheet of a colour; `nil` for the name of another file.
+    static func sheet(named name: String) -> PanelAssets.File? {
+        let colour = name.dropFirst("brand-".count).prefix(6)
+        guard self.isColour(colour), name == "brand-\(colour).css" else { return nil }
+        return PanelAssets.File(PanelAssets.stylesheet, Array(":root{--brand:#\(colour)}".utf8))
+    }
+
+    private static func isColour(_ digits: Substring) -> Bool {
+        digits.utf8.count == 6 && digits.allSatisfy { $0.isASCII && $0.isHexDigit }
+    }
+}
+
+extension Organization {
+    /// The name, or else the id.
+    var title: String { self.name.isEmpty ? self.id : self.name }
+}

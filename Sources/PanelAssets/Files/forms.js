@@ -1,0 +1,115 @@
+// Shows the steps of a change in a dialog. Without this module, each step is a page.
+import { $, $$, complain, dialog, fields, on, parse, say } from './dom.js'
+import { show } from './live.js'
+
+/** The form that began the change. @type {HTMLFormElement | undefined} */
+let origin
+
+/**
+ * Posts a form, and returns the next step.
+ * @param {HTMLFormElement} form
+ * @param {HTMLElement | null} button
+ */
+async function post(form, button) {
+  const body = $('[type=file]', form) ? new FormData(form) : fields(form)
+  if (button instanceof HTMLButtonElement && button.name) body.append(button.name, button.value)
+  const address = button?.getAttribute('formaction') ?? form.getAttribute('action') ?? ''
+  const response = await fetch(address, { method: 'POST', body, redirect: 'manual', headers: { 'Bandera-Fragment': '1' } })
+  if ([0, 401].includes(response.status)) throw 'signedOut'
+  if (response.status === 413) throw 'tooLarge'
+  const isStream = response.headers.get('content-type') === 'text/event-stream'
+  const step = $('.step, .empty', parse(await (isStream ? follow(response, form) : response.text())))
+  if (!step) throw 'unanswered'
+  return step
+}
+
+/** Shows the progress of many writes. @type {(response: Response, form: Element) => Promise<string>} */
+async function follow(response, form) {
+  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader()
+  const bar = $('progress', form)
+  let rest = ''
+  for (let part; (part = (await reader?.read())?.value);) {
+    const events = (rest + part).split('\n\n')
+    rest = events.pop() ?? ''
+    for (const event of events) {
+      const data = JSON.parse(event.slice(event.indexOf('data:') + 5))
+      if (event.startsWith('event: end')) return data.html
+      bar?.removeAttribute('hidden')
+      bar?.setAttribute('value', data)
+    }
+  }
+  return ''
+}
+
+/** @param {HTMLElement} step */
+function advance(step) {
+  const done = $('[data-done]', step)
+  if (done) {
+    origin?.reset()
+    for (const open of document.querySelectorAll('dialog')) open.close()
+  }
+  if (!done || done.hasAttribute('data-stay')) {
+    const review = dialog('review')
+    review.replaceChildren(step)
+    if (!review.open) review.showModal()
+    return ($('[name=_typed], [name=_reason]:not([type=hidden])', step) ?? $('h2', step))?.focus({ preventScroll: true })
+  }
+  const next = $('[data-next]', step)?.getAttribute('href')
+  if (!next || next === location.pathname) return say(done)
+  sessionStorage.setItem('said', done.outerHTML)
+  location.assign(next)
+}
+
+on('submit', 'form[method=post][action*="/do/"]', async (/** @type {HTMLFormElement} */ form, /** @type {SubmitEvent} */ event) => {
+  event.preventDefault()
+  if (document.body.classList.contains('busy')) return
+  if (!form.closest('#review')) origin = form
+  document.body.classList.add('busy')
+  try {
+    advance(await post(form, event.submitter))
+  } catch (reason) {
+    complain(typeof reason === 'string' ? reason : 'unanswered')
+  } finally {
+    document.body.classList.remove('busy')
+  }
+})
+
+on('close', 'dialog', (/** @type {HTMLDialogElement} */ closed) => {
+  if (closed.open) return
+  // A result can contain a secret.
+  if (closed.id === 'review') closed.replaceChildren()
+  $('[data-message]', closed)?.remove()
+  closed.querySelector('form')?.reset()
+})
+
+// An editor shows the effect of its draft in the element that `data-preview` names.
+let draft = 0
+on('input', 'form[data-edit]', (/** @type {HTMLFormElement} */ form) => {
+  form.dataset.dirty = ''
+  const target = document.getElementById(form.dataset.preview ?? '')
+  clearTimeout(draft)
+  const own = (draft = setTimeout(async () => {
+    const step = target && (await post(form, null).catch(() => null))
+    if (!step || own !== draft || !form.hasAttribute('data-dirty')) return
+    target.dataset.previewed = ''
+    target.replaceChildren($('[data-effect]', step) ?? '')
+    form.dispatchEvent(new Event('panel:preview', { bubbles: true }))
+  }, 150))
+})
+
+on('reset', 'form', (form) => {
+  delete form.dataset.dirty
+  document.getElementById(form.dataset.preview ?? '')?.removeAttribute('data-previewed')
+  setTimeout(show)
+})
+
+// A field in a closed section cannot show what is wrong with it.
+document.addEventListener('invalid', ({ target }) => {
+  for (const section of $$('details')) if (target instanceof Node && section.contains(target)) section.setAttribute('open', '')
+}, true)
+
+addEventListener('beforeunload', (event) => $('[data-dirty]') && event.preventDefault())
+
+const said = sessionStorage.getItem('said')
+sessionStorage.removeItem('said')
+if (said) say(parse(said))

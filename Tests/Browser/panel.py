@@ -1,0 +1,75 @@
+"""A person with a browser, and an organization to work in."""
+
+import os
+from pathlib import Path
+
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import expect
+
+from cluster import HOME, Organization, new_name
+
+SHOTS = Path(os.environ.get("BANDERA_SHOTS", HOME / "shots"))
+
+# A formula, quotes and markup, for every text that a tenant controls.
+AWKWARD = "=1+1 \"'></textarea><img src=x data-injected> &amp;"
+
+
+class Tenant(Organization):
+    def member(self, name, role):
+        """Creates a member, and returns the secret of their token."""
+        self.operator.change("PUT", f"{self.path}/members/{name}", {"role": role})
+        token = {"id": new_name(), "role": role, "member": name}
+        return self.operator.change("POST", f"{self.path}/tokens", token)["secret"]
+
+    def flag(self, key):
+        answer = self.operator.get(f"{self.flags}/{key}", params={"linearizable": "true"}).json()
+        return answer.get("flag", answer)
+
+
+class Reader:
+    def __init__(self, browser, organization, token, web, options):
+        defaults = {"viewport": {"width": 1440, "height": 900}, "locale": "en-US", "timezone_id": "UTC"}
+        context = browser.new_context(base_url=web, **(defaults | options))
+        context.set_default_timeout(15_000)
+        self.has_script = options.get("java_script_enabled", True)
+        self.root = f"/panel/{organization}/production"
+        self.errors = []
+        self.page = context.new_page()
+        self.page.on("pageerror", lambda error: self.errors.append(str(error)))
+        self.page.on("console", lambda line: "Content Security" in line.text and self.errors.append(line.text))
+        self.main = self.page.locator("main")
+        self.review = self.page.locator(".step")
+        if token:
+            response = context.request.post("/panel/sign-in", form={"token": token}, max_redirects=0)
+            assert response.status == 303, response.text()
+
+    def open(self, path=""):
+        """Opens a page of the environment, and waits until it is live."""
+        response = self.page.goto(f"{self.root}/{path}".rstrip("/"))
+        assert response.status == 200, self.main.inner_text()
+        if self.has_script:
+            self.page.wait_for_selector("body.connected")
+        return self
+
+    def press(self, name):
+        """Presses the last visible button with this name: that of a dialog, if one is open."""
+        self.page.get_by_role("button", name=name).last.click()
+
+    def confirm(self, reason="", typed=None):
+        """Confirms the review, and waits until the change is saved."""
+        if typed:
+            self.review.locator("[name=_typed]").fill(typed)
+        self.review.locator("[name=_reason]:visible").fill(reason)
+        self.review.locator(".acts button").last.click()
+        expect(self.review.filter(has_not=self.page.locator("[data-done]"))).to_have_count(0)
+        expect(self.page.locator("[data-done]").last).to_be_visible()
+
+    def check(self, name):
+        """Writes a screenshot, and checks accessibility, width, and that no text became markup."""
+        is_dialog = self.page.locator("dialog[open]").count() > 0
+        self.page.screenshot(path=SHOTS / f"{name}.png", full_page=not is_dialog, caret="initial")
+        violations = Axe().run(self.page).response["violations"]
+        found = [(one["id"], node["html"]) for one in violations for node in one["nodes"]]
+        assert not found, f"{name}: {found}"
+        assert self.page.locator("[data-injected]").count() == 0, name
+        assert self.page.evaluate("document.documentElement.scrollWidth <= innerWidth"), f"{name} is too wide"
