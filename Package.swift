@@ -441,7 +441,10 @@ let package = Package(
         ),
         .testTarget(
             name: "PanelTests",
-            dependencies: ["BanderaClientProtocol", "Flags", "Gateway", "Markup", "Panel"],
+            dependencies: [
+                "BanderaClientProtocol", "FlagStore", "Flags", "Gateway", "Markup", "Panel",
+                "WireTestKit",
+            ],
             swiftSettings: strict
         ),
         .testTarget(

@@ -28,7 +28,9 @@ struct AttributeColumn: Sendable {
         guard case .string(let text) = value else { return value }
         throw SheetProblem(
             "'\(text.prefix(40))' is a text, and other rows have numbers: correct or empty the cell, "
-                + "or read the column as text"
+                + "or read the column as text",
+            spanish: "'\(text.prefix(40))' es texto y otras filas tienen números: corrige o "
+                + "vacía la celda, o importa la columna como texto"
         )
     }
 

@@ -18,6 +18,16 @@ package struct CompanySheet: Sendable {
     package private(set) var entries: [Entry] = []
     /// What is wrong with the others.
     package private(set) var problems: [SheetProblem] = []
+    private let source: (sheet: Sheet, uses: [CompanyColumn], decimalSign: DecimalSign?)
+
+    private static let noRows = SheetProblem(
+        "there are no rows below the header",
+        spanish: "no hay filas debajo del encabezado"
+    )
+    private static let unmatchedColumns = SheetProblem(
+        "import one column as the ID, and at most one each as name, plan and region",
+        spanish: "importa una columna como ID y como máximo una como nombre, plan y región"
+    )
 
     /// The columns that are fields of a company.
     package static let columns = [
@@ -67,18 +77,38 @@ package struct CompanySheet: Sendable {
         decimalSign: DecimalSign? = nil
     ) throws(SheetProblem) {
         let sheet = try Sheet(bytes, columns: Self.columns)
-        guard !sheet.rows.isEmpty else { throw SheetProblem("there are no rows below the header") }
+        guard !sheet.rows.isEmpty else { throw Self.noRows }
         for name in ignored + texts
         where !sheet.headings.contains(where: { Self.isSame($0.text, name) }) {
-            throw SheetProblem("no column is named '\(name)'")
+            throw SheetProblem(
+                "no column is named '\(name)'",
+                spanish: "ninguna columna se llama '\(name)'"
+            )
         }
-        let headings = sheet.headings.map { heading in
-            ignored.contains { Self.isSame(heading.text, $0) }
-                ? Sheet.Heading(text: "", column: nil) : heading
+        let uses = sheet.headings.map { heading -> CompanyColumn in
+            if ignored.contains(where: { Self.isSame(heading.text, $0) }) { return .ignored }
+            let isText = heading.column == nil && texts.contains { Self.isSame(heading.text, $0) }
+            return isText ? .text : CompanyColumn(heading)
         }
-        let columns = headings.enumerated().map { index, heading in
-            texts.contains { Self.isSame(heading.text, $0) }
-                ? .text : AttributeColumn(sheet.rows.map { $0.cells[index] })
+        self.init(sheet, uses: uses, decimalSign: decimalSign)
+    }
+
+    /// Reads a table; `uses` has an element for each of its headings.
+    package init(_ sheet: Sheet, uses: [CompanyColumn], decimalSign: DecimalSign?) {
+        self.source = (sheet, uses, decimalSign)
+        let fields = uses.filter(\.isField)
+        guard !sheet.rows.isEmpty, fields.contains(.id), Set(fields).count == fields.count else {
+            self.problems = [sheet.rows.isEmpty ? Self.noRows : Self.unmatchedColumns]
+            return
+        }
+        let headings = zip(sheet.headings, uses).map { heading, use in
+            Sheet.Heading(
+                text: use == .ignored ? "" : heading.text,
+                column: use.isField ? use.rawValue : nil
+            )
+        }
+        let columns = uses.enumerated().map { index, use in
+            use == .attribute ? AttributeColumn(sheet.rows.map { $0.cells[index] }) : .text
         }
         self.attributes = headings.filter { $0.column == nil && !$0.text.isEmpty }.map(\.text)
         var rows: [String: Int] = [:]
@@ -89,12 +119,29 @@ package struct CompanySheet: Sendable {
             }
             reader.finish(isLast: row == sheet.rows.last)
             if !reader.id.isEmpty, let first = rows.updateValue(row.number, forKey: reader.id) {
-                reader.messages.append("company '\(reader.id)' is in row \(first), too")
+                reader.report(
+                    "company '\(reader.id)' is in row \(first), too",
+                    spanish: "la empresa '\(reader.id)' también está en la fila \(first)"
+                )
             }
-            self.problems += reader.messages.map { SheetProblem($0, row: row.number) }
-            guard reader.messages.isEmpty else { continue }
+            self.problems += reader.problems.map { $0.at(row: row.number) }
+            guard reader.problems.isEmpty else { continue }
             self.entries.append(Entry(row: row.number, id: reader.id, changes: reader.changes))
         }
+    }
+
+    /// Adapts plans, and the names and types of attributes, to those of an organization.
+    package mutating func resolve(plans: [Plan], companies: some Collection<Company>) {
+        let texts = self.texts(of: companies)
+        if !texts.isEmpty {
+            let (sheet, uses, decimalSign) = self.source
+            let adapted = zip(sheet.headings, uses).map {
+                $1 == .attribute && texts.contains($0.text) ? .text : $1
+            }
+            self = CompanySheet(sheet, uses: adapted, decimalSign: decimalSign)
+        }
+        self.resolve(plans: plans)
+        self.resolve(attributesOf: companies)
     }
 
     /// The attributes that are texts in `companies`, though the file may have only numbers for them.
@@ -147,77 +194,25 @@ package struct CompanySheet: Sendable {
             } else {
                 let known = (similar.isEmpty ? plans : similar).map(\.id).sorted().prefix(20)
                     .joined(separator: ", ")
-                let message =
+                let (message, spanish) =
                     if !similar.isEmpty {
-                        "plan '\(name)' can be any of \(known): write the ID"
+                        (
+                            "plan '\(name)' can be any of \(known): write the ID",
+                            "el plan '\(name)' puede ser \(known): escribe el ID"
+                        )
                     } else if known.isEmpty {
-                        "plan '\(name)' does not exist: create it first"
+                        (
+                            "plan '\(name)' does not exist: create it first",
+                            "el plan '\(name)' no existe: créalo primero"
+                        )
                     } else {
-                        "plan '\(name)' does not exist: expected \(known)"
+                        (
+                            "plan '\(name)' does not exist: expected \(known)",
+                            "el plan '\(name)' no existe: usa \(known)"
+                        )
                     }
-                self.problems.append(SheetProblem(message, row: entry.row))
+                self.problems.append(SheetProblem(message, spanish: spanish, row: entry.row))
             }
         }
-    }
-}
-
-/// Reads the cells of a company's row, and collects what is wrong with them.
-private struct CompanyRowReader {
-    let decimalSign: DecimalSign?
-    var id = ""
-    var changes = CompanyChanges()
-    var messages: [String] = []
-
-    mutating func read(_ cell: String, _ heading: Sheet.Heading, _ column: AttributeColumn) {
-        do throws(SheetProblem) {
-            switch heading.column {
-            case "id": self.id = try Self.id(cell)
-            case "name": self.changes.name = try SheetValue.text(cell)
-            case "plan": self.changes.plan = try SheetValue.text(cell)
-            case "region": self.changes.region = try SheetValue.text(cell)
-            default:
-                guard !heading.text.isEmpty else { return }
-                let value = try column.value(cell, self.decimalSign)
-                self.changes.attributes.append(Value.Field(name: heading.text, value: value))
-            }
-        } catch {
-            self.messages.append("column '\(heading.text)': \(error.message)")
-        }
-    }
-
-    /// Checks the company as a whole, unless a cell is wrong.
-    mutating func finish(isLast: Bool) {
-        guard self.messages.isEmpty else { return }
-        let fields = [self.changes.name, self.changes.plan, self.changes.region]
-        let isTotal = ["total", "totales", "totals", "sum", "suma"].contains(self.id.lowercased())
-        guard !isLast || !isTotal || fields.contains(where: { $0 != nil }) else {
-            self.messages.append(
-                "'\(self.id)' looks like the sum of the rows above: remove the row"
-            )
-            return
-        }
-        guard !self.id.isEmpty else {
-            self.messages.append("the company has no id")
-            return
-        }
-        do throws(FlagsError) {
-            var company = self.changes.applied(to: Company(new: self.id, of: "sheet"))
-            // A plan can be given by its name.
-            company.plan = ""
-            try company.validate()
-        } catch {
-            self.messages.append(error.message)
-        }
-    }
-
-    private static func id(_ cell: String) throws(SheetProblem) -> String {
-        let id = try SheetValue.text(cell)
-        guard !SheetValue.isScientific(id), !SheetValue.isFormattedNumber(id) else {
-            throw SheetProblem(
-                "'\(id)' is a number that the spreadsheet formatted: format the column as text, "
-                    + "enter the id again, and save"
-            )
-        }
-        return id
     }
 }

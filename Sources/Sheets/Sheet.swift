@@ -16,6 +16,8 @@ package struct Sheet: Sendable {
     /// Each with a cell for every heading.
     package let rows: [SheetRow]
 
+    static let separators = Array(",;\t|".utf8)
+
     /// Reads a file whose header has the first one of `columns`.
     package init(_ bytes: [UInt8], columns: [SheetColumn]) throws(SheetProblem) {
         let text = try SheetText.utf8(bytes)
@@ -31,7 +33,10 @@ package struct Sheet: Sendable {
             }
             guard !row.isEmpty else { continue }
             guard rows.count < SheetLimits.rowsMax else {
-                throw SheetProblem("the file has more than \(SheetLimits.rowsMax) rows: split it")
+                throw SheetProblem(
+                    "the file has more than \(SheetLimits.rowsMax) rows: split it",
+                    spanish: "el archivo tiene más de \(SheetLimits.rowsMax) filas: divídelo"
+                )
             }
             rows.append(try Self.fitted(row, to: found))
         }
@@ -39,7 +44,9 @@ package struct Sheet: Sendable {
             let names = ([columns[0].name] + columns[0].aliases).joined(separator: ", ")
             throw SheetProblem(
                 "no header was found: add a row with the names of the columns. One of them must be "
-                    + "'\(columns[0].name)' (also: \(names))"
+                    + "'\(columns[0].name)' (also: \(names))",
+                spanish: "no se encontró el encabezado: agrega una fila con los nombres de las "
+                    + "columnas. Una debe ser '\(columns[0].name)' (también: \(names))"
             )
         }
         self.headings = headings
@@ -62,6 +69,8 @@ package struct Sheet: Sendable {
             if let same {
                 throw SheetProblem(
                     "the columns '\(same.text)' and '\(heading.text)' mean the same: remove one",
+                    spanish:
+                        "las columnas '\(same.text)' y '\(heading.text)' significan lo mismo: quita una",
                     row: row.number
                 )
             }
@@ -80,6 +89,8 @@ package struct Sheet: Sendable {
                 throw SheetProblem(
                     "'\(cell.prefix(40))' in column \(index + 1) has no heading: add one, or check "
                         + "the separators and quotes of the row",
+                    spanish: "'\(cell.prefix(40))' en la columna \(index + 1) no tiene encabezado: "
+                        + "agrega uno o revisa los separadores y las comillas de la fila",
                     row: row.number
                 )
             }
@@ -103,7 +114,7 @@ package struct Sheet: Sendable {
             return (separator, min(text.count, isPair ? 7 : 6))
         }
         var best = (separator: UInt8(ascii: ","), count: 0)
-        for separator in ",;\t|".utf8 {
+        for separator in self.separators {
             var reader = SheetRowReader(text, separator: separator)
             while let row = try? reader.next(), row.number <= SheetLimits.headerRowsMax {
                 guard row.cells.contains(where: columns[0].isNamed) else { continue }

@@ -4,11 +4,19 @@ package struct SheetProblem: Error, Hashable, Sendable, CustomStringConvertible 
     package let row: Int?
     /// What is wrong, and what to do.
     package let message: String
+    /// The message in Spanish.
+    package let spanish: String
 
     /// A problem of a row, or of the whole file.
-    package init(_ message: String, row: Int? = nil) {
+    package init(_ message: String, spanish: String, row: Int? = nil) {
         self.row = row
         self.message = message
+        self.spanish = spanish
+    }
+
+    /// The same problem in a row.
+    func at(row: Int) -> SheetProblem {
+        SheetProblem(self.message, spanish: self.spanish, row: row)
     }
 
     package var description: String {

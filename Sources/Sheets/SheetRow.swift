@@ -35,7 +35,10 @@ struct SheetRowReader {
         var cells: [String] = []
         while true {
             guard cells.count < SheetLimits.columnsMax else {
-                throw self.problem("more than \(SheetLimits.columnsMax) columns")
+                throw self.problem(
+                    "more than \(SheetLimits.columnsMax) columns",
+                    spanish: "más de \(SheetLimits.columnsMax) columnas"
+                )
             }
             cells.append(try self.cell())
             guard self.position < self.text.count else { break }
@@ -68,7 +71,10 @@ struct SheetRowReader {
         var bytes: [UInt8] = []
         while true {
             guard self.position < self.text.count else {
-                throw self.problem("a quote \" is opened and never closed")
+                throw self.problem(
+                    "a quote \" is opened and never closed",
+                    spanish: "unas comillas se abren y no se cierran"
+                )
             }
             let byte = self.text[self.position]
             self.position += 1
@@ -86,7 +92,9 @@ struct SheetRowReader {
         }
         guard self.position == self.text.count || self.isEnd(self.text[self.position]) else {
             throw self.problem(
-                "text follows a closing quote: write quotes inside of a quoted cell twice"
+                "text follows a closing quote: write quotes inside of a quoted cell twice",
+                spanish:
+                    "hay texto después de las comillas de cierre: duplica las comillas internas"
             )
         }
         return try self.string(bytes[...])
@@ -94,7 +102,10 @@ struct SheetRowReader {
 
     private func string(_ bytes: ArraySlice<UInt8>) throws(SheetProblem) -> String {
         guard bytes.count <= SheetLimits.cellBytesMax else {
-            throw self.problem("a cell has more than \(SheetLimits.cellBytesMax) bytes")
+            throw self.problem(
+                "a cell has more than \(SheetLimits.cellBytesMax) bytes",
+                spanish: "una celda tiene más de \(SheetLimits.cellBytesMax) bytes"
+            )
         }
         let text = String(decoding: bytes, as: UTF8.self).trimmingBlanks
         // Texts that were copied from a page have blanks that only look like others.
@@ -105,8 +116,8 @@ struct SheetRowReader {
         byte == self.separator || byte == Self.lineFeed || byte == Self.carriageReturn
     }
 
-    private func problem(_ message: String) -> SheetProblem {
-        SheetProblem(message, row: self.number)
+    private func problem(_ message: String, spanish: String) -> SheetProblem {
+        SheetProblem(message, spanish: spanish, row: self.number)
     }
 
     private static let quote = UInt8(ascii: "\"")

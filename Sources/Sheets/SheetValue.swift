@@ -32,12 +32,16 @@ package enum SheetValue {
             return String(cell.dropFirst(2).dropLast())
         }
         guard !cell.hasPrefix("=") else {
-            throw SheetProblem("'\(cell.prefix(40))' is a formula: save its result instead")
+            throw SheetProblem(
+                "'\(cell.prefix(40))' is a formula: save its result instead",
+                spanish: "'\(cell.prefix(40))' es una fórmula: guarda su resultado"
+            )
         }
         let isError = cell.hasPrefix("#") && (cell.hasSuffix("!") || cell.hasSuffix("?"))
         guard !isError, cell != "#N/A", cell != "#N/D" else {
             throw SheetProblem(
-                "'\(cell.prefix(40))' is an error of the spreadsheet: correct the cell"
+                "'\(cell.prefix(40))' is an error of the spreadsheet: correct the cell",
+                spanish: "'\(cell.prefix(40))' es un error de la hoja de cálculo: corrige la celda"
             )
         }
         if cell.first == "'", let second = cell.dropFirst().first, "=+-@".contains(second) {
@@ -49,7 +53,9 @@ package enum SheetValue {
     static func shortened(_ text: String) -> SheetProblem {
         SheetProblem(
             "'\(text)' is a number that the spreadsheet shortened: format the column as a number or "
-                + "text, and save it again"
+                + "text, and save it again",
+            spanish: "la hoja de cálculo abrevió el número '\(text)': da a la columna formato "
+                + "de número o de texto y guarda de nuevo"
         )
     }
 
@@ -92,7 +98,9 @@ package enum SheetValue {
                 guard !isGrouped || parts.count > 2 else {
                     throw SheetProblem(
                         "'\(text)' can be a number with a thousands separator or with decimals: "
-                            + "say which sign is before decimals, point or comma"
+                            + "say which sign is before decimals, point or comma",
+                        spanish:
+                            "'\(text)' puede tener separador de miles o decimales: elige el signo decimal"
                     )
                 }
                 decimal = isGrouped ? nil : last

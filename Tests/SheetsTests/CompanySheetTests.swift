@@ -137,7 +137,13 @@ import Testing
             notes.entries.first?.changes.attributes
                 == [Value.Field(name: "notes", value: .string("one \"two\"\nthree, four"))]
         )
-        #expect(throws: SheetProblem("a quote \" is opened and never closed", row: 2)) {
+        #expect(
+            throws: SheetProblem(
+                "a quote \" is opened and never closed",
+                spanish: "unas comillas se abren y no se cierran",
+                row: 2
+            )
+        ) {
             try self.sheet("id,name\na,\"b\nc,d\n")
         }
         #expect(throws: SheetProblem.self) { try self.sheet("id,name\na,\"b\"c\n") }

@@ -44,7 +44,10 @@ struct ChangeFlow: PanelView {
         guard !change.isImmediate else { return await self.commit(change, change.writes, form) }
         let run = try DryRun(change.writes, in: self.context)
         let review = ChangeReview(self.context, change, run, form)
-        guard form.has("_seen"), !run.writes.isEmpty else { return review.step() }
+        // A button of a summary named `_again` asks for the review with its new inputs.
+        guard form.has("_seen"), !form.has("_again"), !run.writes.isEmpty else {
+            return review.step()
+        }
         if let objection = review.objection { return review.step(objection: objection) }
         return await self.commit(change, run.writes, form)
     }

@@ -65,7 +65,7 @@ struct ChangeReview: PanelView {
                 \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")
                 \(each: self.run.warnings, { .notice(.warn, "<span lang=\"en\">\($0)</span>") })</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
-                \(HTML.field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
+                \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
                 \(if: self.run.needsApproval, self.approvalNotice)
                 <progress hidden aria-label="\(self.say("Saving", "Guardando"))"></progress>
                 <div class="acts">\(back)\(if: !self.run.writes.isEmpty, button)</div></form>

@@ -27,7 +27,7 @@ struct DifferenceView: PanelView {
         "revoked_at", "release", "recorded_start", "recorded_end", "salt", "sha256", "organization",
     ]
     /// Objects that only accompany the change of another one.
-    private static let sideEffects: Set = ["release", "alert", "proposal"]
+    static let sideEffects: Set = ["release", "alert", "proposal"]
 
     /// The fields in which two documents differ; null stands for an object that does not exist.
     func rows(_ before: Value, _ after: Value) -> [Row] {

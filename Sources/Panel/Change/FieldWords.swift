@@ -82,6 +82,8 @@ struct FieldWords: PanelView {
             return [self.format.percent(percent / 100, digits: 3)]
         case ("status", .string(let text)):
             return [FlagStatus(rawValue: text).map(words.name) ?? text]
+        case ("logo", .string(let url)):
+            return [EmbeddedLogo(url: url).map { "\($0.format.rawValue) \($0.fingerprint)" } ?? url]
         case (_, .string(let text)):
             let isMoment = ["_date", "_at", "_until"].contains(where: name.hasSuffix)
             return [(isMoment ? try? self.format.moment(Timestamp(parsing: text)) : nil) ?? text]

@@ -7,6 +7,11 @@ enum PanelActions {
             // Monitoring.
 
             // Administration.
+            SavePlanAction.self, RemovePlanAction.self, GrantFeaturesAction.self,
+            SaveCompanyAction.self, RemoveCompanyAction.self, ImportCompaniesAction.self,
+            CreateOrganizationAction.self, SaveOrganizationAction.self,
+            RemoveOrganizationAction.self, SaveEnvironmentAction.self, RemoveEnvironmentAction.self,
+            SaveBrandingAction.self, UndoEntryAction.self, VerifyHistoryAction.self,
 
             // People.
         ]

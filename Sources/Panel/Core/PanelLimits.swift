@@ -16,6 +16,21 @@ enum PanelLimits {
     /// Characters of one value in a difference.
     static let differenceLettersMax = 600
 
+    /// Plans that the feature matrix shows side by side.
+    static let planColumnsMax = 6
+    /// Flags that the list of companies evaluates for each row.
+    static let companyFlagsMax = 500
+    /// Bytes of the attributes in a download of companies.
+    static let companyExportBytesMax = 64 << 20
+    /// Errors, and changes, that the preview of an import lists.
+    static let importPreviewRowsMax = 10
+    /// Rows of an export of the audit log, and bytes of their recorded values.
+    static let auditExportRowsMax = 20_000
+    static let auditExportBytesMax = 8 << 20
+    /// Days of counted calls that the audit log shows by default, and answers that it reads.
+    static let auditCallDays: Int64 = 7
+    static let auditCallAnswersMax = 20
+
     /// Independent writes of one change that wait for the cluster at the same time.
     static let concurrentWritesMax = 64
     /// How often a write is repeated that the cluster cannot take yet.

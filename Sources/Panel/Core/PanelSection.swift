@@ -25,6 +25,14 @@ enum PanelSection: String, CaseIterable, Sendable {
         // Monitoring.
 
         // Administration.
+        case (.plans, 0): PlansPage.self
+        case (.plans, 1): PlanPage.self
+        case (.companies, 0): CompaniesPage.self
+        case (.companies, 1): CompanyPage.self
+        case (.organizations, 0): OrganizationsPage.self
+        case (.organizations, 1): TenantEditPage.self
+        case (.branding, 0): BrandingPage.self
+        case (.audit, 0): AuditPage.self
 
         // People.
 

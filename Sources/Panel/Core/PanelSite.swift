@@ -52,6 +52,9 @@ package struct PanelSite: Sendable {
         }
         let signIn = SignInRoute(request: self.request, visit: self.visit, backend: self.backend)
         if let response = try await signIn.response(at: path) { return response }
+        if path.first == LogoRoute.folder {
+            return try await LogoRoute.response(at: path, for: self.request, self.backend)
+        }
         guard path.count >= 2 else {
             return .redirect(to: try await self.home(of: path.first).link)
         }

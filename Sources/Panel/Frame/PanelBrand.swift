@@ -13,17 +13,34 @@ struct PanelBrand {
     /// The organization whose own host a request names.
     static func organization(hosting request: WebRequest, in store: FlagStore) -> Organization? {
         let host = (request.header("host") ?? "").prefix { $0 != ":" }.lowercased()
-        return host.isEmpty ? nil : store.organizations.first { $0.branding.host == host }
+        return store.organization(atHost: host)
     }
 
-    /// The name in the titles of pages.
-    var name: String { "Panel 365" }
+    /// The name in the titles of pages: the organization's, if it has a logo or a host.
+    var name: String {
+        guard let organization = self.organization,
+            !organization.branding.logo.isEmpty || !organization.branding.host.isEmpty
+        else { return "Panel 365" }
+        return organization.title
+    }
 
     /// The contents of `.brand`.
-    var mark: HTML { "\(icon: .mark)<span>\(self.name)</span>" }
+    var mark: HTML {
+        let logo = self.organization.map(LogoRoute.link) ?? ""
+        guard !logo.isEmpty else { return "\(icon: .mark)<span>\(self.name)</span>" }
+        return "<img src=\"\(logo)\" alt=\"\(self.name)\" height=\"24\">"
+    }
 
     /// The sources of `img-src` in the Content-Security-Policy.
-    var imageSources: String { "'self'" }
+    ///
+    /// `data:` is for the preview of a chosen file. Of a logo's URL only the validated host and port are used.
+    var imageSources: String {
+        let parts = (self.organization?.branding.logo ?? "").split(maxSplits: 2) {
+            "/?#".contains($0)
+        }
+        return "'self' data:"
+            + (parts.count > 1 && parts[0] == "https:" ? " https://\(parts[1])" : "")
+    }
 
     /// Elements of `head`: the colour has a stylesheet of its own, as inline styles are forbidden.
     var head: HTML {
@@ -39,7 +56,10 @@ struct PanelBrand {
     static func sheet(named name: String) -> PanelAssets.File? {
         let colour = name.dropFirst("brand-".count).prefix(6)
         guard self.isColour(colour), name == "brand-\(colour).css" else { return nil }
-        return PanelAssets.File(PanelAssets.stylesheet, Array(":root{--brand:#\(colour)}".utf8))
+        return PanelAssets.File(
+            PanelAssets.stylesheet,
+            Array(":root,.preview{--brand:#\(colour)}".utf8)
+        )
     }
 
     private static func isColour(_ digits: Substring) -> Bool {

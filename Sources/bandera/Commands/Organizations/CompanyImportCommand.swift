@@ -71,10 +71,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
             var desired = DesiredState()
             desired.companies = sheet.entries.map { Company(new: $0.id, of: owner) }
             let current = try await CurrentState(for: desired, from: session.client)
-            let texts = sheet.texts(of: current.companies.values)
-            if !texts.isEmpty { sheet = try self.sheet(texts: texts) }
-            sheet.resolve(plans: Array(current.plans.values))
-            sheet.resolve(attributesOf: current.companies.values)
+            sheet.resolve(plans: Array(current.plans.values), companies: current.companies.values)
             try self.check(sheet)
             if session.format == .table, !sheet.attributes.isEmpty {
                 let names = sheet.attributes.joined(separator: ", ")
@@ -94,8 +91,8 @@ struct CompanyImportCommand: AsyncParsableCommand {
         }
     }
 
-    /// Reads the file; `texts` are further attributes that are texts.
-    func sheet(texts: [String] = []) throws(CommandFailure) -> CompanySheet {
+    /// Reads the file.
+    func sheet() throws(CommandFailure) -> CompanySheet {
         let decimalSign = try self.decimalSign.map { text throws(CommandFailure) in
             guard let sign = DecimalSign(rawValue: text) else {
                 let allowed = DecimalSign.allCases.map(\.rawValue)
@@ -110,7 +107,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
             return try CompanySheet(
                 bytes,
                 ignoring: self.ignore,
-                texts: self.texts + texts,
+                texts: self.texts,
                 decimalSign: decimalSign
             )
         } catch {

@@ -1,0 +1,94 @@
+internal import BanderaClientProtocol
+internal import FlagStore
+internal import Flags
+internal import Markup
+
+/// One row of the history as a sentence: "**ana** turned on **new_search** “first half”".
+struct AuditSentence: PanelView {
+    let context: PanelContext
+    let row: AuditRow
+    /// The recorded documents; null where the object did not exist.
+    let before: Value
+    let after: Value
+
+    init(context: PanelContext, row: AuditRow) {
+        self.context = context
+        self.row = row
+        self.before = (try? JSONReader.value(row.before)) ?? .null
+        self.after = (try? JSONReader.value(row.after)) ?? .null
+    }
+
+    /// The sentence, with a link to the object if that still exists.
+    var html: HTML {
+        guard let link = self.objectLink else { return self.unlinked }
+        return self.sentence("<a href=\"\(link)\">\(self.object)</a>")
+    }
+
+    /// The sentence for places that cannot contain a link.
+    var unlinked: HTML { self.sentence("<b>\(self.object)</b>") }
+
+    /// The name of the object; for a release, an alert or a proposal, that of its flag or segment.
+    var object: String {
+        guard [.release, .alert, .proposal].contains(self.kind) else { return self.row.subject }
+        let fields = self.after.fields
+        guard case .string(let name) = fields["subject"] ?? fields["flag"] ?? fields["key"] else {
+            return self.row.subject
+        }
+        return name
+    }
+
+    /// The page of the object; `nil` if it was removed, or the reader cannot open it.
+    var objectLink: String? {
+        let place = self.row.environment.isEmpty ? self.environment : self.row.place
+        guard self.row.organization == self.environment.organization,
+            self.store.hasEnvironment(place),
+            let (section, rest) = self.page(in: place), self.context.may(open: section)
+        else { return nil }
+        return PanelAddress(place, section, rest).link
+    }
+
+    /// `nil` for a flag.
+    private var kind: ObjectHistoryRow.Kind? { ObjectHistoryRow.Kind(rawValue: self.row.kind) }
+
+    private func page(in place: EnvironmentID) -> (PanelSection, [String])? {
+        let name = self.row.subject
+        return switch self.kind {
+        case nil: self.row.flag(in: self.store) == nil ? nil : (.flags, [name])
+        case .segment: self.store.segment(place, name) == nil ? nil : (.segments, [name])
+        case .company:
+            self.store.company(name, of: place.organization) == nil ? nil : (.companies, [name])
+        case .release, .proposal: (.releases, [])
+        case .alert: (.alerts, [])
+        case .plan: (.plans, [])
+        case .member, .token: (.people, [])
+        case .organization, .environment: (.organizations, [])
+        default: nil
+        }
+    }
+
+    private func sentence(_ object: HTML) -> HTML {
+        let actor =
+            self.row.actor == "system"
+            ? self.say("The cluster", "El clúster") : self.person(self.row.actor)
+        let (english, spanish) = AuditWords.verb(self.row.action, kind: self.row.kind)
+        return """
+            <b>\(actor)</b> \(self.say(english, spanish)) \(object)\
+            \(if: !self.row.reason.isEmpty, " <span class=\"any\">“\(self.row.reason)”</span>")
+            """
+    }
+}
+
+extension AuditRow {
+    /// The environment of the row; its name is empty for objects of the organization.
+    var place: EnvironmentID {
+        EnvironmentID(organization: self.organization, environment: self.environment)
+    }
+
+    /// The current state of the row's flag; `nil` if it was deleted, or the row is not about a flag.
+    func flag(in store: FlagStore) -> Flag? {
+        guard self.kind == "flag", let flag = store.flag(self.place, FlagKey(self.subject))?.flag,
+            flag.createdRevision <= self.revision
+        else { return nil }
+        return flag
+    }
+}

@@ -1,0 +1,57 @@
+internal import FlagStore
+internal import Flags
+internal import Sheets
+
+/// A table of companies, compared with those that an organization has.
+struct CompanyImport {
+    /// A row that creates or changes a company.
+    struct Item {
+        let row: Int
+        let before: Company?
+        let after: Company
+    }
+
+    let table: Sheet
+    let uses: [CompanyColumn]
+    private(set) var items: [Item] = []
+    private(set) var unchangedCount = 0
+    /// By row; if one concerns the whole file, there are no items.
+    private(set) var problems: [SheetProblem] = []
+
+    init(
+        _ table: Sheet,
+        uses: [CompanyColumn],
+        decimalSign: DecimalSign?,
+        into organization: String,
+        of store: FlagStore
+    ) {
+        self.table = table
+        self.uses = uses
+        var known: [Company] = []
+        store.visitCompanies(of: organization) { known.append($0) }
+        var sheet = CompanySheet(table, uses: uses, decimalSign: decimalSign)
+        sheet.resolve(plans: store.plans(of: organization), companies: known)
+        self.problems = Array(
+            sheet.problems.sorted { $0.row ?? 0 < $1.row ?? 0 }.prefix(SheetLimits.problemsMax)
+        )
+        guard !self.hasTooManyProblems else { return }
+        let skipped = self.skippedRows
+        for entry in sheet.entries where !skipped.contains(entry.row) {
+            let before = store.company(entry.id, of: organization)
+            let after = entry.changes.applied(
+                to: before ?? Company(new: entry.id, of: organization)
+            )
+            if after == before {
+                self.unchangedCount += 1
+            } else {
+                self.items.append(Item(row: entry.row, before: before, after: after))
+            }
+        }
+    }
+
+    /// Whether the reader stopped before the end of the file.
+    var hasTooManyProblems: Bool { self.problems.count >= SheetLimits.problemsMax }
+
+    /// The numbers of the rows that have a problem.
+    var skippedRows: Set<Int> { Set(self.problems.compactMap(\.row)) }
+}

@@ -1,0 +1,72 @@
+internal import FlagStore
+internal import Flags
+
+/// The companies that match the filters of an address, found in one pass.
+struct CompanySearch {
+    /// Unsorted.
+    private(set) var ids: [String] = []
+    /// The matches of all filters but the plan.
+    private(set) var countsByPlan: [String: Int] = [:]
+    /// The regions of all companies.
+    private(set) var regions: Set<String> = []
+
+    init(_ context: PanelContext, in view: EnvironmentView) {
+        let search = TextSearch(context.parameter("q"))
+        let (plan, region, key) = (
+            context.parameter("plan"), context.parameter("region"), context.parameter("flag")
+        )
+        let stored = context.store.flag(context.environment, FlagKey(key))
+        context.store.visitCompanies(of: context.environment.organization) { company in
+            if !company.region.isEmpty { self.regions.insert(company.region) }
+            guard region.isEmpty || company.region == region, search.matches(company.searchTexts)
+            else { return }
+            if !key.isEmpty {
+                guard let stored, !stored.flag.isArchived,
+                    FlagReach(stored, for: company.knownContext, in: view, now: context.now)
+                        .isAvailable(stored.flag)
+                else { return }
+            }
+            self.countsByPlan[company.plan, default: 0] += 1
+            if plan.isEmpty || company.plan == plan { self.ids.append(company.id) }
+        }
+    }
+}
+
+extension Company {
+    /// The name, or else the id.
+    var title: String { self.name.isEmpty ? self.id : self.name }
+
+    /// What the contexts of all its users have in common.
+    var knownContext: EvaluationContext {
+        EvaluationContext(targetingKey: "", company: self.id, plan: self.plan, region: self.region)
+    }
+
+    fileprivate var searchTexts: [String] {
+        var texts = [self.id, self.name]
+        for attribute in self.attributes {
+            if case .string(let text) = attribute.value { texts.append(text) }
+        }
+        return texts
+    }
+}
+
+extension CSVTable {
+    /// Companies in the format of the import, with their most frequent attributes.
+    init(companies: [Company]) {
+        var counts: [String: Int] = [:]
+        for company in companies {
+            for attribute in company.attributes { counts[attribute.name, default: 0] += 1 }
+        }
+        let names = counts.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(
+            FlagsLimits.companyAttributesMax
+        ).map(\.key).sorted()
+        let rows = companies.map { company in
+            let values = Value.object(company.attributes).fields
+            let cells = names.map { name -> String in
+                if case .string(let text) = values[name] { text } else { values[name]?.json ?? "" }
+            }
+            return [company.id, company.name, company.plan, company.region] + cells
+        }
+        self.init(columns: ["id", "name", "plan", "region"] + names, rows: rows)
+    }
+}

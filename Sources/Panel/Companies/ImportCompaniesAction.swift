@@ -1,0 +1,75 @@
+internal import BanderaClientProtocol
+internal import Flags
+internal import Markup
+internal import Sheets
+
+/// Creates and updates companies from a CSV file; rows with errors are skipped.
+struct ImportCompaniesAction: PanelAction {
+    static let name = "import-companies"
+    static let right = AccessAction.manageTenancy
+
+    let context: PanelContext
+
+    /// The first step: choosing the file.
+    var uploadDialog: HTML {
+        let title = self.say("Import companies", "Importar empresas")
+        let size = PanelLimits.formBytesMax / 1_000_000
+        let hint = self.say(
+            "Up to \(size) MB. Nothing is imported before you have seen the preview.",
+            "Hasta \(size) MB. No se importa nada antes de que veas la vista previa."
+        )
+        return """
+            <dialog id="import" class="broad" aria-labelledby="import-title">
+            <form method="post" action="\(self.link(to: Self.self))" enctype="multipart/form-data"><h2 id="import-title">\(title)</h2>
+            <label class="drop">\(icon: .page)<b>\(self.say("Drop a CSV file, or choose one", "Suelta un archivo CSV o elige uno"))</b>\
+            <small>\(hint)</small><input type="file" name="file" accept=".csv,.tsv,.txt,text/csv" required></label>
+            <div class="acts"><a class="button" href="\(self.link(.companies, query: [("download", "template")]))" download>\
+            \(self.say("Download a template", "Descargar una plantilla"))</a>
+            <button class="button" type="button" commandfor="import" command="close">\(self.say("Cancel", "Cancelar"))</button>
+            <button class="button go">\(self.say("Preview…", "Vista previa…"))</button></div></form></dialog>
+            """
+    }
+
+    func change(_ form: PanelForm) async throws -> PanelChange {
+        let table: Sheet
+        do throws(SheetProblem) {
+            table = try Sheet.guessingHeader(form.file("file"), columns: CompanySheet.columns)
+        } catch {
+            let row = error.row.map { self.say("Row \($0): ", "Fila \($0): ") } ?? ""
+            throw InputError(row + self.sentence(for: error))
+        }
+        let uses = table.headings.enumerated().map {
+            CompanyColumn(rawValue: form["column-\($0.offset)"]) ?? CompanyColumn($0.element)
+        }
+        let sign = DecimalSign(rawValue: form["decimal"])
+        let found = CompanyImport(
+            table,
+            uses: uses,
+            decimalSign: sign,
+            into: self.environment.organization,
+            of: self.store
+        )
+        let preview = ImportPreview(context: self.context, found: found, decimalSign: sign)
+        let companies = self.companyCount(found.items.count)
+        return PanelChange(
+            title: self.say("Import companies", "Importar empresas"),
+            verb: self.inOrganization("Import \(companies)", "Importar \(companies)"),
+            writes: found.items.map {
+                WriteRequest(command: .putCompany($0.after), basedOn: $0.before?.revision ?? .zero)
+            },
+            summary: preview.html,
+            destination: { _ in self.link(.companies) },
+            result: preview.totals,
+            isUnordered: true
+        )
+    }
+}
+
+extension PanelView {
+    /// A problem of a table, in the reader's language.
+    func sentence(for problem: SheetProblem) -> String {
+        let text = self.say(problem.message, problem.spanish)
+        return
+            "\(text.prefix(1).uppercased())\(text.dropFirst().prefix(PanelLimits.differenceLettersMax))."
+    }
+}

@@ -1,0 +1,76 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Markup
+
+/// Sets or removes the overrides of the selected cells of a `FeatureMatrix`.
+struct GrantFeaturesAction: PanelAction {
+    /// What the cells shall give.
+    enum Grant: String {
+        case always, never, inherit
+    }
+
+    static let name = "grant-features"
+    static let right = AccessAction.overrideBelow
+
+    let context: PanelContext
+
+    func change(_ form: PanelForm) async throws -> PanelChange {
+        let cells = form.lines("cell").map { $0.split(separator: " ").map(String.init) }
+        let cellsMax = PanelLimits.rowsMax * PanelLimits.planColumnsMax
+        guard let grant = Grant(rawValue: form["grant"]), (1...cellsMax).contains(cells.count),
+            cells.allSatisfy({ $0.count == 2 })
+        else {
+            throw InputError(
+                self.say("Select 1 to \(cellsMax) cells.", "Selecciona de 1 a \(cellsMax) celdas.")
+            )
+        }
+        let level: OverrideLevel =
+            form["level"] == OverrideLevel.company.rawValue ? .company : .plan
+        var writes: [WriteRequest] = []
+        var subjects: Set<String> = []
+        for cell in cells {
+            let flag = try self.existing(self.store.flag(self.environment, FlagKey(cell[0]))).flag
+            guard let command = self.command(grant, flag, level, subject: cell[1]) else { continue }
+            writes.append(WriteRequest(command: command))
+            subjects.insert(cell[1])
+        }
+        return PanelChange(
+            title: self.say("Change overrides", "Cambiar excepciones"),
+            verb: self.here("Save", "Guardar"),
+            writes: writes,
+            effect: level == .plan && self.context.may(.readTenancy)
+                ? self.effect(on: subjects) : "",
+            isDestructive: grant == .never,
+            isUnordered: true
+        )
+    }
+
+    /// `nil` if the cell already gives that.
+    private func command(
+        _ grant: Grant,
+        _ flag: Flag,
+        _ level: OverrideLevel,
+        subject: String
+    ) -> Command? {
+        let current = flag.targeting.overrides.first { $0.level == level && $0.subject == subject }
+        guard grant != .inherit else {
+            return current == nil
+                ? nil : .removeOverride(self.environment, flag.key, level, subject: subject)
+        }
+        let override = Override(
+            level: level,
+            subject: subject,
+            variation: grant == .always ? flag.onVariation : flag.offVariation,
+            isLocked: current?.isLocked ?? false
+        )
+        return override == current ? nil : .setOverride(self.environment, flag.key, override)
+    }
+
+    private func effect(on plans: Set<String>) -> String {
+        let counts = self.companiesByPlan
+        let companies = self.companyCount(plans.reduce(0) { $0 + counts[$1, default: 0] })
+        return self.say("This applies to \(companies).", "Se aplica a \(companies).")
+    }
+}

@@ -1,0 +1,110 @@
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// What each plan includes.
+struct PlansPage: PanelPage {
+    let context: PanelContext
+    private let plans: [Plan]
+    private let matrix: FeatureMatrix
+
+    init(_ context: PanelContext) async throws {
+        self.context = context
+        self.plans = context.store.plans(of: context.environment.organization)
+        let (counts, first) = (context.companiesByPlan, context.parameter("from"))
+        let columns = self.plans.drop { $0.id < first }.prefix(PanelLimits.planColumnsMax).map {
+            plan in
+            FeatureMatrix.Column(
+                id: plan.id,
+                name: plan.title,
+                detail: """
+                    \(context.companyCount(counts[plan.id, default: 0])) · <a href="\(context.link(.plans, plan.id))">\
+                    \(context.say("Edit", "Editar"))<span class="sr"> \(plan.title)</span></a>
+                    """,
+                known: EvaluationContext(targetingKey: "", plan: plan.id)
+            )
+        }
+        self.matrix = try FeatureMatrix(context, level: .plan, columns: columns)
+    }
+
+    var scripts: [String] { ["matrix.js"] }
+
+    var contents: HTML {
+        let name = self.say("New plan", "Nuevo plan")
+        let create = { (style: String) in
+            self.opener(
+                "\(icon: .plus)\(name)",
+                dialog: "new-plan",
+                needs: .manageTenancy,
+                class: style
+            )
+        }
+        let advice = self.say(
+            "Select cells, rows or columns, then say what they give. Nothing changes before you have seen the preview.",
+            "Selecciona celdas, filas o columnas y elige qué dan. Nada cambia antes de que veas la vista previa."
+        )
+        let first = self.empty(
+            self.say("Create the first plan", "Crea el primer plan"),
+            self.say(
+                "A plan is what you sell, such as Free or Premium. This page then sets the features of each plan.",
+                "Un plan es lo que vendes, como Gratis o Premium. Después, esta página define las funciones de cada plan."
+            ),
+            action: create("button go"),
+            command: "bandera plan put PREMIUM"
+        )
+        return """
+            <div class="head"><div><h1>\(self.title)</h1>\(if: !self.plans.isEmpty, "<p class=\"any\">\(advice)</p>")</div>\
+            \(if: !self.plans.isEmpty, create("button"))</div>
+            \(self.plans.isEmpty ? first : self.matrix.html(filters: self.columnFilter))
+            \(self.dialog("new-plan", title: name, SavePlanAction.self, SavePlanAction(context: self.context).fields(nil)))
+            """
+    }
+
+    func download(_ name: String) async throws -> WebResponse? {
+        name == "features" ? self.matrix.table.download(as: "plans") : nil
+    }
+
+    /// Chooses among more plans than fit side by side.
+    private var columnFilter: HTML {
+        let size = PanelLimits.planColumnsMax
+        guard self.plans.count > size else { return "" }
+        let ranges = stride(from: 0, to: self.plans.count, by: size).map { start in
+            (
+                self.plans[start].id,
+                "\(self.plans[start].id) – \(self.plans[min(start + size, self.plans.count) - 1].id)"
+            )
+        }
+        return self.filter(
+            "from",
+            any: self.say("First \(size) plans", "Primeros \(size) planes"),
+            Array(ranges.dropFirst())
+        )
+    }
+}
+
+extension Plan {
+    /// The name, or else the id.
+    var title: String { self.name.isEmpty ? self.id : self.name }
+}
+
+extension PanelView {
+    /// A plan of this organization.
+    func plan(named id: String) -> Plan? {
+        self.store.plans(of: self.environment.organization).first { $0.id == id }
+    }
+
+    /// How many companies of this organization have each plan.
+    var companiesByPlan: [String: Int] {
+        var counts: [String: Int] = [:]
+        self.store.visitCompanies(of: self.environment.organization) {
+            counts[$0.plan, default: 0] += 1
+        }
+        return counts
+    }
+
+    /// `3 companies`.
+    func companyCount(_ number: Int) -> String {
+        self.count(number, ("company", "companies"), ("empresa", "empresas"))
+    }
+}

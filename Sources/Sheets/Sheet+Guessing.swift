@@ -1,0 +1,30 @@
+extension Sheet {
+    /// Reads a file whose header may lack the first one of `columns`, for a person to match them.
+    ///
+    /// Such a header is the first of the rows with the most cells that are not empty.
+    package static func guessingHeader(
+        _ bytes: [UInt8],
+        columns: [SheetColumn]
+    ) throws(SheetProblem) -> Sheet {
+        do {
+            return try Sheet(bytes, columns: columns)
+        } catch {
+            guard error.row == nil, let first = self.widestRow(try SheetText.utf8(bytes)).first
+            else { throw error }
+            let anchor = columns.first { $0.isNamed(first) } ?? SheetColumn("", first)
+            return try Sheet(bytes, columns: [anchor] + columns)
+        }
+    }
+
+    private static func widestRow(_ text: [UInt8]) -> [String] {
+        var widest: [String] = []
+        for separator in self.separators {
+            var reader = SheetRowReader(text, separator: separator)
+            while let row = try? reader.next(), row.number <= SheetLimits.headerRowsMax {
+                let cells = row.cells.filter { !$0.isEmpty }
+                if cells.count > widest.count { widest = cells }
+            }
+        }
+        return widest.filter { !SheetColumn.folded($0).isEmpty }
+    }
+}
