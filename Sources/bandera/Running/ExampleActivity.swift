@@ -18,22 +18,47 @@ enum ExampleActivity {
     ]
 
     /// Adds the activity, unless the staging environment exists.
-    static func load(into client: AdministrationClient) async throws {
+    static func load(in session: ClusterSession) async throws {
+        let client = session.client
         guard try await ExampleTenant.create(.putEnvironment(self.staging), in: client) else {
             return
         }
         for command in try self.objects { _ = try await ExampleTenant.create(command, in: client) }
         let isOwn = try await ExampleTenant.create(self.rounding, in: client)
         try await ExampleUsage(client).report(to: client)
-        guard isOwn else { return }
-        _ = try await client.write(
-            .emergencyRollback(self.production, self.faulty),
-            on: WriteTerms(reason: "totals off by one cent")
-        )
-        _ = try await client.write(.archiveFlag(self.production, self.faulty))
+        if isOwn { try await self.rollBack(in: session) }
     }
 
-    /// The objects that ``load(into:)`` would create if they do not exist.
+    /// Rolls the faulty flag back while an SDK is subscribed, so that the delivery is measured.
+    private static func rollBack(in session: ClusterSession) async throws {
+        let settings = try session.settings.administration()
+        let subscriber = try BanderaClient(
+            ClientConfiguration(
+                endpoints: settings.endpoints,
+                environment: self.production,
+                credentials: settings.credentials,
+                cluster: settings.cluster,
+                usage: .off
+            )
+        )
+        do {
+            _ = try await subscriber.waitUntilReady()
+            _ = try await session.client.write(
+                .emergencyRollback(self.production, self.faulty),
+                on: WriteTerms(reason: "totals off by one cent")
+            )
+            let archived = try await session.client.write(
+                .archiveFlag(self.production, self.faulty)
+            )
+            try await subscriber.waitForRevision(archived)
+        } catch {
+            await subscriber.shutdown()
+            throw error
+        }
+        await subscriber.shutdown()
+    }
+
+    /// The objects that ``load(in:)`` would create if they do not exist.
     static func missing(in client: AdministrationClient) async throws -> [Command] {
         let state = try await client.tenancy(organization: self.production.organization)
         guard !state.environments.contains(where: { $0.id == self.staging.id }) else { return [] }

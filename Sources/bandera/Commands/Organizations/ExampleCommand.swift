@@ -54,7 +54,7 @@ struct ExampleCommand: AsyncParsableCommand {
                             + "\(secret.text)\n"
                     )
                 }
-                if self.withActivity { try await ExampleActivity.load(into: session.client) }
+                if self.withActivity { try await ExampleActivity.load(in: session) }
                 let flag = try await session.client.getFlag(
                     ExampleTenant.flag,
                     in: ExampleTenant.environment
