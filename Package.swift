@@ -215,8 +215,8 @@ let package = Package(
             name: "Panel",
             dependencies: [
                 "BanderaClientProtocol", "BanderaReleases", "BanderaTLS", "BanderaWire", "Flags",
-                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Markup", "PanelAssets",
-                "Service", "Sheets", "TimeZones",
+                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Ledger", "Markup",
+                "PanelAssets", "Service", "Sheets", "TimeZones",
             ],
             swiftSettings: memorySafe
         ),

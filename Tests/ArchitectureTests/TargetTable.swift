@@ -126,8 +126,8 @@ enum TargetTable {
             "Panel",
             [
                 "BanderaClientProtocol", "BanderaReleases", "BanderaTLS", "BanderaWire", "Flags",
-                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Markup", "PanelAssets",
-                "Service", "Sheets", "TimeZones",
+                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Ledger", "Markup",
+                "PanelAssets", "Service", "Sheets", "TimeZones",
             ]
         ),
         TargetRow(

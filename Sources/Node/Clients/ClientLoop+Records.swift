@@ -48,7 +48,7 @@ extension Status {
         )
     )
 
-    fileprivate static let recordsClosed = Status(
+    static let recordsClosed = Status(
         code: .unavailable,
         message: "the record store of this node is being replaced, or the node stops; try again, "
             + "or ask another node",

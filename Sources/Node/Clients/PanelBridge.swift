@@ -3,6 +3,7 @@ internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Gateway
+internal import Ledger
 internal import NIOCore
 internal import Panel
 internal import Service
@@ -89,6 +90,36 @@ struct PanelBridge: PanelBackend {
                 }
             }
         }.get()
+    }
+
+    func records<Found: Sendable>(
+        _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
+    ) async throws(Status) -> Found {
+        guard !Task.isCancelled else { throw Status(code: .cancelled) }
+        let found: Result<Found, Status> = await withCheckedContinuation { continuation in
+            // Waits for no revision, so that pages are shown while the recording is stopped.
+            let job = LedgerThread.Read(atLeast: .zero) { ledger in
+                let result = Result { () throws(Status) -> Found in
+                    guard let ledger else { throw .recordsClosed }
+                    return try Status.reading { () throws(LedgerError) in try read(ledger) }
+                }
+                continuation.resume(returning: result)
+            }
+            if !self.surroundings.ledger.submit(.read(job)) { job.perform(nil) }
+        }
+        return try found.get()
+    }
+
+    func drills(named name: String?) async -> [SavedDrill]? {
+        guard let folder = self.surroundings.drillReports else { return nil }
+        return await withCheckedContinuation { continuation in
+            let isTaken = self.surroundings.answers.submit {
+                continuation.resume(
+                    returning: folder.drills(of: self.surroundings.cluster, named: name)
+                )
+            }
+            if !isTaken { continuation.resume(returning: []) }
+        }
     }
 
     func changes(of organization: String) async -> AsyncStream<Void> {

@@ -1,9 +1,11 @@
 package import Drills
 internal import FoundationEssentials
+internal import Panel
 
 /// A folder with the JSON reports of drills.
 package struct DrillFolder: Sendable {
     private static let fileBytesMax: UInt64 = 4 << 20
+    private static let listedMax = 10
 
     private let path: String
 
@@ -23,14 +25,27 @@ package struct DrillFolder: Sendable {
         return report.flatMap { $0.form <= DrillReport.newestForm ? $0 : nil }
     }
 
-    /// Reads one of ``names``; returns `nil` unless it is a regular file with a report.
-    func report(_ name: String) -> DrillReport? {
+    /// The latest reports of a cluster, or the one with a name.
+    ///
+    /// Opens only files that the folder lists, so a name cannot lead out of it.
+    func drills(of cluster: String, named wanted: String?) -> [SavedDrill] {
+        self.names.filter { wanted == nil || $0 == wanted }.prefix(Self.listedMax).compactMap {
+            name in
+            guard let json = self.bytes(name), let report = Self.decode(json),
+                report.cluster == cluster
+            else { return nil }
+            return SavedDrill(name: name, report: report, json: json)
+        }
+    }
+
+    /// Reads a regular file within the size limit.
+    private func bytes(_ name: String) -> [UInt8]? {
         let file = "\(self.path)/\(name).json"
         guard let attributes = try? FileManager.default.attributesOfItem(atPath: file),
             attributes[.type] as? FileAttributeType == .typeRegular,
             let size = attributes[.size] as? any BinaryInteger,
             UInt64(clamping: size) <= Self.fileBytesMax
         else { return nil }
-        return FileManager.default.contents(atPath: file).flatMap { Self.decode(Array($0)) }
+        return FileManager.default.contents(atPath: file).map { Array($0) }
     }
 }

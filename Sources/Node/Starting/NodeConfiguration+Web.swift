@@ -4,7 +4,9 @@ internal import OpenID
 internal import WebClient
 
 extension NodeConfiguration.Web {
-    static let names = ["address", "certificate", "key", "drill_reports", "url", "identity_providers"]
+    static let names = [
+        "address", "certificate", "key", "drill_reports", "url", "identity_providers",
+    ]
 
     /// Reads the part `web` of the configuration file.
     ///

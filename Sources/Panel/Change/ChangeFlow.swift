@@ -41,6 +41,10 @@ struct ChangeFlow: PanelView {
         } catch let conflict as MergeConflict {
             return ConflictView(context: self.context, conflict: conflict).step(form)
         }
+        if let command = change.clusterAction {
+            let answer = try await self.context.ask(AdministerRequest(command: command))
+            return ChangeOutcome(context: self.context).saved(change, at: answer.revision)
+        }
         guard !change.isImmediate else { return await self.commit(change, change.writes, form) }
         let run = try DryRun(change.writes, in: self.context)
         let review = ChangeReview(self.context, change, run, form)

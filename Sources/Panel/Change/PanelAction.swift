@@ -25,6 +25,8 @@ struct PanelChange {
     var verb: String
     /// In order; `basedOn` is the revision of the object that the action has read.
     var writes: [WriteRequest]
+    /// A change of the cluster itself, instead of writes. Its form is its confirmation.
+    var clusterAction: ClusterAction?
     /// What else will happen, in a sentence.
     var effect = ""
     /// Replaces the list of differences; it may contain further inputs.

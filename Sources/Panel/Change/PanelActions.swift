@@ -5,6 +5,7 @@ enum PanelActions {
             // Releasing.
 
             // Monitoring.
+            TransferAction.self,
 
             // Administration.
             SavePlanAction.self, RemovePlanAction.self, GrantFeaturesAction.self,

@@ -2,6 +2,7 @@ package import BanderaClientProtocol
 package import BanderaWire
 package import FlagStore
 package import Flags
+package import Ledger
 package import Service
 package import TimeZones
 
@@ -25,6 +26,14 @@ package protocol PanelBackend: Sendable {
         _ request: [UInt8],
         as credentials: Credentials
     ) async throws(Status) -> [UInt8]
+
+    /// Reads the record store on one of its threads. The caller checks the rights.
+    func records<Found: Sendable>(
+        _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
+    ) async throws(Status) -> Found
+
+    /// The latest drill reports, or the one with a name; `nil` if the node has no folder for them.
+    func drills(named name: String?) async -> [SavedDrill]?
 
     /// Has an element after each change of an organization, and every few seconds.
     func changes(of organization: String) async -> AsyncStream<Void>

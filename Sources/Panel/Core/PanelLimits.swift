@@ -11,6 +11,20 @@ enum PanelLimits {
     /// Words of a search.
     static let searchWordsMax = 16
 
+    /// Rows of usage, and of the history, that one figure is computed from.
+    static let usageRowsMax = 1_000_000
+    static let historyRowsMax = 200_000
+    /// Rows of a breakdown of usage, on the page and in its file.
+    static let usageGroupsMax = 20
+    static let usageDownloadGroupsMax = 20_000
+    /// Latest changes, marks in a chart, and nodes that the health names.
+    static let highlightsMax = 5
+    /// Entries of one kind that the overview lists as needing attention.
+    static let attentionPerKindMax = 3
+    /// Rows of the printed report's table, and lines of its lists.
+    static let reportFeaturesMax = 4
+    static let reportLinesMax = 3
+
     /// Objects, and elements of each list, that a difference shows.
     static let differencesMax = 50
     /// Characters of one value in a difference.

@@ -23,6 +23,11 @@ enum PanelSection: String, CaseIterable, Sendable {
         // Releasing.
 
         // Monitoring.
+        case (.overview, 0): OverviewPage.self
+        case (.analytics, 0): AnalyticsPage.self
+        case (.report, 0): ReportPage.self
+        case (.cluster, 0): ClusterPage.self
+        case (.cluster, 1): DrillReportPage.self
 
         // Administration.
         case (.plans, 0): PlansPage.self

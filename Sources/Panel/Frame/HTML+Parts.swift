@@ -78,15 +78,6 @@ extension HTML {
         "<div class=\"notice\(if: icon == .warn || icon == .bad, " \(icon.rawValue)")\">\(icon: icon)<div>\(text)</div></div>"
     }
 
-    /// A bar that is filled to a share from 0 to 1.
-    static func bar(_ share: Double, class name: String = "") -> HTML {
-        let width = share.isFinite ? Int((min(1, max(0, share)) * 100).rounded()) : 0
-        return """
-            <svg class="bar \(name)" aria-hidden="true"><rect width="100%" height="100%"/>\
-            <rect class="v" width="\(width)%" height="100%"/></svg>
-            """
-    }
-
     /// A wide table that the keyboard can scroll.
     static func scrolling(_ label: String, _ table: HTML) -> HTML {
         "<div class=\"scroll\" role=\"group\" tabindex=\"0\" aria-label=\"\(label)\">\(table)</div>"

@@ -22,7 +22,8 @@ struct PanelNavigation: PanelView {
         self.context = context
         guard context.may(open: .cluster), let status = try? await context.ask(StatusRequest())
         else { return }
-        self.hasUnhealthyNode = status.nodes.contains { $0.health != .healthy }
+        self.hasUnhealthyNode =
+            ClusterHealth(status: status, language: context.format.language).level != .good
     }
 
     var html: HTML {

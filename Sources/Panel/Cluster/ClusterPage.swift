@@ -1,0 +1,109 @@
+internal import BanderaClientProtocol
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// The nodes, their leader, and the drills.
+struct ClusterPage: PanelPage {
+    let context: PanelContext
+    private let cluster: ClusterView
+    private let drills: DrillList
+
+    init(_ context: PanelContext) async throws {
+        self.context = context
+        self.cluster = try await ClusterView(context)
+        self.drills = await DrillList(context)
+    }
+
+    var contents: HTML {
+        let health = self.cluster.health
+        let names = [
+            self.say("Node", "Nodo"), self.say("Region", "Región"), self.say("Role", "Rol"),
+            self.say("Health", "Salud"),
+        ]
+        let figures = [
+            self.say("Applied", "Aplicado"), self.say("Last heard", "Última señal"),
+            self.say("Round trip", "Ida y vuelta"),
+            self.say("Clock offset", "Desfase del reloj"),
+        ]
+        let table: HTML = """
+            <table class="nodes"><thead><tr>\(each: names, { "<th>\($0)</th>" })\
+            \(each: figures, { "<th class=\"r\">\($0)</th>" })\
+            <th><span class="sr">\(self.say("Action", "Acción"))</span></th></tr></thead>
+            <tbody>\(each: self.cluster.nodes, self.row)</tbody></table>
+            """
+        return """
+            \(self.cluster.verdict(health.level == .bad ? health.headline : health.census))
+            <section aria-labelledby="nodes"><h2 id="nodes">\(self.say("Nodes", "Nodos"))</h2>
+            \(HTML.scrolling(self.say("Nodes", "Nodos"), table))</section>
+            <div class="cols">\(RegionsSection(cluster: self.cluster).html)\(self.leadership)</div>
+            \(self.drills.html)
+            \(if: self.context.may(.manageCluster), TransferAction(context: self.context).dialog(self.successors))
+            """
+    }
+
+    func download(_ name: String) async throws -> WebResponse? {
+        switch name {
+        case "nodes": self.cluster.table.download(as: name)
+        case "drills": self.drills.table.download(as: name)
+        default: nil
+        }
+    }
+
+    private var successors: [NodeStatus] {
+        self.cluster.nodes.filter { $0.role == .follower && $0.health == .healthy }
+    }
+
+    private func row(_ node: NodeStatus) -> HTML {
+        let isHeard = node.wasHeard && node.id != self.cluster.local?.id
+        let figures = [
+            self.format.revision(Revision(node.applied)),
+            isHeard
+                ? self.format.duration(milliseconds: Int64(clamping: node.lastHeardMilliseconds))
+                : "–",
+            self.cluster.milliseconds(to: node).map(self.format.latency) ?? "–",
+            node.health == .unreachable
+                ? "–" : self.format.signed(Double(node.clockAheadMilliseconds)) + " ms",
+        ]
+        let canTransfer = node.id == self.cluster.health.leader?.id && !self.successors.isEmpty
+        let label = self.tell("Transfer…", "Transferir…")
+        return """
+            <tr id="node-\(String(node.id))"><th scope="row">\(node.name)</th>\
+            <td>\(node.region) <small class="in">\(node.zone)</small></td>\
+            <td>\(self.role(node))</td><td>\(self.cluster.state(of: node))</td>\
+            \(each: figures, { "<td class=\"r num\">\($0)</td>" })<td class="r">\
+            \(if: canTransfer, self.opener(label, dialog: "transfer", needs: .manageCluster))</td></tr>
+            """
+    }
+
+    private func role(_ node: NodeStatus) -> HTML {
+        switch node.role {
+        case .leader: "<b class=\"lead\">\(icon: .flag)\(self.say("leader", "líder"))</b>"
+        case .follower: self.tell("follower", "seguidor")
+        case .candidate: self.tell("candidate", "candidato")
+        case .learner: self.tell("learner", "aprendiz")
+        case .unknown: "–"
+        }
+    }
+
+    private var leadership: HTML {
+        let (health, local) = (self.cluster.health, self.cluster.local)
+        let facts = [
+            (
+                self.say("Leader", "Líder"),
+                health.leader.map { "\($0.name), \($0.region)" } ?? self.say("none", "ninguno")
+            ),
+            (self.say("Election term", "Mandato"), self.format.whole(local?.term ?? 0)),
+            (
+                self.say("Last commit", "Último commit"),
+                self.format.revision(Revision(local?.commit ?? 0))
+            ),
+            (self.say("Cluster", "Clúster"), health.status.cluster),
+            (self.say("This page is served by", "Esta página la sirve"), local?.name ?? "–"),
+        ]
+        return """
+            <section aria-labelledby="leaders"><h2 id="leaders">\(self.say("Leadership", "Liderazgo"))</h2>
+            <dl class="facts wide">\(each: facts, { "<div><dt>\($0.0)</dt><dd>\($0.1)</dd></div>" })</dl></section>
+            """
+    }
+}

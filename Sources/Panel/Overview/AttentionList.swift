@@ -1,0 +1,178 @@
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+internal import Markup
+
+/// The alerts, approvals, paused releases and expiring tokens that wait for a person.
+struct AttentionList: PanelView {
+    private static let expiryWarningMilliseconds = 14 * UsageResolution.day.milliseconds
+
+    let context: PanelContext
+    /// Not acknowledged.
+    let alerts: [Alert]
+    /// Running or paused.
+    let releases: [Release]
+
+    init(_ context: PanelContext) {
+        let id = context.environment
+        self.context = context
+        self.alerts = context.store.alerts(of: id.organization, includeAcknowledged: false).filter {
+            $0.environment == id
+        }
+        self.releases = context.store.releases(in: id, includeFinished: false) ?? []
+    }
+
+    /// Running releases whose step lacks an approval.
+    var unapproved: [Release] {
+        self.releases.filter {
+            $0.state == .running && $0.gate(evaluations: 0).approvalsMissing > 0
+        }
+    }
+
+    var html: HTML {
+        var items: [HTML] = []
+        var hidden = 0
+        func add<Item>(_ all: [Item], _ html: (Item) -> HTML) {
+            let shown = all.prefix(PanelLimits.attentionPerKindMax)
+            items += shown.map(html)
+            hidden += all.count - shown.count
+        }
+        add(self.unapproved, self.release)
+        add(self.store.proposals(in: self.environment, includeFinished: false) ?? [], self.proposal)
+        add(self.alerts, self.alert)
+        add(self.releases.filter { $0.state == .paused }, self.release)
+        add(self.expiringTokens, self.token)
+        return """
+            <section aria-labelledby="todo"><h2 id="todo">\(self.say("Needs attention", "Requiere atención"))</h2>
+            <ol class="todo">\(items.isEmpty ? [self.nothing] : items)</ol>
+            \(if: hidden > 0, "<p class=\"after\">\(self.more(hidden))</p>")</section>
+            """
+    }
+
+    private var expiringTokens: [(id: String, left: Int64)] {
+        guard self.context.may(.readAccess) else { return [] }
+        return self.store.tokens(of: self.environment.organization)
+            .filter {
+                $0.revokedAt == nil && ["", self.environment.environment].contains($0.environment)
+            }
+            .map { (id: $0.id, left: $0.expiresAt?.milliseconds(since: self.context.now) ?? 0) }
+            .filter { (1...Self.expiryWarningMilliseconds).contains($0.left) }
+            .sorted { $0.left < $1.left }
+    }
+
+    private func release(_ release: Release) -> HTML {
+        let (key, starter) = (release.flag.rawValue, self.person(release.startedBy))
+        let (step, steps) = (Int(release.step) + 1, release.plan.steps.count)
+        let since = self.format.time(release.pausedAt ?? release.stepStartedAt)
+        let isPaused = release.state == .paused
+        return self.item(
+            "release-\(release.id)",
+            isPaused ? .paused : .release,
+            isPaused
+                ? self.say("\(key) is paused", "\(key) está en pausa")
+                : self.say("\(key) waits for an approval", "\(key) espera una aprobación"),
+            self.tell(
+                "Since \(since), at step \(step) of \(steps). Started by \(starter).",
+                "Desde \(since), en el paso \(step) de \(steps). Lo inició \(starter)."
+            ),
+            self.open(.releases, self.say("Review", "Revisar"))
+        )
+    }
+
+    private func proposal(_ proposal: Proposal) -> HTML {
+        self.item(
+            "proposal-\(proposal.id)",
+            .people,
+            self.say(
+                "A change of \(proposal.subject) waits for a review",
+                "Un cambio de \(proposal.subject) espera una revisión"
+            ),
+            self.origin(proposal.proposedBy, proposal.proposedAt, proposal.reason),
+            self.open(.releases, self.say("Review", "Revisar"))
+        )
+    }
+
+    private func alert(_ alert: Alert) -> HTML {
+        let (key, id) = (alert.flag.rawValue, String(alert.id.rawValue))
+        // The message is in English; after its first colon comes the reason that was given.
+        let reason =
+            alert.kind == .emergencyRollback
+            ? alert.message.split(separator: ": ", maxSplits: 1).dropFirst().joined() : ""
+        let details: HTML =
+            "<a href=\"\(self.link(.alerts, id))\">\(self.say("Details", "Detalles"))</a>"
+        return self.item(
+            "alert-\(id)",
+            alert.kind.isRollback ? .rolledBack : .warn,
+            alert.kind.isRollback
+                ? self.say("\(key) was rolled back", "\(key) se revirtió")
+                : self.say("The release of \(key) stopped", "El lanzamiento de \(key) se detuvo"),
+            "\(self.origin(alert.raisedBy, alert.raisedAt, reason)) \(details)",
+            """
+            <form class="inline" method="post" action="\(self.link(.action, "alert-acknowledge"))">\
+            \(HTML.hidden([("id", id)]))<button class="button"\(self.needs(.release))>\
+            \(self.say("Acknowledge", "Confirmar"))</button></form>
+            """
+        )
+    }
+
+    private func token(_ token: (id: String, left: Int64)) -> HTML {
+        let left = self.format.duration(milliseconds: token.left, units: 1)
+        return self.item(
+            "token-\(token.id)",
+            .key,
+            self.say(
+                "The token \(token.id) expires in \(left)",
+                "El token \(token.id) vence en \(left)"
+            ),
+            self.tell("Its users lose access then.", "Quienes lo usan perderán el acceso."),
+            self.open(.people, self.say("Replace", "Reemplazar"))
+        )
+    }
+
+    private var nothing: HTML {
+        guard self.store.view(of: self.environment)?.flagCount == 0 else {
+            return self.item(
+                "nothing",
+                .good,
+                self.say("Nothing is waiting", "No hay pendientes"),
+                self.tell(
+                    "Approvals, alerts and paused releases appear here.",
+                    "Aquí aparecen aprobaciones, alertas y lanzamientos en pausa."
+                ),
+                ""
+            )
+        }
+        return self.item(
+            "first",
+            .flag,
+            self.say("Create the first flag", "Crea el primer flag"),
+            self.tell(
+                "A flag decides who gets a feature.",
+                "Un flag decide quién recibe una función."
+            ),
+            self.open(.newFlag, self.say("New flag", "Nuevo flag"))
+        )
+    }
+
+    private func origin(_ actor: String, _ time: Timestamp, _ reason: String) -> HTML {
+        let quoted = self.say(", “\(reason)”", ", «\(reason)»")
+        return "\(self.person(actor)), \(self.format.time(time))\(reason.isEmpty ? "" : quoted)."
+    }
+
+    private func open(_ section: PanelSection, _ label: String) -> HTML {
+        "<a class=\"button\" href=\"\(self.link(section))\">\(label)</a>"
+    }
+
+    private func item(
+        _ id: String,
+        _ icon: PanelIcon,
+        _ title: String,
+        _ detail: HTML,
+        _ action: HTML
+    ) -> HTML {
+        """
+        <li id="todo-\(id)"><span class="state \(icon.rawValue)">\(icon: icon)</span>\
+        <p><b>\(title)</b> \(detail)</p>\(action)</li>
+        """
+    }
+}

@@ -1,0 +1,123 @@
+internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// The first page: health, key figures, open work and the latest changes.
+struct OverviewPage: PanelPage {
+    let context: PanelContext
+    private let cluster: ClusterView
+    private let overview: OverviewResponse
+    private let activeCount: Int
+    /// `nil` while the records cannot be read: the health must be shown even then.
+    private var tiles: OverviewTiles?
+    private var changes: [AuditRow] = []
+
+    init(_ context: PanelContext) async throws {
+        let id = context.environment
+        self.context = context
+        self.cluster = try await ClusterView(context)
+        self.overview = try await context.ask(OverviewRequest(organization: id.organization))
+        self.activeCount = context.store.view(of: id)?.servingCount ?? 0
+        guard self.cluster.local?.condition != .diskFull else { return }
+        var latest = AuditRequest(organization: id.organization, environment: id.environment)
+        latest.limit = UInt32(PanelLimits.highlightsMax)
+        latest.newestFirst = true
+        self.changes = (try? await context.ask(latest))?.rows ?? []
+        self.tiles = try? await OverviewTiles(context, activeCount: self.activeCount)
+    }
+
+    var contents: HTML {
+        let health = self.cluster.health
+        let attention = AttentionList(self.context)
+        return """
+            \(self.cluster.verdict(health.headline, lead: health.level == .good ? "\(health.census). " : ""))
+            <dl class="strip">\(self.figures(attention))</dl>
+            <div class="cols">\(attention.html)\(RegionsSection(cluster: self.cluster).html)</div>
+            <div id="measures">\(self.tiles?.html ?? "")</div>
+            <section aria-labelledby="latest"><h2 id="latest">\(self.say("Latest changes", "Últimos cambios"))</h2>
+            <ol class="log latest">\(each: self.changes, self.change)</ol>
+            <div class="foot"><a href="\(self.link(.audit))">\(self.say("All changes", "Todos los cambios"))</a></div>
+            </section>
+            """
+    }
+
+    func download(_ name: String) async throws -> WebResponse? {
+        (name == "nodes" ? self.cluster.table : self.tiles?.table(name))?.download(as: name)
+    }
+
+    private func figures(_ attention: AttentionList) -> [HTML] {
+        let flags = self.count(
+            self.store.view(of: self.environment)?.unarchivedCount ?? 0,
+            ("flag", "flags"),
+            ("flag", "flags")
+        )
+        let plans = self.count(
+            self.store.plans(of: self.environment.organization).count,
+            ("plan", "plans"),
+            ("plan", "planes")
+        )
+        let waiting = self.format.whole(attention.unapproved.count)
+        let uptime = Int64(clamping: self.overview.uptimeMilliseconds / 60_000 * 60_000)
+        let of = self.say("of ", "de ")
+        return [
+            self.figure(
+                self.say("Active features", "Funciones activas"),
+                self.format.whole(self.activeCount),
+                of + flags,
+                .flags
+            ),
+            self.figure(
+                self.say("Pending releases", "Lanzamientos"),
+                self.format.whole(attention.releases.count),
+                self.say("\(waiting) to approve", "\(waiting) por aprobar"),
+                .releases
+            ),
+            self.figure(
+                self.say("Rollback alerts", "Alertas de rollback"),
+                self.format.whole(attention.alerts.count(where: \.kind.isRollback)),
+                self.say("not acknowledged", "sin confirmar"),
+                .alerts
+            ),
+            self.figure(
+                self.say("Companies", "Empresas"),
+                self.format.whole(self.overview.companies),
+                plans,
+                .companies
+            ),
+            self.figure(
+                self.say("Users", "Usuarios"),
+                self.format.whole(self.overview.users),
+                self.say("± 3 %, all environments", "± 3 %, todos los entornos"),
+                .analytics
+            ),
+            self.figure(
+                self.say("Uptime", "Tiempo activo"),
+                uptime == 0 ? "< 1 min" : self.format.duration(milliseconds: uptime),
+                of + (self.cluster.local?.name ?? "–"),
+                .cluster
+            ),
+        ]
+    }
+
+    private func figure(
+        _ name: String,
+        _ value: String,
+        _ note: String,
+        _ section: PanelSection
+    ) -> HTML {
+        """
+        <div><dt>\(name)</dt><dd><a href="\(self.link(section))">\(value)</a><small>\(note)</small></dd></div>
+        """
+    }
+
+    private func change(_ row: AuditRow) -> HTML {
+        """
+        <li id="change-\(String(row.id))">\(self.format.time(row.time))\
+        <span>\(AuditSentence(context: self.context, row: row).html)</span>\
+        <small class="num">\(self.format.revision(row.revision))</small></li>
+        """
+    }
+}
