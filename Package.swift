@@ -303,7 +303,7 @@ let package = Package(
 
         .executableTarget(
             name: "bandera-fuzz",
-            dependencies: ["Gateway", "Ledger", "Linearizability", "Simulation"],
+            dependencies: ["Gateway", "Ledger", "Linearizability", "Panel", "Simulation"],
             swiftSettings: memorySafe
         ),
 

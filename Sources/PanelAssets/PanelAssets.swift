@@ -25,6 +25,7 @@ package enum PanelAssets {
         "panel.css": File(stylesheet, PackageResources.panel_css),
         "panel.js": File(script, PackageResources.panel_js),
         "charts.js": File(script, PackageResources.charts_js),
+        "edit.js": File(script, PackageResources.edit_js),
         "dom.js": File(script, PackageResources.dom_js),
         "live.js": File(script, PackageResources.live_js),
         "forms.js": File(script, PackageResources.forms_js),

@@ -186,7 +186,7 @@ enum TargetTable {
             "bandera-fuzz",
             [
                 "BanderaChecksum", "BanderaClientProtocol", "BanderaReleases", "BanderaWire",
-                "Flags", "FlagStore", "Gateway", "Glibc", "Ledger", "Linearizability",
+                "Flags", "FlagStore", "Gateway", "Glibc", "Ledger", "Linearizability", "Panel",
                 "PeerProtocol", "Raft", "RaftStorage", "Replica", "Simulation",
             ]
         ),

@@ -1,5 +1,6 @@
 import sys
 from pathlib import Path
+from shutil import which
 
 import pytest
 from playwright.sync_api import expect, sync_playwright
@@ -15,7 +16,7 @@ expect.set_options(timeout=15_000)
 @pytest.fixture(scope="session")
 def browser():
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path="/usr/bin/chromium")
+        browser = playwright.chromium.launch(executable_path=which("chromium") or which("chromium-browser"))
         yield browser
         browser.close()
 

@@ -13,6 +13,17 @@ SHOTS = Path(os.environ.get("BANDERA_SHOTS", HOME / "shots"))
 # A formula, quotes and markup, for every text that a tenant controls.
 AWKWARD = "=1+1 \"'></textarea><img src=x data-injected> &amp;"
 
+SECTIONS = [
+    "", "flags", "new-flag", "releases", "releases/new", "alerts", "emergency", "plans", "companies", "segments",
+    "playground", "analytics", "cluster", "report", "people", "audit", "branding", "organizations", "settings",
+]
+# With the pages of objects that `cluster/up` creates.
+EXAMPLE_PAGES = [path for path in SECTIONS if path != "playground"] + [
+    "flags/crm_advanced_features",
+    "flags/crm_advanced_features/edit",
+    "playground?flag=crm_advanced_features&user=luis&plan=PREMIUM&role=ADMIN&region=CO",
+]
+
 
 class Tenant(Organization):
     def member(self, name, role):
@@ -63,6 +74,19 @@ class Reader:
         self.review.locator(".acts button").last.click()
         expect(self.review.filter(has_not=self.page.locator("[data-done]"))).to_have_count(0)
         expect(self.page.locator("[data-done]").last).to_be_visible()
+
+    def weight(self):
+        """The requests of the page, the bytes of their bodies, and the time of its first paint."""
+        self.page.wait_for_function("() => performance.getEntriesByName('first-contentful-paint').length")
+        return self.page.evaluate("""async () => {
+            await document.fonts.ready
+            const loaded = performance.getEntries().filter((entry) => entry.transferSize)
+            return {
+                requests: loaded.length,
+                bytes: loaded.reduce((sum, entry) => sum + entry.encodedBodySize, 0),
+                paint: performance.getEntriesByName('first-contentful-paint')[0].startTime,
+            }
+        }""")
 
     def check(self, name):
         """Writes a screenshot, and checks accessibility, width, and that no text became markup."""

@@ -23,7 +23,10 @@ struct ChangeReview: PanelView {
     /// Identifies what the reader has seen.
     private var fingerprint: String {
         SHA256.hex(
-            Array("\(self.run.needsApproval) \(self.run.writes.count) \(self.difference.text)".utf8)
+            Array(
+                "\(self.run.needsApproval) \(self.run.writes.count) \(self.difference.text)\(self.change.effect)"
+                    .utf8
+            )
         )
     }
 
@@ -45,7 +48,8 @@ struct ChangeReview: PanelView {
             let text = self.say("This would change nothing.", "Esto no cambiaría nada.")
             return ChangeStep(
                 title: self.change.title,
-                contents: "<div data-effect><p>\(text)</p></div><div class=\"acts\">\(back)</div>"
+                contents:
+                    "<div data-effect><p>\(text)</p>\(self.sentences)</div><div class=\"acts\">\(back)</div>"
             )
         }
         let verb =
@@ -63,6 +67,7 @@ struct ChangeReview: PanelView {
                 \(if: !objection.isEmpty, .notice(.warn, "\(objection)"))
                 <div data-effect>\(self.difference)
                 \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")
+                \(ReachView(context: self.context).effect(of: self.run))\(self.sentences)
                 \(each: self.run.warnings, { .notice(.warn, "<span lang=\"en\">\($0)</span>") })</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
                 \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
@@ -71,6 +76,10 @@ struct ChangeReview: PanelView {
                 <div class="acts">\(back)\(if: !self.run.writes.isEmpty, button)</div></form>
                 """
         )
+    }
+
+    private var sentences: HTML {
+        "\(each: self.change.sentences, { "<span hidden data-sentence=\"\($0.0)\">\($0.1)</span>" })"
     }
 
     private func prompt(_ name: String) -> String {

@@ -3,6 +3,11 @@ enum PanelActions {
     static var all: [any PanelAction.Type] {
         [
             // Releasing.
+            FlagCreateAction.self, FlagEditAction.self, FlagSwitchAction.self, FlagBulkAction.self,
+            FlagLifecycleAction.self, FlagOverrideAction.self, FlagUndoAction.self,
+            FlagRestoreAction.self, SegmentSaveAction.self, SegmentRemoveAction.self,
+            ReleaseStartAction.self, ReleaseControlAction.self, ProposalDecideAction.self,
+            EmergencyRollbackAction.self, AlertAcknowledgeAction.self,
 
             // Monitoring.
             TransferAction.self,

@@ -1,10 +1,12 @@
-internal import BanderaWire
+package import BanderaWire
 internal import Gateway
 
 /// Reads the two encodings in which browsers send forms.
-enum FormEncoding {
+package enum FormEncoding {
+    package typealias Field = (name: String, bytes: [UInt8])
+
     /// The fields of a body with this `Content-Type`.
-    static func fields(_ body: [UInt8], type: String) throws(Status) -> [PanelForm.Field] {
+    package static func fields(_ body: [UInt8], type: String) throws(Status) -> [Field] {
         if type.hasPrefix("multipart/form-data") { return try self.parts(body, type: type) }
         guard body.count(where: { $0 == UInt8(ascii: "&") }) < PanelLimits.formFieldsMax else {
             throw .formTooLarge
@@ -16,14 +18,14 @@ enum FormEncoding {
     }
 
     /// The parts of `multipart/form-data` (RFC 7578).
-    private static func parts(_ body: [UInt8], type: String) throws(Status) -> [PanelForm.Field] {
+    private static func parts(_ body: [UInt8], type: String) throws(Status) -> [Field] {
         guard let boundary = self.parameter("boundary", of: type),
             (1...70).contains(boundary.utf8.count)
         else { throw .unreadableForm }
         let delimiter = Array("\r\n--\(boundary)".utf8)
         guard body.starts(with: delimiter.dropFirst(2)) else { throw .unreadableForm }
         var rest = body.dropFirst(delimiter.count - 2)
-        var fields: [PanelForm.Field] = []
+        var fields: [Field] = []
         while !rest.starts(with: "--".utf8) {
             guard fields.count < PanelLimits.formFieldsMax else { throw .formTooLarge }
             guard let head = self.take(upTo: Array("\r\n\r\n".utf8), from: &rest),

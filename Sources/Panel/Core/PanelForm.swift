@@ -7,7 +7,7 @@ internal import Markup
 ///
 /// Names that begin with `_` belong to `ChangeFlow`.
 struct PanelForm: Sendable {
-    typealias Field = (name: String, bytes: [UInt8])
+    typealias Field = FormEncoding.Field
 
     private let fields: [Field]
     private let values: [String: [[UInt8]]]

@@ -21,6 +21,19 @@ enum PanelSection: String, CaseIterable, Sendable {
     func page(at rest: [String]) -> (any PanelPage.Type)? {
         switch (self, rest.count) {
         // Releasing.
+        case (.flags, 0): FlagsPage.self
+        case (.flags, 1): FlagPage.self
+        case (.flags, 2) where rest[1] == "edit": FlagEditorPage.self
+        case (.flags, 2) where rest[1] == "history": FlagHistoryPage.self
+        case (.newFlag, 0): NewFlagPage.self
+        case (.segments, 0...1): SegmentsPage.self
+        case (.playground, 0): PlaygroundPage.self
+        case (.releases, 0): ReleasesPage.self
+        case (.releases, 1) where rest[0] == "new": ReleaseStartPage.self
+        case (.alerts, 0): AlertsPage.self
+        case (.alerts, 1): AlertPage.self
+        case (.emergency, 0...1): EmergencyPage.self
+        case (.search, 0): SearchPage.self
 
         // Monitoring.
         case (.overview, 0): OverviewPage.self

@@ -20,6 +20,7 @@ struct PanelDialogs: PanelView {
             <dialog id="review" class="broad" aria-labelledby="review-title"></dialog>
             \(self.palette)
             \(self.keys)
+            \(EmergencyRollbackAction(context: self.context).dialog)
             """
     }
 

@@ -26,19 +26,28 @@ export function on(events, query, act) {
   }
 }
 
-/** Parses markup that the server has written. @param {string} html */
+/**
+ * Parses markup that the server has written.
+ * @param {string} html
+ */
 export function parse(html) {
   return Object.assign(document.createElement('template'), { innerHTML: html }).content
 }
 
-/** The text fields of a form. @param {HTMLFormElement} form */
+/**
+ * The text fields of a form.
+ * @param {HTMLFormElement} form
+ */
 export function fields(form) {
   return new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, `${value}`]))
 }
 
 let silence = 0
 
-/** Shows a message for a while, in the dialog on top if there is one. @param {string | Node} message */
+/**
+ * Shows a message for a while, in the dialog on top if there is one.
+ * @param {string | Node} message
+ */
 export function say(message) {
   const box = $('#said')
   const top = document.activeElement?.closest('dialog[open]')
@@ -53,10 +62,16 @@ export function say(message) {
   silence = setTimeout(() => box?.matches(':hover, :focus-within') || box?.replaceChildren(), 10000)
 }
 
-/** Shows a text that the frame has brought along. @param {string} name */
+/**
+ * Shows a text that the frame has brought along.
+ * @param {string} name
+ */
 export const complain = (name) => say($('#said')?.dataset[name] ?? '')
 
-/** What identifies a node among its siblings. @param {Node} node */
+/**
+ * What identifies a node among its siblings.
+ * @param {Node} node
+ */
 function key(node) {
   if (!(node instanceof Element)) return node.nodeName
   const names = ['id', 'action', 'name'].map((name) => node.getAttribute(name))

@@ -2,7 +2,10 @@
 import { $, $$, complain, dialog, fields, on, parse, say } from './dom.js'
 import { show } from './live.js'
 
-/** The form that began the change. @type {HTMLFormElement | undefined} */
+/**
+ * The form that began the change.
+ * @type {HTMLFormElement | undefined}
+ */
 let origin
 
 /**
@@ -23,7 +26,10 @@ async function post(form, button) {
   return step
 }
 
-/** Shows the progress of many writes. @type {(response: Response, form: Element) => Promise<string>} */
+/**
+ * Shows the progress of many writes.
+ * @type {(response: Response, form: Element) => Promise<string>}
+ */
 async function follow(response, form) {
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader()
   const bar = $('progress', form)
@@ -91,7 +97,7 @@ on('input', 'form[data-edit]', (/** @type {HTMLFormElement} */ form) => {
   const own = (draft = setTimeout(async () => {
     const step = target && (await post(form, null).catch(() => null))
     if (!step || own !== draft || !form.hasAttribute('data-dirty')) return
-    target.dataset.previewed = ''
+    target.setAttribute('data-previewed', '')
     target.replaceChildren($('[data-effect]', step) ?? '')
     form.dispatchEvent(new Event('panel:preview', { bubbles: true }))
   }, 150))

@@ -6,7 +6,10 @@ let source
 let timer = 0
 let latest = ''
 
-/** Shows the last state that the server has sent. @param {boolean} keepsOrder */
+/**
+ * Shows the last state that the server has sent.
+ * @param {boolean} keepsOrder
+ */
 export function show(keepsOrder = true) {
   for (const part of parse(latest).children) {
     const shown = document.getElementById(part.id)
@@ -15,7 +18,10 @@ export function show(keepsOrder = true) {
   document.body.dispatchEvent(new Event('panel:update', { bubbles: true }))
 }
 
-/** Connects again after a while, unless an event comes first. @param {number} milliseconds */
+/**
+ * Connects again after a while, unless an event comes first.
+ * @param {number} milliseconds
+ */
 function expect(milliseconds) {
   clearTimeout(timer)
   timer = setTimeout(() => {
@@ -59,7 +65,10 @@ function connect(keepsOrder = true) {
   })
 }
 
-/** Puts the fields of a form into the address. @type {(form: HTMLFormElement, event: Event) => void} */
+/**
+ * Puts the fields of a form into the address.
+ * @type {(form: HTMLFormElement, event: Event) => void}
+ */
 function filter(form, event) {
   event.preventDefault()
   const query = `${new URLSearchParams([...fields(form)].filter(([, value]) => value))}`

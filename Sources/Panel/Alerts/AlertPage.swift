@@ -1,0 +1,108 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Markup
+
+/// One alert, and how far its rollback has come in each region.
+struct AlertPage: PanelPage {
+    let context: PanelContext
+    private let alert: Alert
+    /// The nodes that have not reported; `nil` if this node cannot tell.
+    private let missing: [TopologyNode]?
+    private let reason: String
+
+    /// Nodes report within ten seconds, or never.
+    private static let reportMilliseconds: Int64 = 15_000
+
+    init(_ context: PanelContext) async throws {
+        guard let id = UInt64(context.address.rest[0]),
+            let alert = context.store.alert(Revision(id)), alert.environment == context.environment
+        else { throw Status(code: .notFound) }
+        self.context = context
+        self.alert = alert
+        self.missing = try? await context.ask(TopologyRequest()).nodes.filter {
+            !alert.deliveries.map(\.node).contains($0.id)
+        }
+        let request = HistoryRequest(
+            environment: alert.environment,
+            key: alert.flag,
+            limit: 1,
+            before: Revision(id + 1)
+        )
+        self.reason = (try? await context.ask(request).rows.first?.reason) ?? ""
+    }
+
+    private var words: AlertWords { AlertWords(context: self.context, alert: self.alert) }
+    var title: String { self.words.title }
+
+    var contents: HTML {
+        """
+        <section class="now bad">\(icon: .rolledBack)<div><h1>\(self.title)</h1>
+        <p>\(self.words.origin), \(self.format.revision(self.alert.id))\(if: !self.reason.isEmpty, ": “\(self.reason)”")</p></div>
+        <div class="acts"><a class="button" href="\(self.link(.flags, self.alert.flag.rawValue))#history">\(self.say("History of the flag", "Historial del flag"))</a>
+        \(self.words.acknowledgement)</div></section>
+        \(if: self.alert.kind.isRollback, self.progress)
+        """
+    }
+
+    private var progress: HTML {
+        let deliveries = self.alert.deliveries
+        let (confirmed, all) = deliveries.reduce((0, 0)) {
+            ($0.0 + Int($1.acknowledged), $0.1 + Int($1.watchers))
+        }
+        let time = self.format.whole(deliveries.map(\.milliseconds).max() ?? 0)
+        let isComplete = self.missing?.isEmpty == true && confirmed >= all
+        let heading =
+            isComplete
+            ? self.say(
+                "Confirmed everywhere in \(time) ms",
+                "Confirmado en todas partes en \(time) ms"
+            )
+            : self.say(
+                "Saved, but not confirmed everywhere",
+                "Guardado, pero sin confirmar en todas partes"
+            )
+        let rows =
+            deliveries.map { ($0.node, self.row($0)) }
+            + (self.missing ?? []).map { ($0.id, self.row($0)) }
+        let (some, total) = (self.format.whole(confirmed), self.format.whole(all))
+        let advice = self.say(
+            "Subscribers of a node that is down get the change when they reconnect to another node.",
+            "Los suscriptores de un nodo caído reciben el cambio al reconectarse a otro nodo."
+        )
+        return """
+            <section class="delivery" aria-live="polite"><h2>\(heading)</h2>
+            <p>\(self.tell("<b>\(some)</b> of <b>\(total)</b> subscribers have confirmed", "<b>\(some)</b> de <b>\(total)</b> suscriptores confirmaron"))</p>
+            <ul class="regions">\(rows.sorted { $0.0 < $1.0 }.map(\.1))</ul>\(if: !isComplete, "<p class=\"after\">\(advice)</p>")</section>
+            """
+    }
+
+    private func row(_ delivery: Alert.Delivery) -> HTML {
+        let isDone = delivery.acknowledged >= delivery.watchers
+        let total = max(1, Int(delivery.watchers))
+        return """
+            <li\(if: isDone, " class=\"done\"")>\(self.name(delivery.region, delivery.node))\
+            <progress max="\(total)" value="\(isDone ? total : Int(delivery.acknowledged))" aria-label="\(delivery.region)"></progress>\
+            <span class="num">\(self.format.whole(delivery.acknowledged)) / \(self.format.whole(delivery.watchers))</span>\
+            <span class="num">\(self.format.whole(delivery.milliseconds)) ms</span></li>
+            """
+    }
+
+    private func row(_ node: TopologyNode) -> HTML {
+        let isLate =
+            self.context.now.milliseconds(since: self.alert.raisedAt) > Self.reportMilliseconds
+        let state =
+            node.health == .unreachable
+            ? self.say("unreachable", "inaccesible")
+            : isLate ? self.say("no report", "sin informe") : self.say("waiting", "esperando")
+        return """
+            <li>\(self.name(node.region, node.id))<progress max="1" value="0" aria-label="\(node.region)"></progress>\
+            <span class="num">\(state)</span><span class="num">…</span></li>
+            """
+    }
+
+    private func name(_ region: String, _ node: UInt64) -> HTML {
+        "<b>\(region)</b><span>\(self.say("node", "nodo")) \(String(node))</span>"
+    }
+}

@@ -1,0 +1,117 @@
+internal import BanderaClientProtocol
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// The alerts of an environment, newest first.
+struct AlertsPage: PanelPage {
+    let context: PanelContext
+    private let alerts: [Alert]
+
+    init(_ context: PanelContext) {
+        self.context = context
+        self.alerts = context.store.alerts(of: context.environment.organization).filter {
+            $0.environment == context.environment
+        }
+    }
+
+    var contents: HTML {
+        let head: HTML = "<div class=\"head\"><h1>\(self.title)</h1></div>"
+        guard !self.alerts.isEmpty else {
+            let text = self.say(
+                "A rollback or a stopped release raises an alert. It stays on the overview until somebody acknowledges it.",
+                "Un rollback o un lanzamiento detenido genera una alerta. Permanece en el resumen hasta que alguien la confirme."
+            )
+            return "\(head)\(self.empty(self.say("No alerts", "No hay alertas"), text))"
+        }
+        let pagination = Pagination(self.context, total: self.alerts.count)
+        return
+            "\(head)<ul class=\"todo requests\">\(each: self.alerts[pagination.range], self.row)</ul>\(pagination.footer(csv: "alerts"))"
+    }
+
+    func download(_ name: String) -> WebResponse? {
+        guard name == "alerts" else { return nil }
+        let rows = self.alerts.map {
+            [
+                $0.id.description, $0.kind.rawValue, $0.flag.rawValue, $0.message,
+                $0.raisedAt.rfc3339, $0.raisedBy, $0.acknowledgedBy,
+            ]
+        }
+        return CSVTable(
+            columns: [
+                "id", "kind", "flag", "message", "raised_at", "raised_by", "acknowledged_by",
+            ],
+            rows: rows
+        ).download(as: name)
+    }
+
+    private func row(_ alert: Alert) -> HTML {
+        let words = AlertWords(context: self.context, alert: alert)
+        return """
+            <li id="alert-\(alert.id.description)">\(PanelIcon.rolledBack.html(class: alert.acknowledgedAt == nil ? "i bad" : "i dim"))
+            <div><p><b><a href="\(self.link(.alerts, alert.id.description))">\(words.title)</a></b>\(words.origin)</p></div>\(words.acknowledgement)</li>
+            """
+    }
+}
+
+/// An alert in words.
+struct AlertWords: PanelView {
+    let context: PanelContext
+    let alert: Alert
+
+    var title: String {
+        let key = self.alert.flag
+        return switch self.alert.kind {
+        case .emergencyRollback: self.say("\(key) was rolled back", "\(key) fue revertido")
+        case .rollback:
+            self.say(
+                "\(key) was restored to an earlier revision",
+                "\(key) fue restaurado a una revisión anterior"
+            )
+        case .releaseStopped:
+            self.say("The release of \(key) was stopped", "Se detuvo el lanzamiento de \(key)")
+        }
+    }
+
+    /// Who and when.
+    var origin: HTML {
+        "\(self.person(self.alert.raisedBy)), \(self.format.time(self.alert.raisedAt))"
+    }
+
+    /// The button that acknowledges it, or who has done so.
+    var acknowledgement: HTML {
+        guard self.alert.acknowledgedAt == nil else {
+            return
+                "<small>\(self.say("Acknowledged by", "Confirmada por")) \(self.person(self.alert.acknowledgedBy))</small>"
+        }
+        return self.button(
+            self.tell("Acknowledge", "Confirmar"),
+            AlertAcknowledgeAction.self,
+            [("id", self.alert.id.description)]
+        )
+    }
+}
+
+/// Acknowledges an alert.
+struct AlertAcknowledgeAction: PanelAction {
+    static let name = "alert-acknowledge"
+    static let right = AccessAction.release
+    let context: PanelContext
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        PanelChange(
+            title: self.say("Alert acknowledged", "Alerta confirmada"),
+            verb: "",
+            writes: [
+                WriteRequest(
+                    command: .acknowledgeAlert(
+                        self.environment.organization,
+                        try form.revision("id")
+                    )
+                )
+            ],
+            isImmediate: true
+        )
+    }
+}

@@ -1,0 +1,111 @@
+internal import Flags
+internal import Markup
+internal import TimeZones
+
+/// Saves the editor of a flag, or only its slider.
+struct FlagEditAction: PanelAction {
+    static let name = "flag-edit"
+    static let right = AccessAction.prepare
+    let context: PanelContext
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let flag = try self.flag(named: form["key"])
+        var draft = flag.definition
+        draft.rollout = try self.percentage(form["rollout"])
+        if form.has("whole") {
+            try self.readDescription(form, into: &draft)
+            try self.readTargeting(form, into: &draft)
+        }
+        var change = try self.change(
+            of: flag,
+            to: form.merge(draft, with: flag.definition, by: flag.updatedBy),
+            title: self.say("Save \(flag.key)", "Guardar \(flag.key)")
+        )
+        guard form.has("whole") else { return change }
+        change.destination = { _ in self.link(.flags, flag.key.rawValue) }
+        change.sentences =
+            FlagSteps.Step.allCases.map {
+                ("step", FlagSteps(context: self.context, flag: draft).summary($0))
+            }
+            + draft.targeting.rules.map { ("rule", self.flagWords.rule($0)) }
+        return change
+    }
+
+    private func readDescription(_ form: PanelForm, into flag: inout FlagDefinition) throws {
+        flag.name = form.exact("name")
+        flag.description = form.exact("description")
+        flag.labels.owner = form.exact("owner")
+        flag.labels.tags = form.texts("tags").sorted()
+        flag.labels.temporaryUntil = try self.moment("temporary_until", form)
+        flag.clientSide = form.has("client_side")
+        let isText = flag.variations.first?.value.kind == .string
+        flag.variations = try form.groups("variation").map { row in
+            let value =
+                isText
+                ? .string(ValueText.string(row["value"]))
+                : try JSONReader.value(Array(row["value"].utf8))
+            return Variation(name: row.exact("variation"), value: value)
+        }
+    }
+
+    private func readTargeting(_ form: PanelForm, into flag: inout FlagDefinition) throws {
+        flag.start = try self.moment("start_date", form)
+        flag.end = try self.moment("end_date", form)
+        for (name, path) in Audience.lists { flag.audience[keyPath: path] = form.texts(name) }
+        flag.targeting.prerequisites = form.groups("prerequisite").map {
+            Prerequisite(
+                flag: FlagKey($0["prerequisite"]),
+                variations: $0.texts("prerequisite.variations")
+            )
+        }
+        flag.targeting.targets = form.groups("target").map {
+            Target(
+                variation: $0.exact("target"),
+                attribute: $0.exact("target.attribute"),
+                values: $0.texts("target.values")
+            )
+        }.filter { !$0.values.isEmpty }
+        flag.targeting.rules = try self.rules(form)
+        flag.offVariation = form.exact("off_variation")
+        switch try self.serve("rest", form) {
+        case .variation(let name): (flag.onVariation, flag.targeting.weights) = (name, [])
+        case .split(let split):
+            (flag.onVariation, flag.targeting.weights) = (form.exact("on_variation"), split.weights)
+        }
+    }
+
+    private func rules(_ form: PanelForm) throws -> [Rule] {
+        let taken = Set(form.all("rule"))
+        var free = (1...).lazy.map { "rule-\($0)" }.filter { !taken.contains($0) }.makeIterator()
+        return try form.groups("rule").map { rule in
+            Rule(
+                id: rule["rule"].isEmpty ? free.next() ?? "" : rule["rule"],
+                description: rule.exact("rule.description"),
+                clauses: try RuleFields(context: self.context).clauses(of: rule),
+                serve: try self.serve("serve", rule)
+            )
+        }
+    }
+
+    private func serve(_ name: String, _ form: PanelForm) throws -> Serve {
+        guard form.exact(name).isEmpty else { return .variation(form.exact(name)) }
+        let weights = try zip(form.all("\(name).variation"), form.all("\(name).weight")).filter {
+            !$1.isEmpty
+        }
+        .map { WeightedVariation(variation: $0, weight: try self.percentage($1).thousandths) }
+        guard weights.reduce(0, { $0 + Int($1.weight) }) == WeightedVariation.total else {
+            throw InputError(
+                self.say(
+                    "The shares of a split must add up to 100 %.",
+                    "Las partes de un reparto deben sumar 100 %."
+                )
+            )
+        }
+        return .split(Split(weights: weights, bucketBy: form.exact("\(name).by")))
+    }
+
+    private func moment(_ name: String, _ form: PanelForm) throws -> Timestamp? {
+        let text = form[name] == form["\(name).shown"] ? form["\(name).exact"] : form[name]
+        return text.isEmpty ? nil : try WrittenTime(parsing: text).moment(in: self.format.zone)
+    }
+}

@@ -1,0 +1,67 @@
+internal import Flags
+internal import Markup
+
+/// Edits a flag, and shows the effect of the draft beside it.
+struct FlagEditorPage: PanelPage {
+    let context: PanelContext
+    private let flag: Flag
+
+    init(_ context: PanelContext) throws {
+        self.context = context
+        self.flag = try context.flag(named: context.address.rest[0])
+    }
+
+    var title: String { self.say("Edit \(self.flag.key)", "Editar \(self.flag.key)") }
+    var scripts: [String] { ["edit.js"] }
+
+    var contents: HTML {
+        let (flag, fields) = (self.flag, FlagFields(context: self.context, flag: self.flag))
+        let steps = FlagSteps(context: self.context, flag: flag.definition)
+        let rows = FlagSteps.Step.allCases.map { step -> HTML in
+            let isOpen =
+                [.rules, .rollout].contains(step)
+                || self.context.parameter("step") == String(step.rawValue)
+            return
+                "<li data-step=\"\(step.rawValue)\">\(steps.details(step, title: steps.name(step), isOpen: isOpen, fields.fields(of: step)))</li>"
+        }
+        let hidden = [
+            ("key", flag.key.rawValue), ("whole", "1"), ("on_variation", flag.onVariation),
+        ]
+        return """
+            \(self.flagCrumbs(flag.key))
+            <div class="head"><div><h1>\(self.say("Edit targeting", "Editar la segmentación"))</h1><p class="any">\(self.say(
+                "Evaluated top to bottom. The first match decides.",
+                "Se evalúa de arriba abajo. La primera coincidencia decide."
+            ))</p></div></div>
+            \(self.rights)\(FlagNotices(context: self.context, flag: flag).html)
+            <div class="flagcols"><form method="post" action="\(self.link(to: FlagEditAction.self))" data-edit data-preview="effect">
+            \(HTML.hidden(hidden))\(PanelForm.base(flag.definition))
+            <ol class="ladder editing">\(rows)
+            \(self.extra(.split, self.say("Variations", "Variaciones"), self.flagWords.some(flag.variations.map(\.name)), fields.variations))
+            \(self.extra(.info, self.say("Name, owner, tags", "Nombre y etiquetas"), flag.name, fields.about))</ol>
+            \(self.saveBar(needs: .prepare))</form>
+            <section class="why effect" aria-labelledby="effect-title"><h2 id="effect-title">\(self.say("Effect of your changes", "Efecto de tus cambios"))</h2>
+            <div id="effect" role="status"><p>\(self.say("No changes yet.", "Aún no hay cambios."))</p></div></section></div>
+            \(self.flagSuggestions)
+            """
+    }
+
+    private var rights: HTML {
+        guard self.context.may(.prepare) else { return self.readOnlyNotice(.prepare) }
+        guard self.flag.status != .draft, let advice = self.whoMay(.release) else { return "" }
+        let text = self.say(
+            "You can change the name, owner and tags, but not who gets the flag.",
+            "Puedes cambiar el nombre, el responsable y las etiquetas, pero no quién recibe el flag."
+        )
+        return .notice(.lock, "<b>\(text)</b> \(advice)")
+    }
+
+    /// A part that is no step of the evaluation.
+    private func extra(_ icon: PanelIcon, _ title: String, _ summary: String, _ body: HTML) -> HTML
+    {
+        """
+        <li class="extra"><details><summary><span class="no">\(icon: icon)</span><span class="q"><b>\(title)</b>\
+        <span>\(summary)</span></span>\(icon: .down)</summary><div class="edit">\(body)</div></details></li>
+        """
+    }
+}

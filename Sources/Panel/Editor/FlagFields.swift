@@ -1,0 +1,189 @@
+internal import Flags
+internal import Markup
+internal import TimeZones
+
+/// The inputs for the parts of a flag; `FlagEditAction` reads them.
+struct FlagFields: PanelView {
+    let context: PanelContext
+    let flag: Flag
+
+    private func label(_ name: String) -> String { FieldWords(context: self.context).label(name) }
+
+    func fields(of step: FlagSteps.Step) -> HTML {
+        switch step {
+        case .schedule:
+            """
+            <div class="row">\(self.moment("start_date", self.flag.start))\(self.moment("end_date", self.flag.end))</div>
+            <p class="any">\(self.label("time_zone")): \(self.format.zone.name)</p>
+            """
+        case .prerequisites: self.prerequisites
+        case .overrides:
+            """
+            <p class="any">\(self.say(
+                "Overrides have their own permissions and are saved one by one, on the page of",
+                "Las excepciones tienen sus propios permisos y se guardan una por una, en la página de"
+            )) \(self.flagWords.anchor(self.flag.key)).</p>
+            """
+        case .targets: self.targets
+        case .audience: self.audience
+        case .rules:
+            RuleFields(context: self.context).list(
+                self.flag.targeting.rules.map(self.rule),
+                blank: self.rule(
+                    Rule(
+                        id: "",
+                        clauses: [RuleFields.blank],
+                        serve: .variation(self.flag.onVariation)
+                    )
+                )
+            )
+        case .rollout:
+            """
+            \(self.slider)\(self.serve("rest", self.flag.targeting.weights.isEmpty ? self.flag.onVariation : "", self.flag.targeting.weights))
+            """
+        }
+    }
+
+    var slider: HTML {
+        let (value, label) = (self.flag.rollout.description, self.label("rollout_percentage"))
+        let isFixed = self.flag.release != nil || self.flag.isArchived
+        return """
+            <div class="slide"><label for="rollout">\(label)</label>\
+            <input class="scripted" type="range" min="0" max="100" value="\(value)" aria-label="\(label)"\(if: isFixed, " disabled")>\
+            <input id="rollout" name="rollout" type="number" min="0" max="100" step="any" required value="\(value)"\(if: isFixed, " readonly")>\
+            <span>%</span></div>
+            """
+    }
+
+    /// A choice among the variations.
+    func variation(_ label: String, _ name: String, _ chosen: String) -> HTML {
+        .choice(label, name, self.flag.variations.map { ($0.name, $0.name) }, chosen: chosen)
+    }
+
+    var variations: HTML {
+        let rows = self.flag.variations.map { variation in
+            if case .string(let text) = variation.value {
+                (variation.name, ValueText.line(text))
+            } else {
+                (variation.name, variation.value.json)
+            }
+        }
+        let list = self.repeated(
+            rows,
+            blank: ("", ""),
+            id: "new-variation",
+            add: self.say("Variation", "Variación")
+        ) { name, value in
+            "\(HTML.field(self.label("name"), "variation", name, "required"))\(HTML.field(self.say("Value", "Valor"), "value", value, "class=\"code\""))"
+        }
+        return """
+            \(list)<p class="any">\(self.say("Save a new variation before you serve it.", "Guarda una variación nueva antes de usarla."))</p>
+            \(self.variation(self.label("off_variation"), "off_variation", self.flag.offVariation))
+            """
+    }
+
+    var about: HTML {
+        """
+        <div class="row">\(HTML.field(self.label("name"), "name", self.flag.name))\(HTML.field(self.label("owner"), "owner", self.flag.labels.owner))</div>
+        \(HTML.textArea(self.label("description"), "description", self.flag.description))
+        <div class="row">\(self.listField(self.label("tags"), "tags", self.flag.labels.tags))\
+        \(self.moment("temporary_until", self.flag.labels.temporaryUntil))</div>
+        <label><input type="checkbox" name="client_side"\(if: self.flag.clientSide, " checked")> \(self.label("client_side"))</label>
+        """
+    }
+
+    /// The input shows minutes, so the exact moment travels beside it.
+    private func moment(_ name: String, _ moment: Timestamp?) -> HTML {
+        let shown = self.format.input(moment)
+        return """
+            \(HTML.field(self.label(name), name, shown, "type=\"datetime-local\""))\
+            \(HTML.hidden([("\(name).shown", shown), ("\(name).exact", moment?.rfc3339 ?? "")]))
+            """
+    }
+
+    private var prerequisites: HTML {
+        let blank = Prerequisite(flag: FlagKey(""), variations: ["on"])
+        return self.repeated(
+            self.flag.targeting.prerequisites,
+            blank: blank,
+            id: "new-prerequisite",
+            add: self.say("Prerequisite", "Prerrequisito")
+        ) {
+            """
+            \(HTML.field("Flag", "prerequisite", $0.flag.rawValue, "required list=\"flag-keys\""))\
+            \(self.listField(self.say("Must serve", "Debe dar"), "prerequisite.variations", $0.variations))
+            """
+        }
+    }
+
+    private var targets: HTML {
+        let blank = Target(variation: self.flag.onVariation, values: [])
+        let targets = self.flag.targeting.targets
+        return self.repeated(
+            targets.isEmpty ? [blank] : targets,
+            blank: blank,
+            id: "new-target",
+            add: self.say("List", "Lista")
+        ) {
+            """
+            \(self.variation(self.say("Always serve", "Dar siempre"), "target", $0.variation))\(HTML.hidden([("target.attribute", $0.attribute)]))\
+            \(self.listField($0.attribute.isEmpty ? self.say("Users", "Usuarios") : $0.attribute, "target.values", $0.values))
+            """
+        }
+    }
+
+    private var audience: HTML {
+        let lists = Audience.lists.map { name, path in
+            self.listField(
+                self.label(name),
+                name,
+                self.flag.audience[keyPath: path],
+                suggestions: path == \.plans ? "plan-values" : ""
+            )
+        }
+        return """
+            \(lists)<p class="any">\(self.say(
+                "An empty list includes everybody. Paste a column from a spreadsheet to add many.",
+                "Una lista vacía incluye a todos. Pega una columna de una hoja de cálculo para agregar varios."
+            ))</p>
+            """
+    }
+
+    private func rule(_ rule: Rule) -> HTML {
+        let serve: HTML =
+            switch rule.serve {
+            case .variation(let name): self.serve("serve", name, [])
+            case .split(let split):
+                "\(self.serve("serve", "", split.weights))\(HTML.hidden([("serve.by", split.bucketBy)]))"
+            }
+        return RuleFields(context: self.context).rule(
+            id: rule.id,
+            sentence: rule.id.isEmpty ? nil : self.flagWords.rule(rule),
+            rule.clauses,
+            "\(serve)\(HTML.hidden([("rule.description", rule.description)]))"
+        )
+    }
+
+    /// One variation, or a split; the order of its weights decides who gets what, so it is kept.
+    private func serve(_ name: String, _ chosen: String, _ weights: [WeightedVariation]) -> HTML {
+        let names = self.flag.variations.map(\.name)
+        let shares =
+            weights.map {
+                ($0.variation, RolloutPercentage(thousandths: $0.weight)?.description ?? "")
+            }
+            + names.filter { !weights.map(\.variation).contains($0) }.map {
+                ($0, $0 == chosen ? "100" : "")
+            }
+        let inputs = shares.map { variation, share -> HTML in
+            """
+            \(HTML.hidden([("\(name).variation", variation)]))<label>\(FlagWords.variation(variation, of: self.flag))\
+            <input name="\(name).weight" type="number" min="0" max="100" step="any" value="\(share)"> %</label>
+            """
+        }
+        let options = names.map { ($0, $0) } + [("", self.say("a split", "un reparto"))]
+        return """
+            <div class="serve"><label>\(self.say("Serve", "Dar")) <select name="\(name)">\(HTML.options(options, chosen: chosen))</select></label>\
+            <div class="weights">\(inputs)</div></div>
+            """
+    }
+}

@@ -1,0 +1,119 @@
+internal import FlagStore
+internal import Flags
+internal import Markup
+
+/// The editor of rules and their conditions, for flags and segments.
+struct RuleFields: PanelView {
+    let context: PanelContext
+
+    /// Attributes whose values are always texts, even if they look like numbers.
+    private static let textAttributes = [
+        "plan", "region", "role", "company", Flag.targetingKeyName,
+    ]
+    private static let negation = "not "
+    static let blank = Clause(attribute: "plan", .isIn)
+
+    /// The list of rules, with the templates of a new rule and a new condition.
+    func list(_ rules: [HTML], blank: HTML) -> HTML {
+        let segments =
+            self.store.view(of: self.environment)?.segments(limit: PanelLimits.choicesMax) ?? []
+        let plans =
+            self.context.may(.readTenancy)
+            ? self.store.plans(of: self.environment.organization) : []
+        return """
+            <ol class="ruleset">\(rules)</ol>\(self.addButton(self.say("Rule", "Regla"), template: "new-rule", class: "button"))
+            <template id="new-rule">\(blank)</template><template id="new-clause">\(self.clause(Self.blank))</template>
+            \(HTML.datalist("attribute-names", Self.textAttributes))\(HTML.datalist("plan-values", plans.map(\.id)))\
+            \(HTML.datalist("segment-values", segments.map(\.key)))
+            """
+    }
+
+    /// One rule; without a sentence it is a new one.
+    func rule(id: String, sentence: String?, _ clauses: [Clause], _ rest: HTML = "") -> HTML {
+        """
+        <li><span class="grip" draggable="true" title="\(self.say("Drag to reorder", "Arrastra para reordenar"))">\(icon: .grip)</span>
+        <details\(if: sentence == nil, " open")><summary><b data-words="rule">\(sentence ?? self.say("New rule", "Nueva regla"))</b>\(icon: .down)</summary>
+        <div class="edit">\(HTML.hidden([("rule", id)]))<ul class="clauses">\(each: clauses, self.clause)</ul>
+        \(self.addButton(self.say("Condition", "Condición"), template: "new-clause"))\(rest)
+        <button class="link scripted" type="button" data-remove>\(icon: .x)\(self.say("Remove the rule", "Quitar la regla"))</button></div></details>
+        <span class="order scripted"><button class="icon" type="button" data-move="-1" aria-label="\(self.say("Move up", "Subir"))">\(icon: .up)</button>\
+        <button class="icon" type="button" data-move="1" aria-label="\(self.say("Move down", "Bajar"))">\(icon: .fall)</button></span></li>
+        """
+    }
+
+    private func clause(_ clause: Clause) -> HTML {
+        let all = ClauseOperator.known + (clause.comparison.isKnown ? [] : [clause.comparison])
+        let options = [false, true].flatMap { isNegated in
+            all.map {
+                (
+                    (isNegated ? Self.negation : "") + $0.rawValue,
+                    self.flagWords.comparison($0, isNegated: isNegated)
+                )
+            }
+        }
+        let chosen = (clause.isNegated ? Self.negation : "") + clause.comparison.rawValue
+        let anyCase = self.say("Ignore letter case", "Ignorar mayúsculas")
+        return """
+            <li><input name="clause" value="\(clause.attribute)" list="attribute-names" autocomplete="off" aria-label="\(self.say("Attribute", "Atributo"))">\
+            <select name="operator" aria-label="\(self.say("Operator", "Operador"))">\(HTML.options(options, chosen: chosen))</select>\
+            \(self.chips(self.say("Values", "Valores"), "values", Self.lines(of: clause)))\
+            <label class="case" title="\(anyCase)"><input type="checkbox" name="any_case" aria-label="\(anyCase)"\
+            \(if: clause.ignoresCase, " checked")>a=A</label>\(if: Self.isTyped(clause), .hidden([("typed", "1")]))\(self.removeButton)</li>
+            """
+    }
+
+    // MARK: Values
+
+    private static func takesTexts(_ clause: Clause) -> Bool {
+        if clause.comparison == .isIn { return self.textAttributes.contains(clause.attribute) }
+        return !clause.comparison.rawValue.hasPrefix("number_")
+            && ![.before, .after].contains(clause.comparison)
+    }
+
+    /// Whether a stored clause has other values where texts are expected; they must stay what they are.
+    private static func isTyped(_ clause: Clause) -> Bool {
+        self.takesTexts(clause) && clause.values.contains { $0.kind != .string }
+    }
+
+    /// The values as they are typed.
+    static func lines(of clause: Clause) -> [String] {
+        let isPlain = self.takesTexts(clause) && !self.isTyped(clause)
+        return clause.values.map {
+            if isPlain, case .string(let text) = $0 {
+                ValueText.line(text)
+            } else {
+                ValueText.text($0)
+            }
+        }
+    }
+
+    /// Reads the conditions of one rule.
+    func clauses(of rule: PanelForm) throws -> [Clause] {
+        try rule.groups("clause").map { form in
+            let isNegated = form["operator"].hasPrefix(Self.negation)
+            let comparison = ClauseOperator(
+                String(form["operator"].dropFirst(isNegated ? Self.negation.count : 0))
+            )
+            var clause = Clause(
+                attribute: comparison == .segment ? "" : form["clause"],
+                comparison,
+                isNegated: isNegated,
+                ignoresCase: form.has("any_case")
+            )
+            guard comparison != .exists else { return clause }
+            clause.values =
+                Self.takesTexts(clause) && !form.has("typed")
+                ? form.texts("values").map(Value.string) : form.lines("values").map(ValueText.value)
+            guard !clause.values.isEmpty else {
+                let sentence = self.flagWords.clause(clause)
+                throw InputError(
+                    self.say(
+                        "Add a value to the condition “\(sentence)”.",
+                        "Agrega un valor a la condición «\(sentence)»."
+                    )
+                )
+            }
+            return clause
+        }
+    }
+}

@@ -1,0 +1,114 @@
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// The segments of an environment, and the editor of one.
+struct SegmentsPage: PanelPage {
+    let context: PanelContext
+    private let segments: [Segment]
+    /// `nil` for the form of a new segment.
+    private let chosen: Segment?
+
+    init(_ context: PanelContext) throws {
+        self.context = context
+        self.segments = context.store.segments(in: context.environment) ?? []
+        let first = context.parameter("new").isEmpty ? self.segments.first : nil
+        self.chosen = try context.address.rest.first.map(context.segment(named:)) ?? first
+    }
+
+    var scripts: [String] { ["edit.js"] }
+
+    var contents: HTML {
+        let create: HTML = """
+            <a class="button" href="\(self.link(.segments, query: [("new", "1")]))"\(self.needs(.prepare))>\
+            \(icon: .plus)\(self.say("New segment", "Nuevo segmento"))</a>
+            """
+        guard !self.segments.isEmpty || !self.context.parameter("new").isEmpty else {
+            let text = self.say(
+                "A segment is a list of users or companies that the rules of many flags can share, such as pilot customers.",
+                "Un segmento es una lista de usuarios o empresas que comparten las reglas de varios flags, como los clientes piloto."
+            )
+            return
+                "<div class=\"head\"><h1>\(self.title)</h1></div>\(self.empty(self.say("No segments yet", "Aún no hay segmentos"), text, action: create))"
+        }
+        let pagination = Pagination(self.context, total: self.segments.count)
+        return """
+            <div class="head"><h1>\(self.title)</h1>\(create)</div>
+            <div class="panes"><nav aria-label="\(self.title)"><ul class="picks">\(each: self.segments[pagination.range], self.entry)</ul>
+            \(pagination.footer(csv: "segments"))</nav>\(self.editor)</div>
+            <form id="remove" method="post" action="\(self.link(to: SegmentRemoveAction.self))"></form>
+            """
+    }
+
+    func download(_ name: String) -> WebResponse? {
+        guard name == "segments" else { return nil }
+        let rows = self.segments.map(\.definition).map { segment in
+            let lists = [
+                segment.included, segment.excluded, segment.rules.map(self.flagWords.clauses),
+            ]
+            return [segment.key, segment.name, segment.attribute]
+                + lists.map { $0.joined(separator: "\n") }
+        }
+        return CSVTable(
+            columns: ["key", "name", "attribute", "included", "excluded", "rules"],
+            rows: rows
+        ).download(as: name)
+    }
+
+    private func entry(_ segment: Segment) -> HTML {
+        let link = self.link(
+            .segments,
+            segment.key,
+            query: [("page", self.context.parameter("page"))]
+        )
+        return """
+            <li><a href="\(link)"\(if: segment.key == self.chosen?.key, " aria-current=\"true\"")><b>\(segment.key)</b>\
+            <small>\(self.count(segment.definition.included.count, ("member", "members"), ("miembro", "miembros")))</small>\
+            <small>\(self.count(self.flags(using: segment.key).count, ("flag", "flags"), ("flag", "flags")))</small></a></li>
+            """
+    }
+
+    private var editor: HTML {
+        let segment = self.chosen?.definition ?? SegmentDefinition(key: "", attribute: "company")
+        let (label, rules) = (
+            FieldWords(context: self.context).label, RuleFields(context: self.context)
+        )
+        let list = rules.list(
+            segment.rules.map { rules.rule(id: "", sentence: self.flagWords.clauses($0), $0) },
+            blank: rules.rule(id: "", sentence: nil, [RuleFields.blank])
+        )
+        let hint = self.say(
+            "Members are values of this attribute; empty means users.",
+            "Los miembros son valores de este atributo; vacío significa usuarios."
+        )
+        let remove: HTML = """
+            <button class="link" form="remove" name="key" value="\(segment.key)"\(self.needs(.prepare))>\
+            \(icon: .x)\(self.say("Delete the segment…", "Eliminar el segmento…"))</button>
+            """
+        return """
+            <form method="post" action="\(self.link(to: SegmentSaveAction.self))" data-edit data-preview="touch">
+            <h2>\(self.chosen?.key ?? self.say("New segment", "Nuevo segmento"))</h2>\(self.readOnlyNotice(.prepare))
+            \(self.chosen == nil ? .field(label("key"), "key", "", "required class=\"code\"") : self.uses(segment))
+            <div class="row">\(HTML.field(label("name"), "name", segment.name))\
+            \(HTML.field(label("attribute"), "attribute", segment.attribute, "list=\"attribute-names\"", hint: hint))</div>
+            \(HTML.textArea(label("description"), "description", segment.description))
+            \(self.listField(label("included"), "included", segment.included))
+            <small>\(self.say("To add many, paste a column of IDs from a spreadsheet.", "Para agregar varios, pega una columna de ID de una hoja de cálculo."))</small>
+            \(self.listField(label("excluded"), "excluded", segment.excluded))
+            <h3>\(label("rules")) <small>\(self.say("those who match are members too", "quienes coinciden también son miembros"))</small></h3>
+            \(list)\(if: self.chosen != nil, remove)<div id="touch" role="status"></div>\(self.saveBar(needs: .prepare))</form>
+            """
+    }
+
+    private func uses(_ segment: SegmentDefinition) -> HTML {
+        let keys = self.flags(using: segment.key)
+        let number = self.count(keys.count, ("flag", "flags"), ("flag", "flags"))
+        let notice: HTML = """
+            <details class="notice uses"><summary>\(icon: .flag)<b>\(self.say("A change affects", "Un cambio afecta a")) \(number).</b>\(icon: .down)</summary>
+            <ul>\(each: keys.prefix(PanelLimits.rowsMax), { "<li>\(self.flagWords.anchor($0))</li>" })</ul></details>
+            """
+        return
+            "\(HTML.hidden([("key", segment.key)]))\(PanelForm.base(segment))\(if: !keys.isEmpty, notice)"
+    }
+}

@@ -1,0 +1,64 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Flags
+
+/// Takes one change of a flag back, and keeps those that came after it.
+struct FlagUndoAction: PanelAction {
+    static let name = "flag-undo"
+    static let right = AccessAction.prepare
+    let context: PanelContext
+
+    func change(_ form: PanelForm) async throws -> PanelChange {
+        let (flag, revision) = (try self.flag(named: form["key"]), try form.revision("revision"))
+        let request = HistoryRequest(
+            environment: self.environment,
+            key: flag.key,
+            limit: 1,
+            before: Revision(revision.rawValue + 1)
+        )
+        guard let row = try await self.context.ask(request).rows.first, row.revision == revision,
+            let before = row.before
+        else { throw Status(code: .notFound) }
+        let merge = ThreeWayMerge(
+            base: ThreeWayMerge.base(of: row.after.definition),
+            choices: form.choices
+        )
+        let name = self.format.revision(revision)
+        return try self.change(
+            of: flag,
+            to: merge.merge(before.definition, with: flag.definition, by: flag.updatedBy),
+            title: self.say("Undo \(name) of \(flag.key)", "Deshacer \(name) de \(flag.key)"),
+            verb: self.here("Undo", "Deshacer")
+        )
+    }
+}
+
+/// Restores a flag to an earlier revision.
+struct FlagRestoreAction: PanelAction {
+    static let name = "flag-restore"
+    static let right = AccessAction.release
+    let context: PanelContext
+
+    func change(_ form: PanelForm) async throws -> PanelChange {
+        let (flag, revision) = (try self.flag(named: form["key"]), try form.revision("revision"))
+        let past = try await self.context.ask(
+            GetFlagRequest(environment: self.environment, key: flag.key, asOf: revision)
+        )
+        let command = Command.restoreFlag(
+            self.environment,
+            flag.key,
+            past.flag.definition,
+            from: revision
+        )
+        let name = self.format.revision(revision)
+        return PanelChange(
+            title: self.say("Restore \(flag.key) to \(name)", "Restaurar \(flag.key) a \(name)"),
+            verb: self.here("Restore", "Restaurar"),
+            writes: [WriteRequest(command: command, basedOn: flag.revision)],
+            effect: self.say(
+                "It goes ahead of other changes, ends a running release, and raises an alert.",
+                "Pasa antes que otros cambios, termina un lanzamiento en curso y genera una alerta."
+            )
+        )
+    }
+}

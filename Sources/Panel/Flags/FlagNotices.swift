@@ -1,0 +1,34 @@
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+internal import Markup
+
+/// What is in the way of changing a flag.
+struct FlagNotices: PanelView {
+    let context: PanelContext
+    let flag: Flag
+
+    var html: HTML {
+        let releases = self.link(.releases)
+        let proposals = self.store.proposals(in: self.environment, includeFinished: false) ?? []
+        let isProposed = proposals.contains {
+            $0.subject == self.flag.key.rawValue && $0.segment == nil && $0.setting == nil
+        }
+        let owned = self.tell(
+            "<p>A <a href=\"\(releases)\">release</a> controls the percentage and the audience. Abort it to change them by hand.</p>",
+            "<p>Un <a href=\"\(releases)\">lanzamiento</a> controla el porcentaje y la audiencia. Abórtalo para cambiarlos a mano.</p>"
+        )
+        let proposed = self.tell(
+            "<p>A change of this flag <a href=\"\(releases)\">waits for approval</a>.</p>",
+            "<p>Un cambio de este flag <a href=\"\(releases)\">espera aprobación</a>.</p>"
+        )
+        let rolledBack = self.tell(
+            "<p>To use this flag again, restore a revision from its history, or choose More, Reopen.</p>",
+            "<p>Para volver a usar este flag, restaura una revisión de su historial o elige Más, Reabrir.</p>"
+        )
+        return """
+            <div id="notices">\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
+            \(if: self.flag.status == .rolledBack && !self.flag.isArchived, .notice(.undo, rolledBack))</div>
+            """
+    }
+}

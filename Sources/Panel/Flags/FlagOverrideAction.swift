@@ -1,0 +1,91 @@
+internal import BanderaWire
+internal import Flags
+internal import Markup
+
+/// Sets an override of a flag; without a variation, removes it.
+struct FlagOverrideAction: PanelAction {
+    static let name = "flag-override"
+    static let right = AccessAction.overrideBelow
+    let context: PanelContext
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        guard let level = OverrideLevel(rawValue: form["level"]) else {
+            throw Status.unreadableForm
+        }
+        let flag = try self.flag(named: form["key"])
+        let subject =
+            level == .platform || level == .organization ? "" : ValueText.string(form["subject"])
+        var definition = flag.definition
+        definition.targeting.overrides.removeAll {
+            $0.level == level && $0.subject.isSame(as: subject)
+        }
+        if let variation = form.all("variation").last {
+            definition.targeting.overrides.append(
+                Override(
+                    level: level,
+                    subject: subject,
+                    variation: variation,
+                    isLocked: form.has("locked")
+                )
+            )
+            definition.targeting.overrides.sort { $0.precedes($1) }
+        }
+        return try self.change(
+            of: flag,
+            to: definition,
+            title: self.say(
+                "Change the overrides of \(flag.key)",
+                "Cambiar las excepciones de \(flag.key)"
+            )
+        )
+    }
+
+    /// The overrides, each with a button that removes it.
+    func list(of flag: Flag) -> HTML {
+        let all = flag.targeting.overrides
+        let pagination = Pagination(self.context, total: all.count)
+        let rows = all[pagination.range].map { override -> HTML in
+            let fields = [
+                ("key", flag.key.rawValue), ("level", override.level.rawValue),
+                ("subject", ValueText.line(override.subject)),
+            ]
+            let remove = self.button(
+                self.tell("Remove…", "Quitar…"),
+                Self.self,
+                fields,
+                class: "link",
+                needs: override.accessAction
+            )
+            return "<li><span>\(self.flagWords.override(override))</span>\(remove)</li>"
+        }
+        return """
+            <ul class="pins">\(rows)</ul>\(if: all.count > PanelLimits.rowsMax, pagination.footer(csv: nil))
+            <p class="any">\(self.say(
+                "The most specific level wins, unless a level above it is locked.",
+                "Gana el nivel más específico, salvo que un nivel superior esté bloqueado."
+            ))</p>
+            \(self.opener("\(icon: .plus)\(self.say("Add an override", "Agregar una excepción"))", dialog: "override", needs: Self.right, class: "link"))
+            """
+    }
+
+    func dialog(for flag: Flag) -> HTML {
+        let levels = OverrideLevel.allCases.filter {
+            self.context.may(Override(level: $0, variation: "").accessAction)
+        }
+        let lock: HTML = """
+            <label><input type="checkbox" name="locked"> \(self.say("Lock: lower levels cannot override it", "Bloquear: los niveles inferiores no pueden cambiarla"))</label>
+            """
+        return self.dialog(
+            "override",
+            title: self.say("Add an override", "Agregar una excepción"),
+            Self.self,
+            """
+            \(HTML.hidden([("key", flag.key.rawValue)]))
+            \(HTML.choice(self.say("Level", "Nivel"), "level", levels.map { ($0.rawValue, self.flagWords.name($0)) }, chosen: "company"))
+            \(HTML.field(self.say("ID of the plan, company or user", "ID del plan, la empresa o el usuario"), "subject"))
+            \(FlagFields(context: self.context, flag: flag).variation(self.say("Serve", "Dar"), "variation", flag.onVariation))
+            \(if: self.context.may(.overrideOrganization), lock)
+            """
+        )
+    }
+}

@@ -1,0 +1,150 @@
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// One flag: who gets it, why, with what results, and its history.
+struct FlagPage: PanelPage {
+    let context: PanelContext
+    private let flag: Flag
+    private let why: ExplanationView?
+    /// `nil` while the records cannot be read: the controls must work without them.
+    private let usage: FlagUsageSection?
+    private let history: FlagHistoryPage?
+
+    private static let historyRows = 8
+
+    init(_ context: PanelContext) async throws {
+        self.context = context
+        self.flag = try context.flag(named: context.address.rest[0])
+        self.why =
+            context.parameter("user").isEmpty
+            ? nil : await ExplanationView(context, key: self.flag.key.rawValue)
+        self.usage = try? await FlagUsageSection(context, flag: self.flag)
+        self.history = try? await FlagHistoryPage(context, limit: Self.historyRows)
+    }
+
+    var title: String { self.flag.key.rawValue }
+    var scripts: [String] { ["charts.js"] }
+
+    var contents: HTML {
+        let reach = UserSample(self.context, for: [self.flag]).reach(of: self.flag)
+        return """
+            \(self.flagCrumbs())\(self.switchForm)
+            \(self.summary(reach))
+            \(ReachView(context: self.context).bar(reach))
+            \(FlagNotices(context: self.context, flag: self.flag).html)
+            <div class="flagcols"><div><h2>\(self.say("Who gets it", "Quién lo recibe")) <small>\(self.say(
+                "evaluated top to bottom, the first match decides",
+                "se evalúa de arriba abajo, la primera coincidencia decide"
+            ))</small></h2>
+            \(self.ladder)</div>
+            \(self.question)</div>
+            \(self.usage?.html ?? "")
+            <section id="past" aria-labelledby="history"><h2 id="history">\(self.say("History", "Historial"))</h2>
+            \(self.history?.list ?? "")</section>
+            \(FlagOverrideAction(context: self.context).dialog(for: self.flag))
+            """
+    }
+
+    private func summary(_ reach: UserSample.Reach) -> HTML {
+        let (flag, words) = (self.flag, self.flagWords)
+        let audience = words.audience(flag.audience).joined(separator: "; ")
+        let (share, whom) = (
+            words.percent(flag.rollout),
+            audience.isEmpty ? self.say("everybody", "todos") : audience
+        )
+        let estimate = ReachView(context: self.context).words(reach.served)
+        let isServed =
+            flag.isOn && self.context.now >= flag.start ?? self.context.now
+            && flag.end.map { self.context.now < $0 } ?? true
+        var sentence: HTML =
+            "\(FlagSteps(context: self.context, flag: flag.definition).summary(.schedule)). "
+        sentence =
+            "\(sentence)\(self.say("Everybody gets", "Todos reciben")) <b>\(flag.offVariation)</b>."
+        if isServed {
+            sentence = self.tell(
+                "On for <b>\(share)</b> of \(whom): \(estimate).",
+                "Encendido para el <b>\(share)</b> de \(whom): \(estimate)."
+            )
+        } else if flag.isArchived {
+            sentence = self.tell(
+                "Archived. Applications use their default.",
+                "Archivado. Las aplicaciones usan su valor predeterminado."
+            )
+        }
+        let owner =
+            flag.labels.owner.isEmpty
+            ? "" : self.say("Owner: ", "Responsable: ") + flag.labels.owner
+        let notes = ([flag.name, flag.description, owner] + flag.labels.tags).filter { !$0.isEmpty }
+        let links: HTML = """
+            <a class="button" href="\(self.link(.flags, self.title, "edit"))">\(icon: .edit)\(self.say("Edit", "Editar"))</a>
+            \(if: flag.release == nil, ReleaseStartPage.link(self.context, flag: self.title))
+            """
+        return """
+            <section class="now \(isServed ? "good" : flag.status == .rolledBack ? "bad" : "")" aria-labelledby="key">\
+            \(icon: FlagWords.icon(flag))
+            <div><h1 id="key">\(self.title)</h1><p>\(sentence)</p><small>\(notes.joined(separator: " · "))</small></div>
+            <div class="acts">\(if: !flag.isArchived, links)\(FlagLifecycleAction(context: self.context).menu(for: flag))
+            <span class="lit">\(flag.isOn ? self.say("On", "Encendido") : self.say("Off", "Apagado")) \
+            \(self.flagSwitch(flag, self.needs(.release)))</span></div></section>
+            """
+    }
+
+    private var ladder: HTML {
+        let steps = FlagSteps(context: self.context, flag: self.flag.definition)
+        let off = FlagWords.variation(self.flag.offVariation, of: self.flag)
+        let rows = FlagSteps.Step.allCases.map { step -> HTML in
+            let edit = self.link(
+                .flags,
+                self.title,
+                "edit",
+                query: [("step", String(step.rawValue))]
+            )
+            let body: HTML =
+                switch step {
+                case .overrides: FlagOverrideAction(context: self.context).list(of: self.flag)
+                case .rollout: self.slider
+                default:
+                    """
+                    <ul class="rules">\(each: steps.lines(step), { "<li>\($0)</li>" })</ul>
+                    <a class="link" href="\(edit)">\(icon: .edit)\(self.say("Edit", "Editar"))</a>
+                    """
+                }
+            let isGate = [.schedule, .prerequisites, .audience].contains(step)
+            return """
+                <li data-step="\(step.rawValue)" id="step-\(step.rawValue)"\(if: self.why?.decisiveStep == step, " class=\"decides\"")>\
+                \(steps.details(step, title: steps.question(step), isOpen: step == .rollout, then: isGate ? "no: \(off)" : "", body))</li>
+                """
+        }
+        return "<ol class=\"ladder\">\(rows)</ol>"
+    }
+
+    private var slider: HTML {
+        """
+        <form method="post" action="\(self.link(to: FlagEditAction.self))" data-edit data-preview="touch">
+        \(HTML.hidden([("key", self.title)]))\(PanelForm.base(self.flag.definition))
+        \(FlagFields(context: self.context, flag: self.flag).slider)<div id="touch" role="status"></div>
+        \(self.saveBar(needs: self.flag.status == .draft ? .prepare : .release))</form>
+        """
+    }
+
+    private var question: HTML {
+        let (user, company) = (self.context.parameter("user"), self.context.parameter("company"))
+        let role = self.context.parameter("role")
+        let playground = self.link(
+            .playground,
+            query: [("flag", self.title), ("user", user), ("company", company), ("role", role)]
+        )
+        return """
+            <section class="why" id="why" aria-labelledby="why-title">
+            <h2 id="why-title">\(self.say("Why did this user get this?", "¿Por qué recibió esto?"))</h2>
+            <form data-query>\(HTML.field(self.say("User", "Usuario"), "user", user, "required"))
+            <div class="row">\(HTML.field(self.say("Company ID", "ID de empresa"), "company", company))\
+            \(HTML.field(self.say("Role", "Rol"), "role", role))</div>
+            <button class="button">\(self.say("Explain", "Explicar"))</button></form>
+            <div class="answer" role="status">\(self.why?.verdict ?? "")
+            <a href="\(playground)">\(self.say("All steps, in the playground", "Todos los pasos, en el simulador"))</a></div></section>
+            """
+    }
+}

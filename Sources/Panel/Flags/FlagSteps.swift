@@ -1,0 +1,107 @@
+internal import Flags
+internal import Markup
+
+/// The targeting of a flag, in the order of its evaluation.
+struct FlagSteps: PanelView {
+    enum Step: Int, CaseIterable {
+        case schedule = 1
+        case prerequisites, overrides, targets, audience, rules, rollout
+    }
+
+    let context: PanelContext
+    let flag: FlagDefinition
+
+    func name(_ step: Step) -> String {
+        switch step {
+        case .schedule: self.say("Schedule", "Calendario")
+        case .prerequisites: self.say("Prerequisites", "Prerrequisitos")
+        case .overrides: self.say("Overrides", "Excepciones")
+        case .targets: self.say("Individual users", "Usuarios individuales")
+        case .audience: self.say("Audience", "Audiencia")
+        case .rules: self.say("Rules", "Reglas")
+        case .rollout: self.say("Everybody else", "Todos los demás")
+        }
+    }
+
+    func question(_ step: Step) -> String {
+        switch step {
+        case .schedule: self.say("Is it on today?", "¿Está encendido hoy?")
+        case .prerequisites: self.say("Do other flags allow it?", "¿Lo permiten otros flags?")
+        case .overrides: self.say("Is there an override?", "¿Hay una excepción?")
+        case .targets: self.say("Is the user named?", "¿Se nombra al usuario?")
+        case .audience: self.say("Is the user in the audience?", "¿Está en la audiencia?")
+        case .rules: self.say("Does a rule match?", "¿Se cumple una regla?")
+        case .rollout: self.say("Everybody else: by percentage", "Los demás: por porcentaje")
+        }
+    }
+
+    /// Everything that a step checks.
+    func lines(_ step: Step, namesMax: Int = PanelLimits.differencesMax) -> [String] {
+        let (flag, words) = (self.flag, self.flagWords)
+        switch step {
+        case .schedule:
+            return [
+                flag.status == .active && !flag.enabled
+                    ? self.say("Turned off", "Apagado") : words.name(flag.status),
+                flag.start.map { self.say("from ", "desde el ") + self.format.moment($0) },
+                flag.end.map { self.say("until ", "hasta el ") + self.format.moment($0) },
+            ].compactMap(\.self)
+        case .prerequisites: return flag.targeting.prerequisites.map(words.prerequisite)
+        case .overrides: return flag.targeting.overrides.map(words.override)
+        case .targets:
+            return flag.targeting.targets.map {
+                "\($0.attribute) \(words.some($0.values, max: namesMax)): \($0.variation)".trimmed
+            }
+        case .audience:
+            return Audience.lists.filter { !flag.audience[keyPath: $0.path].isEmpty }.map {
+                name,
+                path in
+                "\(FieldWords(context: self.context).label(name)): \(words.some(flag.audience[keyPath: path], max: namesMax))"
+            }
+        case .rules: return flag.targeting.rules.map(words.rule)
+        case .rollout:
+            let on =
+                flag.targeting.weights.isEmpty
+                ? flag.onVariation : "(\(words.shares(flag.targeting.weights)))"
+            let rest =
+                flag.rollout.share < 1
+                ? self.say(", the others ", ", los demás ") + flag.offVariation : ""
+            return ["\(words.percent(flag.rollout)) \(self.say("get", "recibe")) \(on)\(rest)"]
+        }
+    }
+
+    /// A step in one line.
+    func summary(_ step: Step) -> String {
+        if step == .rules {
+            return self.count(
+                self.flag.targeting.rules.count,
+                ("rule", "rules"),
+                ("regla", "reglas")
+            )
+        }
+        let lines = self.lines(step, namesMax: 3)
+        if step == .audience {
+            return lines.isEmpty ? self.say("Everybody", "Todos") : lines.joined(separator: ". ")
+        }
+        return lines.isEmpty ? self.say("None", "No hay") : self.flagWords.some(lines)
+    }
+
+    /// A step that unfolds.
+    func details(_ step: Step, title: String, isOpen: Bool, then: HTML = "", _ body: HTML) -> HTML {
+        """
+        <details\(if: isOpen, " open")><summary><span class="no">\(step.rawValue)</span><span class="q"><b>\(title)</b>\
+        <span data-words="step">\(self.summary(step))</span></span><span class="then">\(then)</span>\(icon: .down)</summary>
+        <div class="edit">\(body)</div></details>
+        """
+    }
+}
+
+extension Audience {
+    /// The lists of an audience, by their names in documents and forms.
+    static var lists: [(name: String, path: WritableKeyPath<Audience, [String]>)] {
+        [
+            ("target_plans", \.plans), ("target_roles", \.roles), ("target_regions", \.regions),
+            ("target_companies", \.companies),
+        ]
+    }
+}

@@ -1,0 +1,103 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Flags
+internal import Markup
+
+/// Turns one flag on or off.
+struct FlagSwitchAction: PanelAction {
+    static let name = "flag-switch"
+    static let right = AccessAction.release
+    let context: PanelContext
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let parts = form["switch"].split(separator: " ")
+        guard parts.count == 2 else { throw Status.unreadableForm }
+        let (isOn, flag) = (parts[0] == "on", try self.flag(named: String(parts[1])))
+        let (english, spanish) = isOn ? ("Turn on", "Encender") : ("Turn off", "Apagar")
+        var change = try self.change(
+            of: flag,
+            to: self.definition(of: flag, isOn: isOn),
+            title: "\(self.say(english, spanish)) \(flag.key)",
+            verb: self.here(english, spanish)
+        )
+        change.isDestructive = !isOn
+        return change
+    }
+
+    /// Turning on also activates a flag that is a draft, or paused.
+    func definition(of flag: Flag, isOn: Bool) throws -> FlagDefinition {
+        guard !isOn || flag.status != .rolledBack else {
+            throw InputError(
+                self.say(
+                    "\(flag.key) was rolled back. On its page, restore a revision from the history, or reopen it as a draft.",
+                    "\(flag.key) fue revertido. En su página, restaura una revisión del historial o reábrelo como borrador."
+                ),
+                code: .failedPrecondition
+            )
+        }
+        var definition = flag.definition
+        definition.enabled = isOn
+        if isOn { definition.status = .active }
+        return definition
+    }
+}
+
+/// Changes the selected flags of a list.
+struct FlagBulkAction: PanelAction {
+    static let name = "flag-bulk"
+    static let right = AccessAction.prepare
+    let context: PanelContext
+
+    /// The controls; the first button is the one that Enter presses.
+    var bar: HTML {
+        let (percentage, tag) = (
+            self.say("Percentage", "Porcentaje"), self.say("Add a tag", "Agregar etiqueta")
+        )
+        return """
+            <div class="bulk" data-picked><b>\(self.say("Selected:", "Selección:")) <span data-n></span></b>
+            <input name="rollout" size="9" inputmode="decimal" aria-label="\(percentage)" placeholder="\(percentage)">
+            <input name="tag" size="13" aria-label="\(tag)" placeholder="\(tag)">
+            <button class="button"\(self.needs(.prepare))>\(self.say("Apply…", "Aplicar…"))</button>
+            <button class="button" name="do" value="on"\(self.needs(.release))>\(self.say("Turn on…", "Encender…"))</button>
+            <button class="button" name="do" value="off"\(self.needs(.release))>\(self.say("Turn off…", "Apagar…"))</button>
+            <button class="button" name="do" value="archive"\(self.needs(.prepare))>\(self.say("Archive…", "Archivar…"))</button>
+            <button class="icon" type="reset" aria-label="\(self.say("Select none", "Quitar la selección"))">\(icon: .x)</button></div>
+            """
+    }
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let flags = try form.lines("key").map(self.flag(named:))
+        var change = PanelChange(
+            title: self.say("Change ", "Cambiar ")
+                + self.count(flags.count, ("flag", "flags"), ("flag", "flags")),
+            verb: self.here("Save", "Guardar"),
+            writes: try flags.flatMap { try self.writes(for: $0, form) }
+        )
+        change.isDestructive = ["off", "archive"].contains(form["do"])
+        return change
+    }
+
+    private func writes(for flag: Flag, _ form: PanelForm) throws -> [WriteRequest] {
+        var definition = flag.definition
+        switch form["do"] {
+        case "archive":
+            return [
+                WriteRequest(
+                    command: .archiveFlag(self.environment, flag.key),
+                    basedOn: flag.revision
+                )
+            ]
+        case "on", "off":
+            definition = try FlagSwitchAction(context: self.context).definition(
+                of: flag,
+                isOn: form["do"] == "on"
+            )
+        default:
+            if !form["rollout"].isEmpty {
+                definition.rollout = try self.percentage(form["rollout"])
+            }
+            definition.labels.tags = Set(definition.labels.tags + form.lines("tag")).sorted()
+        }
+        return try self.writes(making: flag, definition)
+    }
+}

@@ -1,0 +1,142 @@
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// The flags of an environment, searched and filtered by the server.
+struct FlagsPage: PanelPage {
+    let context: PanelContext
+    private let found: FlagFilter
+    private let pagination: Pagination
+    /// `nil` while usage cannot be read: the switches must work without it.
+    private let sparklines: FlagSparklines?
+
+    init(_ context: PanelContext) async {
+        self.context = context
+        self.found = FlagFilter(context)
+        self.pagination = Pagination(context, total: self.found.keys.count)
+        self.sparklines = try? await FlagSparklines(
+            context,
+            keys: Array(self.found.keys[self.pagination.range])
+        )
+    }
+
+    var contents: HTML {
+        let create: HTML = """
+            <a class="button go" href="\(self.link(.newFlag))"\(self.needs(.prepare))>\(icon: .plus)\(self.say("New flag", "Nuevo flag"))</a>
+            """
+        guard self.store.view(of: self.environment)?.flagCount != 0 else {
+            let text = self.say(
+                "A flag decides who gets a feature while your application runs. Create one, or apply a file.",
+                "Un flag decide quién recibe una función mientras tu aplicación se ejecuta. Crea uno o aplica un archivo."
+            )
+            let empty = self.empty(
+                self.say("No flags yet", "Aún no hay flags"),
+                text,
+                action: create,
+                command: "bandera apply -f flags.yaml"
+            )
+            return "<div class=\"head\"><h1>Flags</h1></div>\(empty)"
+        }
+        return """
+            <div class="head"><h1>Flags</h1>\(create)</div>
+            \(self.filters)\(self.switchForm)
+            \(self.found.keys.isEmpty ? self.noMatch(self.say("No flag matches", "Ningún flag coincide")) : self.table)
+            \(self.pagination.footer(csv: "flags"))
+            """
+    }
+
+    func download(_ name: String) throws -> WebResponse? {
+        guard name == "flags" else { return nil }
+        let columns = [
+            "key", "name", "status", "enabled", "archived", "rollout_percentage", "target_plans",
+            "target_roles",
+            "target_companies", "target_regions", "owner", "tags", "updated_at", "updated_by",
+        ]
+        let rows = try self.found.keys.map { key in
+            let fields = try self.flag(named: key.rawValue).document.fields
+            return columns.map { Self.cell(fields[$0] ?? .null) }
+        }
+        return CSVTable(columns: columns, rows: rows).download(as: name)
+    }
+
+    private static func cell(_ value: Value) -> String {
+        switch value {
+        case .null: ""
+        case .string(let text): text
+        case .array(let elements): elements.map(self.cell).joined(separator: ", ")
+        default: value.json
+        }
+    }
+
+    private var filters: HTML {
+        let choices = { (all: Set<String>) in
+            all.sorted().prefix(4 * PanelLimits.choicesMax).map { ($0, $0) }
+        }
+        let states =
+            [("", self.say("All", "Todos"))]
+            + FlagStatus.allCases.map { ($0.rawValue, self.flagWords.name($0)) }
+            + [(FlagFilter.archived, self.say("Archived", "Archivado"))]
+        let tabs = states.map { state, name -> (String, HTML) in
+            (state, "\(name) <small>\(self.format.whole(self.found.counts[state] ?? 0))</small>")
+        }
+        let placeholder = self.say(
+            "Key, name, tag or owner",
+            "Clave, nombre, etiqueta o responsable"
+        )
+        return """
+            <form class="filters" role="search" data-filter>
+            \(self.searchField(self.say("Search flags", "Buscar flags"), placeholder: placeholder))
+            \(self.filter("plan", any: self.say("Any plan", "Cualquier plan"), choices(self.found.plans)))
+            \(self.filter("region", any: self.say("Any region", "Cualquier región"), choices(self.found.regions)))
+            \(self.filter("owner", any: self.say("Any owner", "Cualquier responsable"), choices(self.found.owners)))
+            \(self.filterButton)
+            \(self.filterTabs("state", legend: self.say("State", "Estado"), tabs))</form>
+            """
+    }
+
+    private var table: HTML {
+        let flags = self.found.keys[self.pagination.range].compactMap {
+            self.store.flag(self.environment, $0)?.flag
+        }
+        let needs = self.needs(.release)
+        return """
+            <form method="post" action="\(self.link(to: FlagBulkAction.self))" data-bulk>
+            <table class="list flags"><thead><tr><th class="pick"><label><input class="scripted" type="checkbox">\
+            <span class="sr">\(self.say("Select all", "Seleccionar todos"))</span></label></th><th>Flag</th>\
+            <th class="st">\(self.say("State", "Estado"))</th><th class="ro">\(self.say("Rollout", "Porcentaje"))</th>\
+            <th class="who">\(self.say("For", "Para"))</th><th class="ev r">\(self.say("Evaluations", "Evaluaciones")), 24 h</th>\
+            <th class="by">\(self.say("Owner", "Responsable"))</th>\
+            <th class="ch r" aria-sort="descending">\(self.say("Changed", "Cambio"))\(icon: .fall)</th>\
+            <th class="sw r"><span class="sr">\(self.say("On", "Encendido"))</span></th></tr></thead>
+            <tbody data-steady>\(each: flags, { self.row($0, needs) })</tbody></table>
+            \(FlagBulkAction(context: self.context).bar)</form>
+            """
+    }
+
+    private func row(_ flag: Flag, _ needs: HTML) -> HTML {
+        let (words, key) = (self.flagWords, flag.key.rawValue)
+        let audience = words.audience(flag.audience)
+        let whom: HTML =
+            audience.first.map {
+                "\($0)<small>\(audience.dropFirst().joined(separator: "; "))</small>"
+            }
+            ?? "<span class=\"any\">\(self.say("Everybody", "Todos"))</span>"
+        var note: HTML = ""
+        if flag.release != nil {
+            note =
+                "<a href=\"\(self.link(.releases))\">\(self.say("in a release", "en lanzamiento"))</a>"
+        }
+        if flag.status == .active, !flag.enabled { note = self.tell("turned off", "apagado") }
+        return """
+            <tr id="flag-\(key)"><td class="pick"><input type="checkbox" name="key" value="\(key)" \
+            aria-label="\(self.say("Select", "Seleccionar")) \(key)"></td>\
+            <th scope="row" class="what">\(words.anchor(flag.key))<small>\(flag.name)</small></th>\
+            <td class="st">\(words.state(flag))<small>\(note)</small></td>\
+            <td class="ro">\(HTML.bar(flag.rollout.share, class: flag.isOn ? "" : "off"))<span class="num">\(words.percent(flag.rollout))</span></td>\
+            <td class="who">\(whom)</td><td class="ev r">\(self.sparklines?.cell(flag.key) ?? "")</td>\
+            <td class="by">\(flag.labels.owner)</td><td class="ch r num">\(self.format.age(flag.updatedAt))</td>\
+            <td class="sw r">\(self.flagSwitch(flag, needs))</td></tr>
+            """
+    }
+}

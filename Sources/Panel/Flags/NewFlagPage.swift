@@ -1,0 +1,137 @@
+internal import BanderaClientProtocol
+internal import Flags
+internal import Markup
+internal import Service
+internal import TimeZones
+
+/// The form that creates a flag.
+struct NewFlagPage: PanelPage {
+    let context: PanelContext
+
+    init(_ context: PanelContext) { self.context = context }
+
+    var scripts: [String] { ["edit.js"] }
+
+    var contents: HTML {
+        let types = [
+            ("boolean", self.say("On / off", "Sí / no")), ("string", self.say("Text", "Texto")),
+            ("number", self.say("Number", "Número")), ("json", "JSON"),
+        ]
+        let clients = [
+            ("server", self.say("Servers only", "Solo servidores")),
+            ("all", self.say("Browsers and mobile apps too", "También navegadores y apps")),
+        ]
+        let lives = [
+            ("temporary", self.say("Temporary", "Temporal")),
+            ("permanent", self.say("Permanent", "Permanente")),
+        ]
+        let starts = [
+            ("draft", self.say("Draft", "Borrador")),
+            ("release", self.say("Release", "Lanzamiento")),
+        ]
+        let keyHint = self.say(
+            "Your code uses this key. It cannot change later.",
+            "Tu código usa esta clave. No se puede cambiar después."
+        )
+        let exposed = self.say(
+            "Anybody who uses the app can read the key and the value.",
+            "Quien use la app puede leer la clave y el valor."
+        )
+        let end = String(
+            self.format.input(self.context.now.advanced(by: 90 * 86_400_000)).prefix(10)
+        )
+        let until: HTML =
+            "<label data-if=\"temporary\">\(self.say("until", "hasta")) <input type=\"date\" name=\"until\" value=\"\(end)\"></label>"
+        let next: HTML = """
+            <small data-if="draft">\(self.say("Nobody gets it yet.", "Nadie lo recibe todavía."))</small>
+            <small data-if="release">\(self.say("Next: choose the steps.", "Después: elige los pasos."))</small>
+            """
+        return """
+            <form class="fast" method="post" action="\(self.link(to: FlagCreateAction.self))">
+            \(self.flagCrumbs())<h1>\(self.title)</h1>\(self.readOnlyNotice(.prepare))
+            <label class="field name">\(self.say("Name", "Nombre"))<input name="name" autocomplete="off" autofocus data-name \
+            placeholder="\(self.say("Loyalty points at checkout", "Puntos de lealtad al pagar"))"></label>
+            \(HTML.field(self.say("Key", "Clave"), "key", "", "class=\"code\" required spellcheck=\"false\"", hint: keyHint))
+            \(self.choice(self.say("Type", "Tipo"), "type", types))
+            <div class="row" data-unless="boolean">\(HTML.field(self.say("Value when on", "Valor encendido"), "on"))\
+            \(HTML.field(self.say("Value when off", "Valor apagado"), "off"))</div>
+            \(self.choice(self.say("Available to", "Disponible para"), "clients", clients, "<small data-if=\"all\">\(exposed)</small>"))
+            \(self.choice(self.say("Lifetime", "Duración"), "life", lives, until))
+            <div class="choose"><label for="owner">\(self.say("Owner", "Responsable"))</label>\
+            <div><input id="owner" name="owner" value="\(self.person(self.context.caller.actor))"></div></div>
+            \(self.choice(self.say("Start as", "Empezar como"), "start", starts, next))
+            <div class="acts"><button class="button go"\(self.needs(.prepare))>\(self.say("Create flag…", "Crear flag…"))</button>
+            <a class="button" href="\(self.link(.flags))">\(self.say("Cancel", "Cancelar"))</a></div></form>
+            """
+    }
+
+    private func choice(
+        _ legend: String,
+        _ name: String,
+        _ options: [(String, String)],
+        _ note: HTML = ""
+    ) -> HTML {
+        let labels = options.enumerated().map { index, option -> HTML in
+            "<label><input type=\"radio\" name=\"\(name)\" value=\"\(option.0)\"\(if: index == 0, " checked")>\(option.1)</label>"
+        }
+        return
+            "<fieldset class=\"choose\"><legend>\(legend)</legend><div><span class=\"seg words\">\(labels)</span>\(note)</div></fieldset>"
+    }
+}
+
+/// Creates a flag as a draft.
+struct FlagCreateAction: PanelAction {
+    static let name = "flag-create"
+    static let right = AccessAction.prepare
+    let context: PanelContext
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let key = form["key"]
+        var definition = FlagDefinition(key: FlagKey(key), name: form["name"])
+        definition.clientSide = form["clients"] == "all"
+        definition.labels.owner = form["owner"]
+        if form["life"] == "temporary" {
+            definition.labels.temporaryUntil = try WrittenTime(parsing: form["until"]).moment(
+                in: self.format.zone
+            )
+        }
+        if form["type"] != "boolean" {
+            definition.variations = try ["on", "off"].map {
+                Variation(name: $0, value: try self.value(form[$0], type: form["type"]))
+            }
+        }
+        return PanelChange(
+            title: self.say("Create \(key)", "Crear \(key)"),
+            verb: self.here("Create", "Crear"),
+            writes: [
+                WriteRequest(command: .createFlag(self.environment, try definition.validated()))
+            ],
+            destination: { _ in
+                form["start"] == "release"
+                    ? self.link(.releases, "new", query: [("flag", key)]) : self.link(.flags, key)
+            }
+        )
+    }
+
+    private func value(_ text: String, type: String) throws -> Value {
+        let value = ValueText.value(text)
+        switch (type, value) {
+        case ("string", _): return .string(text)
+        case ("number", .number), ("json", .object), ("json", .array): return value
+        case ("number", _):
+            throw InputError(
+                self.say(
+                    "“\(text)” is not a number such as 12 or 0.5.",
+                    "«\(text)» no es un número como 12 o 0.5."
+                )
+            )
+        default:
+            throw InputError(
+                self.say(
+                    "“\(text)” is not a JSON object or array.",
+                    "«\(text)» no es un objeto ni una lista JSON."
+                )
+            )
+        }
+    }
+}

@@ -1,0 +1,126 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Markup
+internal import Service
+
+extension PanelView {
+    var flagWords: FlagWords { FlagWords(context: self.context) }
+
+    /// The flag with a key, archived or not.
+    func flag(named key: String) throws -> Flag {
+        guard let flag = self.store.flag(self.environment, FlagKey(key))?.flag else {
+            throw InputError(
+                self.say(
+                    "There is no flag “\(key)” in \(self.environment).",
+                    "No existe el flag «\(key)» en \(self.environment)."
+                ),
+                code: .notFound
+            )
+        }
+        return flag
+    }
+
+    /// The writes that give a flag another definition.
+    func writes(making flag: Flag, _ definition: FlagDefinition) throws -> [WriteRequest] {
+        let (id, key) = (self.environment, flag.key)
+        let patch = try FlagPatch(from: flag.definition, to: definition)
+        let overrides = Override.changes(
+            from: flag.targeting.overrides,
+            to: definition.targeting.overrides
+        )
+        var commands: [Command] = overrides.removed.map {
+            .removeOverride(id, key, $0.level, subject: $0.subject)
+        }
+        if !patch.isEmpty { commands.append(.updateFlag(id, key, patch)) }
+        commands += overrides.set.map { .setOverride(id, key, $0) }
+        return commands.enumerated().map {
+            WriteRequest(command: $1, basedOn: $0 == 0 ? flag.revision : nil)
+        }
+    }
+
+    /// The change of one flag; it can be undone if it leaves the status alone.
+    func change(
+        of flag: Flag,
+        to definition: FlagDefinition,
+        title: String,
+        verb: String? = nil
+    ) throws -> PanelChange {
+        var change = PanelChange(
+            title: title,
+            verb: verb ?? self.here("Save", "Guardar"),
+            writes: try self.writes(making: flag, definition)
+        )
+        if definition.status == flag.status, change.writes.count == 1 {
+            change.undo = { self.undoButton(flag.key, $0) }
+        }
+        return change
+    }
+
+    func undoButton(_ key: FlagKey, _ revision: Revision) -> HTML {
+        let fields = [("key", key.rawValue), ("revision", revision.description)]
+        return self.button(
+            self.tell("Undo…", "Deshacer…"),
+            FlagUndoAction.self,
+            fields,
+            class: "link"
+        )
+    }
+
+    /// The form that all switches of a page send.
+    var switchForm: HTML {
+        "<form id=\"switch\" method=\"post\" action=\"\(self.link(to: FlagSwitchAction.self))\"></form>"
+    }
+
+    /// - Parameter needs: the attributes for the right to release, which a list looks up once.
+    func flagSwitch(_ flag: Flag, _ needs: HTML) -> HTML {
+        guard !flag.isArchived, flag.status != .completed else { return "" }
+        return """
+            <button class="switch" form="switch" role="switch" aria-checked="\(String(flag.isOn))" \
+            aria-label="\(flag.key.rawValue)" name="switch" value="\(flag.isOn ? "off" : "on") \(flag.key.rawValue)"\(needs)></button>
+            """
+    }
+
+    /// The way back to the list, and to a flag.
+    func flagCrumbs(_ key: FlagKey? = nil) -> HTML {
+        """
+        <nav class="crumbs" aria-label="\(self.say("Breadcrumb", "Ruta"))"><a href="\(self.link(.flags))">Flags</a>\
+        \(key.map { "\(icon: .right)\(self.flagWords.anchor($0))" } ?? HTML(""))</nav>
+        """
+    }
+
+    /// The keys of the flags that changed last, as the suggestions `flag-keys`.
+    var flagSuggestions: HTML {
+        .datalist("flag-keys", FlagFilter(self.context).keys.lazy.map(\.rawValue))
+    }
+
+    /// Reads a percentage: `25`, `12,5 %`.
+    func percentage(_ text: String) throws -> RolloutPercentage {
+        let number = String(text.filter { $0 != "%" }.map { $0 == "," ? "." : $0 }).trimmed
+        guard let percentage = try? RolloutPercentage(parsing: number) else {
+            throw InputError(
+                self.say(
+                    "“\(text)” is not a percentage from 0 to 100 with up to three decimals.",
+                    "«\(text)» no es un porcentaje de 0 a 100 con hasta tres decimales."
+                )
+            )
+        }
+        return percentage
+    }
+}
+
+extension Flag {
+    /// Whether its targeting applies, apart from its dates.
+    var isOn: Bool { self.enabled && self.status == .active && !self.isArchived }
+}
+
+extension PanelForm {
+    /// A field with a revision.
+    func revision(_ name: String) throws(Status) -> Revision {
+        guard let number = UInt64(self[name]), (1..<1 << 60).contains(number) else {
+            throw .unreadableForm
+        }
+        return Revision(number)
+    }
+}

@@ -1,0 +1,102 @@
+internal import FlagStore
+internal import Flags
+
+/// Made-up users of an organization's companies, on whom flags are evaluated to estimate their reach.
+///
+/// The cluster counts users but does not store them. The sample spreads evenly over the companies,
+/// and over the roles that the flags name.
+struct UserSample {
+    /// A part of the sample, as shares from 0 to 1.
+    struct Part {
+        var users = 0.0
+        var companies = 0.0
+    }
+
+    /// How a flag divides the sample.
+    struct Reach {
+        /// Those who get another variation than the off variation.
+        let served: Part
+        /// Those whom the audience excludes.
+        let outside: Part
+    }
+
+    private static let size = 2_000
+    private static let companiesMax = 500
+    /// Flags with costly rules are evaluated for fewer users.
+    private static let timeMax = Duration.milliseconds(50)
+
+    private let context: PanelContext
+    let users: [EvaluationContext]
+
+    init(_ context: PanelContext, for flags: [Flag]) {
+        self.context = context
+        let organization = context.environment.organization
+        let companies =
+            context.may(.readTenancy)
+            ? context.store.companies(of: organization, after: "", limit: Self.companiesMax) : []
+        // The empty text stands for all values that no flag names.
+        let named = { (list: KeyPath<Audience, [String]>) in
+            Set(flags.flatMap { $0.audience[keyPath: list] } + [""]).sorted()
+        }
+        var kinds = companies.map {
+            EvaluationContext(
+                targetingKey: "",
+                company: $0.id,
+                plan: $0.plan,
+                region: $0.region,
+                attributes: $0.attributes
+            )
+        }
+        if kinds.isEmpty {
+            let regions = named(\.regions).prefix(20)
+            kinds = named(\.plans).prefix(20).flatMap { plan in
+                regions.map { EvaluationContext(targetingKey: "", plan: plan, region: $0) }
+            }
+        }
+        let roles = named(\.roles)
+        self.users = (0..<Self.size).map { index in
+            var user = kinds[index % kinds.count]
+            user.targetingKey = "user-\(index + 1)"
+            user.role = roles[(index / kinds.count + index % kinds.count) % roles.count]
+            return user
+        }
+    }
+
+    /// What a flag gives the users, from the first on, as far as the time allows.
+    func evaluate(_ key: FlagKey, in store: FlagStore) -> [Evaluation] {
+        guard let view = store.view(of: self.context.environment) else { return [] }
+        let deadline = ContinuousClock.now + Self.timeMax
+        var results: [Evaluation] = []
+        for user in self.users {
+            results.append(view.evaluate(key, user, now: self.context.now))
+            if results.count.isMultiple(of: 16), .now > deadline { break }
+        }
+        return results
+    }
+
+    /// The part for which a mark is set; there is one for each evaluated user.
+    func part(_ marks: [Bool]) -> Part {
+        guard marks.contains(true) else { return Part() }
+        let companies = self.users.prefix(marks.count).map(\.company)
+        let marked = zip(companies, marks).filter(\.1).map(\.0)
+        return Part(
+            users: Double(marked.count) / Double(marks.count),
+            companies: Double(Set(marked).count) / Double(Set(companies).count)
+        )
+    }
+
+    func reach(of flag: Flag) -> Reach {
+        let results = self.evaluate(flag.key, in: self.context.store)
+        return Reach(
+            served: self.part(results.map(flag.isServed)),
+            outside: self.part(results.map { $0.reason == .default })
+        )
+    }
+}
+
+extension Flag {
+    /// Whether an evaluation gives the feature.
+    func isServed(by evaluation: Evaluation) -> Bool {
+        evaluation.variation.map { $0 != self.offVariation } ?? false
+    }
+}

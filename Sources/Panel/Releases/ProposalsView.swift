@@ -1,0 +1,120 @@
+internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Markup
+internal import Service
+
+/// Changes that wait for approval, and the last decisions.
+struct ProposalsView: PanelView {
+    let context: PanelContext
+    let proposals: [Proposal]
+
+    private static let decidedMax = 10
+
+    init(_ context: PanelContext) {
+        self.context = context
+        self.proposals = context.store.proposals(in: context.environment) ?? []
+    }
+
+    var open: HTML {
+        let all = self.proposals.filter { $0.finishedAt == nil }
+        guard !all.isEmpty else { return "" }
+        return """
+            <section id="proposals"><h2>\(self.say("Waiting for approval", "Esperan aprobación"))</h2>
+            <ul class="todo requests">\(each: all.reversed().prefix(PanelLimits.rowsMax), self.row)</ul>
+            \(if: all.count > PanelLimits.rowsMax, "<p>\(self.more(all.count - PanelLimits.rowsMax))</p>")</section>
+            """
+    }
+
+    var decided: HTML {
+        let rows = self.proposals.filter { $0.finishedAt != nil }.prefix(Self.decidedMax).map {
+            proposal -> HTML in
+            let verb =
+                proposal.state == .applied
+                ? self.say("approved", "aprobó") : self.say("rejected", "rechazó")
+            let author = self.person(proposal.proposedBy)
+            return """
+                <li>\(self.format.time(proposal.finishedAt ?? proposal.proposedAt))<span><b>\(self.person(proposal.finishedBy))</b> \(verb) \
+                \(self.say("the request of \(author) for", "la solicitud de \(author) para")) \(proposal.subject) \
+                <span class="any">\(proposal.finishedReason)</span></span></li>
+                """
+        }
+        return
+            "\(if: !rows.isEmpty, "<section id=\"decided\"><h2>\(self.say("Last decisions", "Últimas decisiones"))</h2><ol class=\"log\">\(rows)</ol></section>")"
+    }
+
+    /// What approving it would change.
+    func difference(_ proposal: Proposal) -> HTML {
+        let (view, id) = (DifferenceView(context: self.context), self.environment)
+        let text: String
+        if proposal.state == .outdated {
+            text = self.say(
+                "Outdated: it has changed since this request. Reject it, and ask again.",
+                "Desactualizada: cambió después de esta solicitud. Recházala y solicítala de nuevo."
+            )
+        } else if let plan = proposal.plan {
+            text =
+                self.say("Start a release: ", "Iniciar un lanzamiento: ")
+                + ReleaseWords(context: self.context).plan(plan)
+        } else if let flag = proposal.flag {
+            return view.lines(
+                self.store.flag(id, flag.key)?.flag.definition.document ?? .null,
+                flag.document
+            )
+        } else if let segment = proposal.segment {
+            return view.lines(
+                self.store.segment(id, segment.key)?.definition.document ?? .null,
+                segment.document
+            )
+        } else if let setting = proposal.setting {
+            return view.lines(self.store.environment(id)?.document ?? .null, setting.document)
+        } else {
+            text = self.say("Archive the flag", "Archivar el flag")
+        }
+        return "<p class=\"diff\">\(text)</p>"
+    }
+
+    private func row(_ proposal: Proposal) -> HTML {
+        let words = ReleaseWords(context: self.context)
+        let needed = max(1, self.store.environment(self.environment)?.approvals ?? 0)
+        let isOwn = proposal.proposedBy == self.context.caller.actor
+        let approve: HTML = """
+            <button class="button go" name="approve" value="1"\(words.approving(author: proposal.proposedBy, proposal.approvals))>\(self.say("Approve…", "Aprobar…"))</button>
+            """
+        return """
+            <li id="proposal-\(proposal.id.description)">\(icon: .people)<div><p><b>\(proposal.subject)</b>\(self.person(proposal.proposedBy)), \
+            \(self.format.time(proposal.proposedAt))\(if: !proposal.reason.isEmpty, ": “\(proposal.reason)”"). \
+            \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(needed)).</p>\(self.difference(proposal))</div>
+            <form class="acts" method="post" action="\(self.link(to: ProposalDecideAction.self))">\(HTML.hidden([("proposal", proposal.id.description)]))\
+            \(if: proposal.state == .open, approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\
+            \(isOwn ? self.say("Withdraw…", "Retirar…") : self.say("Reject…", "Rechazar…"))</button></form></li>
+            """
+    }
+}
+
+/// Approves or rejects a proposal.
+struct ProposalDecideAction: PanelAction {
+    static let name = "proposal-decide"
+    static let right = AccessAction.prepare
+    let context: PanelContext
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let (view, id) = (ProposalsView(self.context), try form.revision("proposal"))
+        guard let proposal = view.proposals.first(where: { $0.id == id }) else {
+            throw Status(code: .notFound)
+        }
+        let verb =
+            form.has("approve") ? self.say("Approve", "Aprobar") : self.say("Reject", "Rechazar")
+        let command = TenancyCommand(
+            kind: .decideProposal(self.environment, id, isApproved: form.has("approve"))
+        )
+        return PanelChange(
+            title: verb + self.say(" the change of ", " el cambio de ") + proposal.subject,
+            verb: self.here(verb, verb),
+            writes: [WriteRequest(command: .tenancy(command))],
+            summary: "<div>\(view.difference(proposal))</div>"
+        )
+    }
+}

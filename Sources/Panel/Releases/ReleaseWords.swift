@@ -1,0 +1,104 @@
+internal import BanderaReleases
+internal import Flags
+internal import Markup
+internal import Service
+
+/// Releases and their steps, in words.
+struct ReleaseWords: PanelView {
+    let context: PanelContext
+
+    /// What a step sets: `25 %`, `100 %, MX`.
+    func target(_ step: ReleaseStep) -> String {
+        let audience = step.audience.map(self.flagWords.audience).map {
+            $0.isEmpty ? [self.say("everybody", "todos")] : $0
+        }
+        let parts =
+            [step.rollout.map(self.flagWords.percent) ?? "", self.flagWords.some(step.regions)]
+            + (audience ?? [])
+        let text = parts.filter { !$0.isEmpty }.joined(separator: ", ")
+        return text.isEmpty ? self.say("No change", "Sin cambio") : text
+    }
+
+    /// What a step waits for: `for 1 d, 1 approval`.
+    func gate(_ step: ReleaseStep) -> String {
+        var parts: [String] = []
+        if step.holdMilliseconds > 0 {
+            parts.append(
+                self.say("for ", "por ") + self.format.duration(milliseconds: step.holdMilliseconds)
+            )
+        }
+        if step.approvals > 0 { parts.append(self.approvals(step.approvals)) }
+        if step.evaluationsMin > 0 { parts.append(self.evaluations(step.evaluationsMin)) }
+        return parts.joined(separator: ", ")
+    }
+
+    func approvals(_ number: UInt32) -> String {
+        self.count(number, ("approval", "approvals"), ("aprobación", "aprobaciones"))
+    }
+
+    func evaluations(_ number: UInt64) -> String {
+        self.count(number, ("evaluation", "evaluations"), ("evaluación", "evaluaciones"))
+    }
+
+    func plan(_ plan: ReleasePlan) -> String {
+        plan.steps.map { "\(self.target($0)) \(self.gate($0))".trimmed }.joined(separator: " → ")
+    }
+
+    func position(_ release: Release) -> String {
+        let (number, all) = (Int(release.step) + 1, release.plan.steps.count)
+        return self.say("step \(number) of \(all)", "paso \(number) de \(all)")
+    }
+
+    func state(_ state: Release.State) -> (icon: PanelIcon, name: String) {
+        switch state {
+        case .running: (.release, self.say("Running", "En curso"))
+        case .paused: (.paused, self.say("Paused", "En pausa"))
+        case .completed: (.completed, self.say("Completed", "Terminado"))
+        case .aborted: (.stop, self.say("Aborted", "Abortado"))
+        case .rolledBack: (.rolledBack, self.say("Rolled back", "Revertido"))
+        }
+    }
+
+    /// Attributes for a button that approves; nobody approves their own change, or twice.
+    func approving(author: String, _ approvals: [Release.Approval]) -> HTML {
+        guard ([author] + approvals.map(\.actor)).contains(self.context.caller.actor) else {
+            return self.needs(.release)
+        }
+        return .disabled(
+            because: self.say(
+                "Another release manager or administrator must approve.",
+                "Debe aprobarlo otro release manager o administrador."
+            )
+        )
+    }
+}
+
+extension Release {
+    /// The percentage of each step as a share; a step without one keeps that of the step before.
+    var shares: [Double] {
+        self.plan.steps.reduce(into: []) { $0.append($1.rollout?.share ?? $0.last ?? 1) }
+    }
+
+    /// When each step begins, and when the last one ends.
+    ///
+    /// Only the start of the current step is stored: the others follow from the holds.
+    func schedule(at now: Timestamp) -> [Timestamp] {
+        var starts = [self.startedAt]
+        for (index, step) in self.plan.steps.enumerated() {
+            if index == self.step, index > 0 { starts[index] = self.stepStartedAt }
+            let end = starts[index].advanced(by: step.holdMilliseconds)
+            if index == self.step {
+                let paused = self.pausedAt.map { now.milliseconds(since: $0) } ?? 0
+                starts.append(
+                    max(
+                        now,
+                        self.stepStartedAt.advanced(by: step.holdMilliseconds).advanced(by: paused)
+                    )
+                )
+            } else {
+                starts.append(index < self.step ? min(end, self.stepStartedAt) : end)
+            }
+        }
+        return starts
+    }
+}

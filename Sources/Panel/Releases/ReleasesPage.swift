@@ -1,0 +1,56 @@
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// Changes that wait for approval, running releases with their controls, and the timeline.
+struct ReleasesPage: PanelPage {
+    let context: PanelContext
+    /// Unfinished ones first.
+    private let releases: [Release]
+
+    init(_ context: PanelContext) {
+        self.context = context
+        let all = context.store.releases(in: context.environment) ?? []
+        self.releases = all.filter(\.isUnfinished) + all.filter { !$0.isUnfinished }
+    }
+
+    var contents: HTML {
+        let proposals = ProposalsView(self.context)
+        let start = ReleaseStartPage.link(self.context, flag: "")
+        guard !self.releases.isEmpty else {
+            let text = self.say(
+                "A release raises the percentage of a flag step by step, and waits for time or approvals in between.",
+                "Un lanzamiento sube el porcentaje de un flag paso a paso, y entre pasos espera tiempo o aprobaciones."
+            )
+            return """
+                <div class="head"><h1>\(self.title)</h1></div>\(proposals.open)
+                \(self.empty(self.say("No releases yet", "Aún no hay lanzamientos"), text, action: start))\(proposals.decided)
+                """
+        }
+        let pagination = Pagination(self.context, total: self.releases.count)
+        let shown = Array(self.releases[pagination.range])
+        return """
+            <div class="head"><h1>\(self.title)</h1>\(start)</div>\(proposals.open)
+            \(each: shown.filter(\.isUnfinished), { RunningRelease(self.context, $0)?.html ?? "" })
+            \(ReleaseTimeline(context: self.context, releases: shown).html)
+            \(pagination.footer(csv: "releases"))\(proposals.decided)
+            """
+    }
+
+    func download(_ name: String) -> WebResponse? {
+        guard name == "releases" else { return nil }
+        let rows = self.releases.map { release in
+            [
+                release.flag.rawValue, release.state.rawValue, String(Int(release.step) + 1),
+                ReleaseWords(context: self.context).plan(release.plan),
+                release.startedBy, release.startedAt.rfc3339, release.finishedAt?.rfc3339 ?? "",
+            ]
+        }
+        return CSVTable(
+            columns: ["flag", "state", "step", "plan", "started_by", "started_at", "finished_at"],
+            rows: rows
+        ).download(as: name)
+    }
+}

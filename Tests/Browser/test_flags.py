@@ -1,0 +1,226 @@
+"""Creating, finding and changing flags."""
+
+import csv
+import re
+
+from playwright.sync_api import expect
+
+from cluster import NODES
+from panel import AWKWARD
+
+
+def test_create_a_flag_and_turn_it_on(tenant, reader):
+    ana = reader(tenant.name, tenant.member("ana", "release_manager")).open("flags")
+    ana.main.get_by_role("link", name="New flag").click()
+    ana.page.wait_for_selector("body.connected")
+    ana.main.get_by_label("Name").fill("Envío rápido")
+    ana.press("Create flag")
+    ana.confirm()
+    expect(ana.main.locator("h1")).to_have_text("envio_rapido")
+
+    ana.main.get_by_role("switch").click()
+    expect(ana.review.locator("ins")).to_have_text(["yes", "Active"])
+    assert tenant.flag("envio_rapido")["enabled"] is False
+    ana.confirm("launch")
+    expect(ana.main.get_by_role("switch")).to_be_checked()
+    expect(ana.main.locator(".past li").first).to_contain_text("ana turned on envio_rapido “launch”")
+
+
+def test_a_second_browser_follows_the_slider_and_its_undo(tenant, reader):
+    tenant.create_flag("search", rollout_percentage=10)
+    ana = reader(tenant.name).open("flags/search")
+    luis = reader(tenant.name, web=f"http://{NODES[2]}").open("flags/search")
+    typed = luis.main.get_by_label("User", exact=True)
+    typed.fill("half a na")
+
+    ana.main.get_by_role("slider").fill("60")
+    expect(ana.main.locator("#touch")).to_contain_text(re.compile(r"Will get it: about (4[6-9]|5[0-4])\s%"))
+    ana.press("Review and save")
+    expect(ana.review).to_be_visible()
+    ana.check("state-review")
+    ana.confirm()
+    expect(luis.main.locator(".now")).to_contain_text("On for 60 %")
+    expect(luis.main.get_by_role("slider")).to_have_value("60")
+    expect(typed).to_be_focused()
+    expect(typed).to_have_value("half a na")
+
+    tenant.change_flag("search", name="kept")
+    ana.page.locator("#said button").click()
+    ana.confirm()
+    expect(luis.main.locator(".now")).to_contain_text("On for 10 %")
+    assert tenant.flag("search")["name"] == "kept"
+
+
+def test_a_conflict_is_merged_by_choice(tenant, reader):
+    tenant.create_flag("search", rollout_percentage=10)
+    ana = reader(tenant.name).open("flags/search/edit")
+    ana.main.locator("[name=rollout]").fill("50")
+    ana.main.get_by_text("Name, owner, tags").click()
+    ana.main.get_by_label("Owner").fill("ana")
+    tenant.change_flag("search", rollout_percentage=30, owner="luis", target_regions=["MX"])
+    expect(ana.main.locator("[data-outdated]")).to_be_visible()
+
+    ana.press("Review and save")
+    ana.review.get_by_role("radio", name=re.compile(r"You\s*50")).check()
+    ana.review.get_by_role("radio", name="luis").check()
+    ana.check("state-conflict")
+    ana.press("Review the merged version")
+    ana.confirm()
+    flag = tenant.flag("search")
+    assert (flag["rollout_percentage"], flag["owner"], flag["target_regions"]) == (50, "luis", ["MX"])
+
+
+def test_only_the_difference_that_was_seen_is_saved(tenant, reader):
+    tenant.create_flag("search", enabled=False)
+    ana = reader(tenant.name).open("flags")
+    ana.main.get_by_role("switch").click()
+    expect(ana.review).to_be_visible()
+    tenant.change_flag("search", status="paused")
+    ana.press("Turn on in production")
+    expect(ana.review).to_contain_text("Nothing was saved")
+    assert tenant.flag("search")["enabled"] is False
+
+
+def test_rules_are_added_moved_and_discarded(tenant, reader):
+    first = {"id": "mx", "clauses": [{"attribute": "region", "operator": "in", "values": ["MX"]}], "serve": {"variation": "off"}}
+    tenant.create_flag("search", rules=[first])
+    ana = reader(tenant.name).open("flags/search/edit")
+    rules = ana.main.locator(".ruleset > li")
+    add = ana.main.get_by_role("button", name="Rule", exact=True)
+    add.click()
+    ana.press("Discard")
+    expect(rules).to_have_count(1)
+
+    add.click()
+    rules.last.get_by_label("Attribute").fill("company")
+    rules.last.locator(".chips input").fill("682, globex")
+    rules.last.locator(".chips input").press("Enter")
+    rules.last.locator("[name=serve]").select_option(label="a split")
+    rules.last.get_by_role("spinbutton").first.fill("30")
+    rules.last.get_by_label("Move up").click()
+    expect(rules.first.locator("summary")).to_have_text("company is 682, globex: on 30 %, off 70 %")
+    ana.check("state-editing")
+    ana.press("Review and save")
+    ana.confirm()
+    saved = tenant.flag("search")["rules"]
+    assert saved[0]["clauses"][0]["values"] == ["682", "globex"]
+    assert saved[1] == first
+
+
+def test_the_editor_keeps_what_nobody_touched(tenant, reader):
+    tenant.create_flag("base")
+    weights = [{"variation": "off", "weight": 33.333}, {"variation": "on", "weight": 66.667}]
+    clauses = [
+        {"attribute": "seats", "operator": "in", "values": [5, "5", True, "true", " a ", '"q"', AWKWARD], "negate": True},
+        {"attribute": "company", "operator": "in", "values": [682, "7"]},
+        {"attribute": "/a/b", "operator": "matches", "values": ["^a{1,2}$"], "ignore_case": True},
+        {"attribute": "beta", "operator": "exists"},
+    ]
+    tenant.create_flag(
+        "search", on="two\nlines", off="", name=AWKWARD, description="\nfirst\nsecond ", tags=["a", "b"],
+        rollout_percentage=12.345, start_date="2020-01-01T10:00:07.123Z", target_roles=["B", "A"], weights=weights,
+        prerequisites=[{"flag": "base", "variations": ["on"]}], overrides=[{"level": "user", "subject": "u", "variation": "on"}],
+        targets=[{"variation": "off", "attribute": "email", "values": ["x@y", "1"]}],
+        rules=[{"id": "r", "description": AWKWARD, "clauses": clauses, "serve": {"weights": weights, "bucket_by": "company"}}],
+    )
+    ana = reader(tenant.name, timezone_id="America/Bogota").open("flags/search/edit")
+    expect(ana.main.locator("[name=start_date]")).to_have_value("2020-01-01T05:00")
+    ana.main.locator("[name=rollout]").fill("12.345")
+    ana.press("Review and save")
+    expect(ana.review).to_contain_text("This would change nothing.")
+
+
+def test_filters_survive_a_reload_and_apply_to_the_download(tenant, reader):
+    tenant.create_flag("search", name="=Búsqueda")
+    tenant.create_flag("checkout")
+    ana = reader(tenant.name).open("flags")
+    ana.page.keyboard.press("/")
+    ana.page.keyboard.type("BUSQ")
+    expect(ana.main.locator(".what a")).to_have_text(["search"])
+    ana.page.reload()
+    expect(ana.main.locator(".what a")).to_have_text(["search"])
+    with ana.page.expect_download() as download:
+        ana.main.get_by_text("Download CSV").click()
+    with open(download.value.path(), encoding="utf-8-sig") as file:
+        assert [(row["key"], row["name"]) for row in csv.DictReader(file)] == [("search", "'=Búsqueda")]
+
+
+def test_selected_flags_change_together_and_rows_stay_in_place(tenant, reader):
+    for key in "abc":
+        tenant.create_flag(key)
+    ana = reader(tenant.name).open("flags")
+    for key in "ab":
+        ana.main.get_by_label(f"Select {key}", exact=True).check()
+    ana.main.get_by_label("Percentage").fill("12,5")
+    ana.check("state-selected")
+    ana.press("Apply")
+    ana.confirm()
+    expect(ana.main.locator("td.ro")).to_have_text(["100 %", "12.5 %", "12.5 %"])
+
+
+def test_a_segment_and_an_override_show_in_the_playground(tenant, reader):
+    ana = reader(tenant.name).open("segments?new=1")
+    ana.main.get_by_label("Key").fill("pilots")
+    ana.main.locator(".chips input").first.fill("globex")
+    ana.press("Review and save")
+    ana.confirm()
+    rule = {"id": "pilot", "clauses": [{"operator": "segment", "values": ["pilots"]}], "serve": {"variation": "on"}}
+    tenant.create_flag("search", rollout_percentage=0.001, rules=[rule])
+    expect(ana.main).to_contain_text("A change affects 1 flag.")
+
+    ana.open("playground?flag=search&user=sara&company=globex")
+    expect(ana.main.locator(".verdict")).to_have_text("sara gets on")
+    ana.main.get_by_label("Company").fill("other")
+    ana.press("Explain")
+    expect(ana.main.locator(".verdict")).to_have_text("sara gets off")
+    least = float(re.search(r"Raise the percentage to ([\d.]+)", ana.main.inner_text())[1])
+    tenant.change_flag("search", rollout_percentage=least)
+    expect(ana.main.locator(".verdict")).to_have_text("sara gets on")
+    tenant.change_flag("search", rollout_percentage=round(least - 0.001, 3))
+    expect(ana.main.locator(".verdict")).to_have_text("sara gets off")
+
+    ana.open("flags/search?user=sara&company=other")
+    ana.main.get_by_text("Is there an override?").click()
+    ana.press("Add an override")
+    ana.main.locator("#override [name=subject]").fill("other")
+    ana.press("Review")
+    ana.confirm()
+    expect(ana.main.locator(".answer")).to_contain_text("An override decides")
+
+
+def test_keyboard_only(tenant, reader):
+    tenant.create_flag("search", rollout_percentage=10)
+    ana = reader(tenant.name).open()
+    keys = ana.page.keyboard
+    keys.press("Control+k")
+    keys.type("sear")
+    expect(ana.page.locator("#palette a").first).to_contain_text("search")
+    ana.check("state-palette")
+    keys.press("Enter")
+    ana.page.wait_for_selector("body.connected .ladder")
+    for _ in range(60):
+        keys.press("Tab")
+        if ana.main.locator("[type=range]:focus").count():
+            break
+    for key in ["ArrowRight", "Tab", "Enter"]:
+        keys.press(key)
+    expect(ana.review.locator("[name=_reason]")).to_be_focused()
+    keys.press("Enter")
+    expect(ana.main.locator(".now")).to_contain_text("On for 11 %")
+    for key in ["Shift+Tab", "g", "r"]:
+        keys.press(key)
+    expect(ana.main.locator("h1")).to_have_text("Releases")
+
+
+def test_without_javascript(tenant, reader):
+    tenant.create_flag("search", rollout_percentage=10)
+    tenant.create_flag("checkout")
+    ana = reader(tenant.name, java_script_enabled=False).open("flags")
+    ana.main.get_by_label("Search flags").fill("sea")
+    ana.press("Filter")
+    expect(ana.main.locator(".what a")).to_have_text(["search"])
+    ana.main.locator(".what a").click()
+    ana.main.locator("[name=rollout]").fill("20")
+    ana.press("Review and save")
+    ana.confirm()
+    assert tenant.flag("search")["rollout_percentage"] == 20
