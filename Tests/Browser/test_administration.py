@@ -65,6 +65,25 @@ def test_a_plan_gets_features_and_a_company_an_exception(tenant, reader):
         expect(ana.main).to_contain_text(after)
 
 
+def test_the_matrix_agrees_with_the_order_of_evaluation(tenant, reader):
+    put(tenant, "plans/FREE")
+    always = {"level": "plan", "subject": "FREE", "variation": "on"}
+    tenant.create_flag("a", target_plans=["GOLD"])
+    tenant.create_flag("b", prerequisites=[{"flag": "a", "variations": ["on"]}])
+    tenant.create_flag("c", enabled=False, overrides=[always])
+    tenant.create_flag("d", overrides=[{"level": "organization", "variation": "off", "locked": True}, always])
+    tenant.create_flag("e", target_roles=["ADMIN"])
+    tenant.create_flag("f", prerequisites=[{"flag": "e", "variations": ["on"]}], overrides=[always])
+    assert download(reader(tenant.name).open("plans"), "Download CSV").read_text().splitlines()[1:] == [
+        "a,off",
+        "b,off",
+        "c,off (“Always” is inactive)",
+        "d,Never (“Always” is inactive)",
+        "e,100\xa0% (of the audience)",
+        "f,Always (with prerequisites)",
+    ]
+
+
 def test_an_import_matches_columns_and_skips_rows_with_errors(tenant, reader):
     put(tenant, "plans/BASIC", name="Básico")
     rows = ["cliente;razón social;paquete", "x;=1+1;", "y;<img data-injected>;oro"]

@@ -60,7 +60,8 @@ struct AuditFilter: PanelView {
             atLeast: self.store.applied,
             actor: parameter("who"),
             since: period.since ?? Timestamp(milliseconds: 0),
-            until: period.until,
+            // On the wire, 0 means no end.
+            until: period.until.map { max($0, Timestamp(milliseconds: 1)) },
             newestFirst: true
         )
         if !self.seesOrganization { request.environment = self.environment.environment }
@@ -102,8 +103,8 @@ struct AuditFilter: PanelView {
             <form class="filters audit" id="filters" role="search" data-filter>
             \(self.searchField(self.say("Search the log", "Buscar en el registro"), placeholder: hint))
             \(self.filter("who", any: self.say("Anybody", "Cualquiera"), Set(members + names).sorted().map { ($0, $0) }))
-            \(self.day("from", self.say("From", "Desde")))\(self.day("to", self.say("To", "Hasta")))
-            <span class="contents">\(if: self.tab == .changes, self.objectFilters)</span>\(self.filterButton)
+            <span class="contents">\(if: self.tab == .changes, self.objectFilters)</span>
+            <span class="period">\(self.day("from", self.say("From", "Desde")))\(self.day("to", self.say("To", "Hasta")))</span>\(self.filterButton)
             \(if: seesAccess, self.filterTabs("show", legend: self.say("Kind", "Tipo"), tabs))</form>
             """
     }
@@ -119,10 +120,10 @@ struct AuditFilter: PanelView {
             self.context.may(.readAccess) || !["member", "token"].contains($0.id)
         }
         .map { ($0.id, self.say($0.plural.english, $0.plural.spanish)) }
-        let subject = self.filter("subject", any: self.say("Any name", "Todo nombre"), [])
+        let subject = self.filter("subject", any: self.say("Any name", "Cualquier nombre"), [])
         return """
-            \(if: self.seesOrganization, self.filter("env", any: self.say("Any environment", "Todo entorno"), places))
-            \(self.filter("kind", any: self.say("Any object", "Todo objeto"), kinds))
+            \(if: self.seesOrganization, self.filter("env", any: self.say("Any environment", "Cualquier entorno"), places))
+            \(self.filter("kind", any: self.say("Any object", "Cualquier objeto"), kinds))
             \(if: !self.context.parameter("subject").isEmpty, subject)
             """
     }

@@ -67,12 +67,9 @@ struct AuditSentence: PanelView {
     }
 
     private func sentence(_ object: HTML) -> HTML {
-        let actor =
-            self.row.actor == "system"
-            ? self.say("The cluster", "El clúster") : self.person(self.row.actor)
         let (english, spanish) = AuditWords.verb(self.row.action, kind: self.row.kind)
         return """
-            <b>\(actor)</b> \(self.say(english, spanish)) \(object)\
+            <b>\(self.person(self.row.actor))</b> \(self.say(english, spanish)) \(object)\
             \(if: !self.row.reason.isEmpty, " <span class=\"any\">“\(self.row.reason)”</span>")
             """
     }

@@ -83,8 +83,8 @@ struct CompaniesPage: PanelPage {
         return """
             <form class="filters bounded" id="filters" role="search" data-filter>
             \(self.searchField(self.say("Search companies", "Buscar empresas"), placeholder: hint))
-            \(self.filter("region", any: self.say("Any region", "Toda región"), self.found.regions.smallest(limit).map { ($0, $0) }))
-            \(self.filter("flag", any: self.say("Any flag", "Todo flag"), flags))\(self.filterButton)
+            \(self.filter("region", any: self.say("Any region", "Cualquier región"), self.found.regions.smallest(limit).map { ($0, $0) }))
+            \(self.filter("flag", any: self.say("Any flag", "Cualquier flag"), flags))\(self.filterButton)
             \(self.filterTabs("plan", legend: "Plan", tabs))</form>
             """
     }

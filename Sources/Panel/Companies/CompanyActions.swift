@@ -17,7 +17,7 @@ struct SaveCompanyAction: PanelAction {
         let plans =
             [("", self.say("No plan", "Sin plan"))]
             + self.store.plans(of: self.environment.organization).map { ($0.id, $0.title) }
-        let attributes = HTML.linesField(
+        let attributes = HTML.textArea(
             self.say("Attributes", "Atributos"),
             "attributes",
             (company?.attributes ?? []).map(AttributeLine.text).joined(separator: "\n"),
@@ -41,6 +41,14 @@ struct SaveCompanyAction: PanelAction {
         (company.name, company.plan, company.region) = (form["name"], form["plan"], form["region"])
         company.attributes = try form.lines("attributes").map(self.attribute).sorted {
             $0.name < $1.name
+        }
+        guard Set(company.attributes.map(\.name)).count == company.attributes.count else {
+            throw InputError(
+                self.say(
+                    "Two attributes have the same name. Remove one.",
+                    "Dos atributos tienen el mismo nombre. Quita uno."
+                )
+            )
         }
         try company.validate()
         if let current { company = try form.merge(company, with: current) }

@@ -40,7 +40,7 @@ extension PanelView {
     /// The name of an actor of the history, such as `ana` for `member/acme/ana`.
     func person(_ actor: String) -> String {
         let parts = RecordedActor(actor).actor.split(separator: "/")
-        return parts.first == "node"
+        return parts.first == "node" || actor == "system"
             ? self.say("The cluster", "El clúster") : String(parts.last ?? "")
     }
 

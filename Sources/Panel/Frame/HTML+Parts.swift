@@ -63,9 +63,10 @@ extension HTML {
         _ label: String,
         _ name: String,
         _ value: String,
-        _ attributes: HTML = ""
+        _ attributes: HTML = "",
+        hint: String = ""
     ) -> HTML {
-        "<label class=\"field\">\(label)<textarea name=\"\(name)\" rows=\"2\" \(attributes)>\n\(value)</textarea></label>"
+        "<label class=\"field\">\(label)<textarea name=\"\(name)\" rows=\"2\" \(attributes)>\n\(value)</textarea>\(if: !hint.isEmpty, "<small>\(hint)</small>")</label>"
     }
 
     /// Attributes for a button that cannot be pressed, and says why.

@@ -24,7 +24,7 @@ struct SaveEnvironmentAction: PanelAction {
                 "Cuántas personas más deben aprobar un cambio en lo que reciben los usuarios."
             )
         )
-        let origins = HTML.linesField(
+        let origins = HTML.textArea(
             self.say("Web origins", "Orígenes web"),
             "web_origins",
             (environment?.origins ?? []).joined(separator: "\n"),

@@ -65,7 +65,7 @@ extension PanelView {
 
     /// The button that removes the object with this id.
     func removeButton(_ action: any PanelAction.Type, id: String) -> HTML {
-        self.button(self.tell("Remove…", "Eliminar…"), action, [("id", id)], class: "button stop")
+        self.button(self.tell("Remove…", "Eliminar…"), action, [("id", id)])
     }
 
     /// The input `id` of a new object; those of organizations and environments are `isLowercase`.
@@ -106,20 +106,5 @@ extension PanelView {
                 "\(label): escribe un número entero, como 2."
             )
         )
-    }
-}
-
-extension HTML {
-    /// A labelled `textarea`.
-    static func linesField(
-        _ label: String,
-        _ name: String,
-        _ text: String,
-        hint: String = ""
-    ) -> HTML {
-        """
-        <label class="field">\(label)<textarea name="\(name)" rows="3">\(text)</textarea>\
-        \(if: !hint.isEmpty, "<small>\(hint)</small>")</label>
-        """
     }
 }

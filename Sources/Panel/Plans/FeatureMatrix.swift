@@ -59,7 +59,7 @@ struct FeatureMatrix: PanelView {
     func html(filters: HTML = "") -> HTML {
         let tags = self.filter(
             "tag",
-            any: self.say("Any tag", "Toda etiqueta"),
+            any: self.say("Any tag", "Cualquier etiqueta"),
             self.tags.map { ($0, $0) }
         )
         return """

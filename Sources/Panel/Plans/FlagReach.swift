@@ -1,6 +1,5 @@
 internal import FlagStore
 internal import Flags
-internal import Markup
 
 /// What a flag gives to the users of a plan or a company, apart from individually targeted users.
 enum FlagReach: Equatable {
@@ -20,20 +19,35 @@ enum FlagReach: Equatable {
         in view: EnvironmentView,
         now: Timestamp
     ) {
-        let (flag, audience) = (stored.flag, stored.flag.audience)
+        // Only direct prerequisites are examined, which bounds the work for each cell.
+        let isBlocked = stored.flag.targeting.prerequisites.contains { prerequisite in
+            guard let other = view.compiledFlag(prerequisite.flag) else { return true }
+            return !prerequisite.variations.contains(other.flag.offVariation)
+                && !Self(evaluating: other, known, view, now).isAvailable(other.flag)
+        }
+        self = isBlocked ? .nobody : Self(evaluating: stored.compiled, known, view, now)
+    }
+
+    private init(
+        evaluating compiled: CompiledFlag,
+        _ known: EvaluationContext,
+        _ view: EnvironmentView,
+        _ now: Timestamp
+    ) {
+        let (flag, audience) = (compiled.flag, compiled.flag.audience)
         // The most favourable user: one who is in the audience wherever the context is silent.
         var context = known
         context.role = audience.roles.first ?? ""
         if known.region.isEmpty { context.region = audience.regions.first ?? "" }
-        let result = stored.compiled.evaluate(context, now: now, in: view)
+        let result = compiled.evaluate(context, now: now, in: view)
         let isRestricted = !context.role.isEmpty || context.region != known.region
         let admitsPlan = audience.plans.isEmpty || audience.plans.contains(known.plan)
         if result.reason == .disabled {
             self = .nobody
-        } else if result.reason == .prerequisiteFailed {
-            self = .dependsOnUser
         } else if let override = Self.override(of: flag, for: known) {
             self = .overridden(override)
+        } else if result.reason == .prerequisiteFailed {
+            self = admitsPlan ? .dependsOnUser : .nobody
         } else if result.reason == .default {
             self = known.company.isEmpty && admitsPlan ? .dependsOnUser : .nobody
         } else if flag.targeting.rules.contains(where: {
@@ -69,60 +83,6 @@ enum FlagReach: Equatable {
             override.variation != flag.offVariation
         } else {
             self != .nobody
-        }
-    }
-}
-
-/// The reach of one flag, in words.
-struct ReachWords: PanelView {
-    let context: PanelContext
-    let flag: Flag
-    let reach: FlagReach
-    /// The plan's or the company's own override, which need not be the one that decides.
-    let own: Override?
-
-    var text: String {
-        switch self.reach {
-        case .overridden(let override): self.name(override)
-        case .nobody: self.say("off", "apagado")
-        case .everybody: self.format.percent(1)
-        case .share(let rollout, _): FlagWords(context: self.context).percent(rollout)
-        case .dependsOnUser: self.say("by rules", "según reglas")
-        }
-    }
-
-    /// What qualifies the text; may be empty.
-    var note: String {
-        if let own = self.own {
-            return self.reach == .overridden(own)
-                ? "" : "“\(self.name(own))” \(self.say("is inactive", "no aplica"))"
-        }
-        return switch self.reach {
-        case .overridden(let override):
-            FlagWords(context: self.context).name(override.level).lowercased()
-        case .share(_, isRestricted: true): self.say("of the audience", "de la audiencia")
-        default: ""
-        }
-    }
-
-    var html: HTML {
-        let note: HTML = "\(if: !self.note.isEmpty, " <small>\(self.note)</small>")"
-        guard case .overridden(let override) = self.reach else {
-            return "<span class=\"gives\">\(self.text)\(note)</span>"
-        }
-        let lock: HTML =
-            " \(icon: .lock)<span class=\"sr\">\(self.say("locked", "bloqueada"))</span>"
-        return """
-            <span class="gives \(self.reach.isAvailable(self.flag) ? "yes" : "never")">\(self.text)\
-            \(if: override.isLocked, lock)\(note)</span>
-            """
-    }
-
-    private func name(_ override: Override) -> String {
-        switch override.variation {
-        case self.flag.offVariation: self.say("Never", "Nunca")
-        case self.flag.onVariation: self.say("Always", "Siempre")
-        default: override.variation
         }
     }
 }

@@ -15,7 +15,7 @@ struct SavePlanAction: PanelAction {
             ?? self.idField(example: "PREMIUM")
         return """
             \(id)\(self.nameField(plan?.name ?? ""))
-            \(HTML.linesField(self.say("Description", "Descripción"), "description", plan?.description ?? ""))
+            \(HTML.textArea(self.say("Description", "Descripción"), "description", plan?.description ?? ""))
             """
     }
 

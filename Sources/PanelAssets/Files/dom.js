@@ -74,6 +74,8 @@ export const complain = (name) => say($('#said')?.dataset[name] ?? '')
  */
 function key(node) {
   if (!(node instanceof Element)) return node.nodeName
+  // A chosen option must keep its value when others come or go.
+  if (node instanceof HTMLOptionElement) return `OPTION ${node.value}`
   const names = ['id', 'action', 'name'].map((name) => node.getAttribute(name))
   return `${node.nodeName} ${names.find(Boolean) ?? node.classList[0]}`
 }

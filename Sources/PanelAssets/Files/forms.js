@@ -63,6 +63,8 @@ function advance(step) {
   const next = $('[data-next]', step)?.getAttribute('href')
   if (!next || next === location.pathname) return say(done)
   sessionStorage.setItem('said', done.outerHTML)
+  // The page of a removed object must not reload itself meanwhile.
+  document.body.classList.add('leaving')
   location.assign(next)
 }
 

@@ -38,7 +38,7 @@ async function recover() {
   const response = await fetch(location.href, { method: 'HEAD', redirect: 'manual' }).catch(() => null)
   if (!response || response.ok || response.status >= 500) return
   // The session, the right or the object is gone: a new page says which.
-  if (!$('[data-dirty], dialog[open]')) location.reload()
+  if (!$('[data-dirty], dialog[open], .leaving')) location.reload()
   else if ([0, 401].includes(response.status)) complain('signedOut')
 }
 
