@@ -215,7 +215,7 @@ let package = Package(
             name: "Panel",
             dependencies: [
                 "BanderaClientProtocol", "BanderaReleases", "BanderaTLS", "BanderaWire", "Flags",
-                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Ledger", "Markup",
+                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Ledger", "Markup", "OpenID",
                 "PanelAssets", "Service", "Sheets", "TimeZones",
             ],
             swiftSettings: memorySafe

@@ -26,6 +26,7 @@ package enum PanelAssets {
         "panel.js": File(script, PackageResources.panel_js),
         "charts.js": File(script, PackageResources.charts_js),
         "edit.js": File(script, PackageResources.edit_js),
+        "copy.js": File(script, PackageResources.copy_js),
         "dom.js": File(script, PackageResources.dom_js),
         "live.js": File(script, PackageResources.live_js),
         "forms.js": File(script, PackageResources.forms_js),

@@ -126,7 +126,7 @@ enum TargetTable {
             "Panel",
             [
                 "BanderaClientProtocol", "BanderaReleases", "BanderaTLS", "BanderaWire", "Flags",
-                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Ledger", "Markup",
+                "BanderaUsage", "Drills", "FlagStore", "Gateway", "Ledger", "Markup", "OpenID",
                 "PanelAssets", "Service", "Sheets", "TimeZones",
             ]
         ),

@@ -6,6 +6,7 @@ internal import FlagStore
 internal import Flags
 internal import Logging
 internal import NIOCore
+internal import Panel
 internal import PeerProtocol
 internal import Raft
 internal import Replica
@@ -21,6 +22,7 @@ final class ClientLoop: TransportService {
         let incarnation: UInt64
         let access: AccessPolicy
         let web: NodeConfiguration.Web?
+        let signIn: SignInSettings
         let certificates: NodeCertificates
         let ledger: LedgerThread
         let answers: AnswerThread

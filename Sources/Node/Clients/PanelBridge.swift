@@ -11,8 +11,8 @@ internal import TimeZones
 
 /// Connects the task of one panel request with the client loop that received it.
 struct PanelBridge: PanelBackend {
-    private let bound: NIOLoopBound<(loop: ClientLoop, web: WebCall)>
-    private let surroundings: ClientLoop.Surroundings
+    let bound: NIOLoopBound<(loop: ClientLoop, web: WebCall)>
+    let surroundings: ClientLoop.Surroundings
 
     init(_ loop: ClientLoop, _ web: WebCall) {
         self.bound = NIOLoopBound((loop, web), eventLoop: loop.eventLoop)

@@ -8,6 +8,7 @@ internal import Ledger
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
+internal import Panel
 internal import PeerProtocol
 internal import Raft
 internal import RaftStorage
@@ -203,6 +204,11 @@ struct NodeStart {
             incarnation: incarnation,
             access: access,
             web: self.configuration.web,
+            signIn: SignInSettings(
+                address: self.configuration.web?.address ?? "",
+                origin: self.configuration.web?.origin ?? "",
+                providers: self.configuration.web?.providers ?? [:]
+            ),
             certificates: certificates,
             ledger: threads.ledger,
             answers: threads.answers,

@@ -45,7 +45,9 @@ struct ChangeFlow: PanelView {
             let answer = try await self.context.ask(AdministerRequest(command: command))
             return ChangeOutcome(context: self.context).saved(change, at: answer.revision)
         }
-        guard !change.isImmediate else { return await self.commit(change, change.writes, form) }
+        guard !change.isImmediate || self.needsRenewal(for: change) else {
+            return await self.commit(change, change.writes, form)
+        }
         let run = try DryRun(change.writes, in: self.context)
         let review = ChangeReview(self.context, change, run, form)
         // A button of a summary named `_again` asks for the review with its new inputs.

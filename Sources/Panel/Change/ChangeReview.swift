@@ -32,6 +32,12 @@ struct ChangeReview: PanelView {
 
     /// Why the submitted review does not confirm the change; `nil` if it does.
     var objection: String? {
+        guard !self.needsRenewal(for: self.change) else {
+            return self.say(
+                "Nothing was saved: sign in again first.",
+                "No se guardó nada: primero vuelve a entrar."
+            )
+        }
         guard self.form["_seen"] == self.fingerprint else {
             return self.say(
                 "Nothing was saved: the difference has changed since you saw it. Check it again.",
@@ -72,6 +78,7 @@ struct ChangeReview: PanelView {
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
                 \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
                 \(if: self.run.needsApproval, self.approvalNotice)
+                \(if: self.needsRenewal(for: self.change), self.renewalNotice)
                 <progress hidden aria-label="\(self.say("Saving", "Guardando"))"></progress>
                 <div class="acts">\(back)\(if: !self.run.writes.isEmpty, button)</div></form>
                 """

@@ -20,6 +20,8 @@ enum PanelActions {
             SaveBrandingAction.self, UndoEntryAction.self, VerifyHistoryAction.self,
 
             // People.
+            AddMembers.self, ChangeRoles.self, RemoveMember.self, CreateToken.self,
+            RevokeToken.self,
         ]
     }
 }

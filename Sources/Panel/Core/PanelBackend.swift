@@ -7,7 +7,7 @@ package import Service
 package import TimeZones
 
 /// What the panel needs from a node to answer one request.
-package protocol PanelBackend: Sendable {
+package protocol PanelBackend: SignInBackend {
     /// Decides who a caller is, and what they may do.
     var access: AccessPolicy { get }
 

@@ -26,7 +26,7 @@ struct PanelContext: Sendable {
         self.backend = backend
         self.request = request
         self.address = address
-        self.visit = PanelVisit(request)
+        self.visit = PanelVisit(request, backend.settings)
         self.state = await backend.state()
         let (store, id) = (self.state.store, address.environment)
         self.caller = try backend.access.caller(

@@ -4,6 +4,16 @@ enum PanelLimits {
     static let formBytesMax = 3_000_000
     static let formFieldsMax = 50_000
 
+    /// A form of a visitor who has not signed in.
+    static let signInFormBytesMax = 8_192
+    /// The address that opens after signing in; it must fit into a cookie.
+    static let returnAddressBytesMax = 2_000
+    /// How long a person may take at the identity provider.
+    static let signInAttemptSeconds: Int64 = 600
+    static let timeZoneBytesMax = 64
+    /// Environments that have a column in the table of members.
+    static let roleColumnsMax = 2
+
     /// Rows on one page of a list.
     static let rowsMax = 50
     /// Entries of the organization menu, and suggestions of an input.

@@ -53,6 +53,8 @@ enum PanelSection: String, CaseIterable, Sendable {
         case (.audit, 0): AuditPage.self
 
         // People.
+        case (.people, 0): PeoplePage.self
+        case (.settings, 0): SettingsPage.self
 
         default: nil
         }

@@ -15,7 +15,7 @@ package struct PanelSite: Sendable {
     package init(_ request: WebRequest, backend: any PanelBackend) {
         self.request = request
         self.backend = backend
-        self.visit = PanelVisit(request)
+        self.visit = PanelVisit(request, backend.settings)
     }
 
     /// The response; if events were sent before, it is the last of them.
@@ -43,7 +43,10 @@ package struct PanelSite: Sendable {
 
     private func route() async throws -> WebResponse {
         let path = Array(self.request.address.path.dropFirst(PanelAddress.root.count))
-        guard self.request.verb == "GET" || PanelVisit.isOwn(self.request) else {
+        guard
+            self.request.verb == "GET"
+                || !RequestOrigin(self.request, self.backend.settings).isForeign
+        else {
             throw Status(
                 code: .permissionDenied,
                 message: "this form was sent by another site",
@@ -76,6 +79,9 @@ package struct PanelSite: Sendable {
 
     private func page(_ context: PanelContext) async throws -> WebResponse {
         let address = context.address
+        if address.section == .settings, self.request.verb == "POST" {
+            return try Preferences(context: context).save()
+        }
         guard self.request.verb == "GET" else { throw Status.notAllowed(["GET"]) }
         guard let type = address.section.page(at: address.rest) else {
             throw Status(code: .notFound)

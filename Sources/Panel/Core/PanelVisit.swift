@@ -7,6 +7,10 @@ struct PanelVisit: Sendable {
     /// The cookies of the panel.
     enum Cookie: String {
         case session = "bandera_session"
+        /// A single sign-on that has begun.
+        case attempt = "bandera_attempt"
+        /// The organization of the last single sign-on.
+        case provider = "bandera_provider"
         case language = "bandera_language"
         /// The time zone that the reader has chosen.
         case timeZone = "bandera_zone"
@@ -23,7 +27,7 @@ struct PanelVisit: Sendable {
     /// Whether the browser uses HTTPS; a proxy may do that for the node.
     private let isSecure: Bool
 
-    init(_ request: WebRequest) {
+    init(_ request: WebRequest, _ settings: SignInSettings) {
         for pair in request.headers("cookie").flatMap({ $0.split(separator: ";") }) {
             let parts = pair.split(separator: "=", maxSplits: 1)
             guard parts.count == 2, let name = Cookie(rawValue: parts[0].trimmed) else { continue }
@@ -34,13 +38,15 @@ struct PanelVisit: Sendable {
             ",; ".contains($0)
         }
         self.accepted = tags.map(String.init).first { Self.language(of: $0) != nil } ?? ""
-        // Browsers send the header with every form.
-        self.isSecure = request.header("origin")?.hasPrefix("https://") ?? false
+        self.isSecure = RequestOrigin(request, settings).isSecure
     }
 
     private static func language(of tag: String) -> Language? {
         Language(rawValue: String(tag.prefix { $0 != "-" }))
     }
+
+    /// The value of a cookie; empty if there is none.
+    subscript(cookie: Cookie) -> String { self.cookies[cookie] ?? "" }
 
     var credentials: Credentials { Credentials(session: self.cookies[.session]) }
 
@@ -72,10 +78,5 @@ struct PanelVisit: Sendable {
                 + (cookie == .theme ? "" : "; HttpOnly") + "; SameSite=Lax"
                 + (self.isSecure ? "; Secure" : "")
         )
-    }
-
-    /// Whether a form was sent from a page of the panel, as far as the browser says it.
-    static func isOwn(_ request: WebRequest) -> Bool {
-        ["same-origin", "none", nil].contains(request.header("sec-fetch-site"))
     }
 }

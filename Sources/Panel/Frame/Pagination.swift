@@ -7,12 +7,15 @@ struct Pagination: PanelView {
     let range: Range<Int>
     private let page: Int
     private let total: Int
+    /// A second list on a page needs another parameter.
+    private let parameter: String
 
-    init(_ context: PanelContext, total: Int) {
+    init(_ context: PanelContext, total: Int, parameter: String = "page") {
+        self.parameter = parameter
         let size = PanelLimits.rowsMax
         self.context = context
         self.total = total
-        self.page = max(1, min(Int(context.parameter("page")) ?? 1, (total + size - 1) / size))
+        self.page = max(1, min(Int(context.parameter(parameter)) ?? 1, (total + size - 1) / size))
         self.range = (self.page - 1) * size..<min(total, self.page * size)
     }
 
@@ -30,6 +33,6 @@ struct Pagination: PanelView {
     }
 
     private func turn(by step: Int, _ label: String) -> HTML {
-        "<a href=\"\(self.link(changing: ["page": String(self.page + step)]))\">\(label)</a>"
+        "<a href=\"\(self.link(changing: [self.parameter: String(self.page + step)]))\">\(label)</a>"
     }
 }

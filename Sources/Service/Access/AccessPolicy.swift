@@ -66,10 +66,15 @@ package struct AccessPolicy: Sendable {
             )
         }
         if let session = credentials.session {
-            guard let sha256 = self.token(of: session, in: store, now: now) else {
-                throw .refusedToken("or the session has ended")
+            guard let signIn = store.signIn(secret: session), !signIn.isLink,
+                let caller = self.caller(of: signIn, in: store, now: now)
+            else {
+                throw Status(
+                    code: .unauthenticated,
+                    message: "the session has ended; sign in again"
+                )
             }
-            return try self.caller(with: Credentials(tokenHash: sha256), in: store, now: now)
+            return caller
         }
         guard credentials.tokenHash != nil || !credentials.token.isEmpty else {
             throw Status(
@@ -86,50 +91,6 @@ package struct AccessPolicy: Sendable {
             throw .refusedToken("was revoked, has expired, or is of a member that has gone")
         }
         return Caller(stored, authority)
-    }
-
-    /// Signs in whoever shows a person's token.
-    ///
-    /// - Returns: what their browser is to show from now on.
-    package func signIn(
-        with token: String,
-        in store: FlagStore,
-        now: Timestamp
-    ) throws(Status) -> String {
-        let sha256 = SHA256.hex(Array(token.utf8))
-        let caller = try self.caller(with: Credentials(tokenHash: sha256), in: store, now: now)
-        guard caller.authority.role.isHuman else {
-            throw .refusedToken("is one of an application")
-        }
-        let name =
-            self.tokens[sha256] == nil
-            ? "\(caller.authority.organization)~\(caller.token ?? "")"
-            : Self.configured + sha256.prefix(Self.prefixLetters)
-        guard let session = Session.seal(name, with: sha256, now: now) else {
-            throw Status(code: .internal, message: "the session cannot be sealed")
-        }
-        return session
-    }
-
-    /// What a token of the configuration file is called in a session: no organization's has such a name.
-    private static let configured = "!"
-    private static let prefixLetters = 16
-
-    /// The hash of the token that a session was opened with; `nil` once it has ended.
-    private func token(of session: String, in store: FlagStore, now: Timestamp) -> String? {
-        guard let (name, sealed) = Session.parts(of: session) else { return nil }
-        let sha256: String?
-        if name.hasPrefix(Self.configured) {
-            let prefix = name.dropFirst(Self.configured.count)
-            sha256 =
-                prefix.utf8.count == Self.prefixLetters
-                ? self.tokens.keys.first { $0.hasPrefix(prefix) } : nil
-        } else {
-            let parts = name.split(separator: "~", omittingEmptySubsequences: false)
-            guard parts.count == 2 else { return nil }
-            sha256 = store.token(String(parts[1]), of: String(parts[0]))?.sha256
-        }
-        return sha256.flatMap { Session.isValid(sealed, with: $0, now: now) ? $0 : nil }
     }
 
     /// Refuses unless `caller` may make `call`.

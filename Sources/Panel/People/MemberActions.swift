@@ -1,0 +1,136 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Markup
+internal import OpenID
+internal import Service
+
+/// Adds members with one role.
+struct AddMembers: PanelAction {
+    static let name = "add-members"
+    static let right = AccessAction.manageAccess
+    let context: PanelContext
+
+    private var title: String { self.say("Add members", "Agregar miembros") }
+
+    /// The dialog with the form.
+    var html: HTML {
+        let fields: HTML = """
+            <label class="field">\(self.say("Names or email addresses", "Nombres o correos"))\
+            <textarea name="names" rows="3" required placeholder="camila@acme.example"></textarea>\
+            <small>\(self.say("One per line: letters without accents, digits and . _ - @", "Uno por línea: letras sin acentos, dígitos y . _ - @"))</small></label>
+            \(RoleGuide(context: self.context).field(RoleGuide.memberRoles))
+            """
+        return self.dialog(Self.name, title: self.title, Self.self, fields)
+    }
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let (organization, names, limit) = (
+            self.environment.organization, form.lines("names"), PanelLimits.differencesMax
+        )
+        guard (1...limit).contains(names.count) else {
+            throw InputError(
+                self.say("Enter 1 to \(limit) names.", "Escribe de 1 a \(limit) nombres.")
+            )
+        }
+        if let name = names.first(where: { self.store.member($0, of: organization) != nil }) {
+            throw InputError(
+                self.say(
+                    "\(name) is already a member. Change the role in the table.",
+                    "\(name) ya es miembro. Cambia su rol en la tabla."
+                )
+            )
+        }
+        let role = try RoleGuide(context: self.context).role(form["role"])
+        let writes = names.map {
+            WriteRequest(
+                command: .putMember(TeamMember(organization: organization, name: $0, role: role))
+            )
+        }
+        let effect =
+            self.context.backend.settings.providers[organization] == nil
+            ? self.say(
+                "Each member needs a token to sign in. Create it next.",
+                "Cada miembro necesita un token para entrar. Créalo después."
+            )
+            : self.say(
+                "They can use single sign-on at once.",
+                "Podrán usar el inicio de sesión único de inmediato."
+            )
+        return PanelChange(
+            title: self.title,
+            verb: self.title,
+            writes: writes,
+            effect: effect,
+            isSensitive: true
+        )
+    }
+}
+
+/// Saves the table of roles.
+struct ChangeRoles: PanelAction {
+    static let name = "change-roles"
+    static let right = AccessAction.manageAccess
+    let context: PanelContext
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let keys = form.all("cell")
+        guard keys.count <= PanelLimits.rowsMax * (PanelLimits.roleColumnsMax + 1) else {
+            throw Status.unreadableForm
+        }
+        let owner = { (key: String) in
+            self.store.member(String(key.prefix { $0 != "/" }), of: self.environment.organization)
+        }
+        let members = Set(keys.compactMap(owner)).sorted { $0.name < $1.name }
+        let current = RoleCells(members)
+        var edited = current
+        for key in keys where owner(key) != nil {
+            edited.roles[key] =
+                form[key].isEmpty ? nil : try RoleGuide(context: self.context).role(form[key])
+        }
+        let merged = try form.merge(edited, with: current)
+        let changes = members.map { (before: $0, after: merged.applied(to: $0)) }.filter {
+            $0.before != $0.after
+        }
+        let writes = changes.map {
+            WriteRequest(
+                command: Command.putMember($0.after).replacing(in: self.store),
+                basedOn: $0.before.revision
+            )
+        }
+        let whom = changes.count == 1 ? changes[0].before.name : self.say("members", "miembros")
+        return PanelChange(
+            title: self.say("Change the roles of \(whom)", "Cambiar los roles de \(whom)"),
+            verb: self.say("Save roles", "Guardar roles"),
+            writes: writes,
+            effect: self.say(
+                "New roles also apply to open sessions. A token never exceeds the role that it was created with.",
+                "Los nuevos roles también se aplican a las sesiones abiertas. Un token nunca supera el rol con el que se creó."
+            ),
+            isSensitive: true
+        )
+    }
+}
+
+/// Removes a member, with their tokens and sessions.
+struct RemoveMember: PanelAction {
+    static let name = "remove-member"
+    static let right = AccessAction.manageAccess
+    let context: PanelContext
+
+    func change(_ form: PanelForm) -> PanelChange {
+        let name = form["member"]
+        return PanelChange(
+            title: self.say("Remove \(name)", "Quitar a \(name)"),
+            verb: self.say("Remove and revoke tokens", "Quitar y revocar tokens"),
+            writes: [WriteRequest(command: .removeMember(self.environment.organization, name))],
+            effect: self.say(
+                "Their sessions end, and their tokens are revoked. The audit log keeps their changes.",
+                "Sus sesiones terminan y sus tokens se revocan. La auditoría conserva sus cambios."
+            ),
+            isDestructive: true,
+            isSensitive: true
+        )
+    }
+}

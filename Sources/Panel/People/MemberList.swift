@@ -1,0 +1,138 @@
+internal import FlagStore
+internal import Flags
+internal import Markup
+internal import OpenID
+internal import Service
+
+/// The table of members, which is also the editor of their roles.
+struct MemberList: PanelView {
+    let context: PanelContext
+    /// The members that match the search.
+    let found: [TeamMember]
+    /// The environments with a column: the current one, and the first others.
+    private let columns: [String]
+    /// The number of valid tokens, by member.
+    private var tokens: [String: Int] = [:]
+    /// The latest sign-in with an open session, by actor.
+    private var signedIn: [String: Timestamp] = [:]
+
+    init(_ context: PanelContext, tokens: [AccessToken]) {
+        let (store, id, now) = (context.store, context.environment, context.now)
+        let search = TextSearch(context.parameter("q"))
+        self.context = context
+        self.found = store.members(of: id.organization).filter {
+            search.matches([$0.name, $0.role.rawValue])
+        }
+        let others = store.environments(of: id.organization).map(\.id).filter { $0 != id }
+        self.columns = ([id] + others).prefix(PanelLimits.roleColumnsMax).map(\.environment)
+        for token in tokens where store.authority(of: token, now: now) != nil {
+            self.tokens[token.member, default: 0] += 1
+        }
+        for session in store.signIns(of: id.organization)
+        where !session.isLink
+            && context.backend.access.caller(of: session, in: store, now: now) != nil
+        {
+            self.signedIn[session.actor] = session.authenticatedAt
+        }
+    }
+
+    var csv: CSVTable {
+        let rows = self.found.map { member -> [String] in
+            [
+                member.name, member.role.rawValue, Self.words(member.environmentRoles),
+                String(self.tokens[member.name] ?? 0), self.signedIn[member.actor]?.rfc3339 ?? "",
+            ]
+        }
+        return CSVTable(
+            columns: ["member", "role", "environment_roles", "tokens", "signed_in_at"],
+            rows: rows
+        )
+    }
+
+    var html: HTML {
+        guard !self.found.isEmpty else { return self.nobody }
+        let pages = Pagination(self.context, total: self.found.count)
+        let shown = self.found[pages.range]
+        let table: HTML = """
+            <table class="firms"><thead><tr><th>\(self.say("Member", "Miembro"))</th><th>\(self.say("Role", "Rol"))</th>\
+            \(each: self.columns, { "<th>\(self.say("Role in", "Rol en")) \($0)</th>" })\
+            <th>\(self.say("Sign-in", "Acceso"))</th><th class="r">\(self.sessionLabel)</th>\
+            <th><span class="sr">\(self.say("Action", "Acción"))</span></th></tr></thead>
+            <tbody>\(shown.map(self.row))</tbody></table>
+            """
+        return """
+            <form id="member-roles" method="post" action="\(self.link(to: ChangeRoles.self))" data-edit>
+            \(PanelForm.base(RoleCells(shown)))\(HTML.scrolling(self.say("Members", "Miembros"), table))
+            \(pages.footer(csv: "members"))\(self.saveBar(needs: .manageAccess))</form>
+            <form id="remove-member" method="post" action="\(self.link(to: RemoveMember.self))"></form>
+            """
+    }
+
+    private var sessionLabel: String { self.say("Session since", "Sesión desde") }
+
+    private var nobody: HTML {
+        guard self.context.parameter("q").isEmpty else {
+            return
+                "<p class=\"any\">\(self.say("No member matches the search.", "Ningún miembro coincide con la búsqueda."))</p>"
+        }
+        return self.empty(
+            self.say("No members yet", "Aún no hay miembros"),
+            self.say(
+                "Add your team, then create a token for each person. The audit log names who made each change.",
+                "Agrega a tu equipo y crea un token para cada persona. La auditoría muestra quién hizo cada cambio."
+            )
+        )
+    }
+
+    private func row(_ member: TeamMember) -> HTML {
+        let isReader = member.actor == self.context.caller.actor
+        let elsewhere = Self.words(
+            member.environmentRoles.filter { !self.columns.contains($0.environment) }
+        )
+        let cells = ([RoleCells.general] + self.columns).map {
+            self.cell(member, in: $0, isLocked: isReader)
+        }
+        let remove: HTML = """
+            <button class="button" form="remove-member" name="member" value="\(member.name)">\
+            \(self.say("Remove…", "Quitar…"))<span class="sr"> \(member.name)</span></button>
+            """
+        let you: HTML = "<span class=\"any\">\(self.say("you", "tú"))</span>"
+        let since =
+            self.signedIn[member.actor].map(self.format.time) ?? "<span class=\"any\">–</span>"
+        return """
+            <tr id="member:\(member.name)"><th scope="row">\(member.name)\(if: !elsewhere.isEmpty, "<small>\(elsewhere)</small>")</th>
+            \(cells)<td>\(self.credentials(of: member))</td>\
+            <td class="r num" data-l="\(self.sessionLabel)">\(since)</td><td class="r">\(isReader ? you : remove)</td></tr>
+            """
+    }
+
+    /// Readers cannot change their own role, and an administrator has the same role everywhere.
+    private func cell(_ member: TeamMember, in place: String, isLocked: Bool) -> HTML {
+        let isGeneral = place == RoleCells.general
+        let key = RoleCells.key(member.name, place)
+        let label = isGeneral ? self.say("Role", "Rol") : place
+        var options = RoleGuide.memberRoles.map { ($0.rawValue, $0.rawValue) }
+        if !isGeneral { options.insert(("", self.say("same role", "mismo rol")), at: 0) }
+        let isDisabled = isLocked || (!isGeneral && member.role == .organizationAdmin)
+        return """
+            <td data-l="\(label)"><select name="\(key)" aria-label="\(member.name), \(label)"\(if: isDisabled, " disabled")>\
+            \(HTML.options(options, chosen: RoleCells([member]).roles[key]?.rawValue ?? ""))</select>\
+            \(if: !isDisabled, .hidden([("cell", key)]))</td>
+            """
+    }
+
+    private func credentials(of member: TeamMember) -> HTML {
+        var ways =
+            self.context.backend.settings.providers[member.organization] == nil ? [] : ["SSO"]
+        if let count = self.tokens[member.name] {
+            ways.append(self.count(count, ("token", "tokens"), ("token", "tokens")))
+        }
+        guard ways.isEmpty else { return "\(ways.joined(separator: ", "))" }
+        return
+            "<span class=\"state paused\">\(icon: .warn)\(self.say("needs a token", "necesita un token"))</span>"
+    }
+
+    private static func words(_ roles: [EnvironmentRole]) -> String {
+        roles.map { "\($0.environment): \($0.role.rawValue)" }.joined(separator: ", ")
+    }
+}

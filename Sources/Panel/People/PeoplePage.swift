@@ -1,0 +1,50 @@
+internal import FlagStore
+internal import Flags
+internal import Gateway
+internal import Markup
+
+/// The members of an organization, their roles, and its tokens.
+struct PeoplePage: PanelPage {
+    let context: PanelContext
+    private let members: MemberList
+    private let tokens: TokenList
+
+    init(_ context: PanelContext) {
+        let tokens = context.store.tokens(of: context.environment.organization)
+        self.context = context
+        self.members = MemberList(context, tokens: tokens)
+        self.tokens = TokenList(context, tokens: tokens)
+    }
+
+    var scripts: [String] { ["copy.js"] }
+    var style: String { "people" }
+
+    var contents: HTML {
+        let add: HTML = "\(icon: .plus)\(self.say("Add members…", "Agregar miembros…"))"
+        let create: HTML = "\(icon: .key)\(self.say("New token…", "Nuevo token…"))"
+        let all = self.say("Also revoked and expired", "También revocados y vencidos")
+        return """
+            <div class="head"><h1>\(self.title)</h1>\
+            \(self.opener(add, dialog: AddMembers.name, needs: .manageAccess, class: "button go"))</div>
+            <form class="filters" id="filters" role="search" aria-label="\(self.title)" data-filter>
+            \(self.searchField(self.say("Search members and tokens", "Buscar miembros y tokens"), placeholder: self.say("Name or role", "Nombre o rol")))
+            \(self.filter("tokens", any: self.say("Valid tokens", "Tokens vigentes"), [("all", all)]))\(self.filterButton)</form>
+            <div id="members">\(self.members.html)</div>
+            <section aria-labelledby="roles"><h2 id="roles">Roles</h2>\(RoleGuide(context: self.context).html)</section>
+            <section aria-labelledby="tokens"><div class="head"><h2 id="tokens">Tokens</h2>\
+            \(self.opener(create, dialog: CreateToken.name, needs: .manageAccess))</div>
+            \(self.tokens.html)</section>
+            \(AddMembers(context: self.context).html)
+            \(CreateToken(context: self.context).html(members: self.members.found))
+            """
+    }
+
+    func download(_ name: String) -> WebResponse? {
+        switch name {
+        case "members": self.members.csv.download(as: name)
+        case "tokens": self.tokens.csv.download(as: name)
+        case "roles": RoleGuide(context: self.context).csv.download(as: name)
+        default: nil
+        }
+    }
+}

@@ -1,0 +1,91 @@
+internal import Flags
+internal import Markup
+
+/// What each role may do.
+struct RoleGuide: PanelView {
+    /// The roles that a member can have, from the least.
+    static let memberRoles: [Role] = [.viewer, .developer, .releaseManager, .organizationAdmin]
+    /// The roles that a token of an organization can have.
+    static let tokenRoles = Self.memberRoles + [.serverSDK, .clientSDK]
+
+    let context: PanelContext
+
+    var csv: CSVTable {
+        CSVTable(
+            columns: ["role", "permissions"],
+            rows: Self.tokenRoles.map { [$0.rawValue, self.permissions(of: $0)] }
+        )
+    }
+
+    var html: HTML {
+        let rows = Self.tokenRoles.map { role -> HTML in
+            "<tr><th scope=\"row\"><code>\(role.rawValue)</code></th><td>\(self.permissions(of: role))</td></tr>"
+        }
+        let note = self.say(
+            "Each role of a person includes the roles above it.",
+            "Cada rol de una persona incluye los anteriores."
+        )
+        return """
+            <table class="roles"><thead><tr><th>\(self.say("Role", "Rol"))</th>\
+            <th>\(self.say("Permissions", "Permisos"))</th></tr></thead><tbody>\(rows)</tbody></table>
+            <div class="foot"><span>\(note)</span>\(self.csvLink("roles"))</div>
+            """
+    }
+
+    /// What a role adds to the next lesser one.
+    func permissions(of role: Role) -> String {
+        switch role {
+        case .viewer:
+            self.say(
+                "See flags, releases, metrics and the audit log.",
+                "Ver flags, lanzamientos, métricas y la auditoría."
+            )
+        case .developer:
+            self.say(
+                "Create and change drafts, their segments, and descriptions.",
+                "Crear y cambiar borradores, sus segmentos y descripciones."
+            )
+        case .releaseManager:
+            self.say(
+                "Change active flags, run releases, approve requests, emergency rollback.",
+                "Cambiar flags activos, ejecutar lanzamientos, aprobar solicitudes, rollback de emergencia."
+            )
+        case .organizationAdmin:
+            self.say(
+                "Manage people, tokens, environments, plans, companies and branding.",
+                "Administrar personas, tokens, entornos, planes, empresas y la marca."
+            )
+        case .superAdmin:
+            self.say(
+                "Manage all organizations, their quotas, and the cluster.",
+                "Administrar todas las organizaciones, sus cuotas y el clúster."
+            )
+        case .serverSDK:
+            self.say(
+                "For servers: read rules, evaluate flags, report usage.",
+                "Para servidores: leer reglas, evaluar flags, reportar el uso."
+            )
+        case .clientSDK:
+            self.say(
+                "For browsers and apps: receive values, never rules.",
+                "Para navegadores y apps: recibir valores, nunca reglas."
+            )
+        }
+    }
+
+    /// A labelled `select` with the name `role`.
+    func field(_ roles: [Role]) -> HTML {
+        """
+        <label class="field">\(self.say("Role", "Rol"))<select name="role">\
+        \(HTML.options(roles.map { ($0.rawValue, $0.rawValue) }, chosen: ""))</select></label>
+        """
+    }
+
+    /// The role that a form names.
+    func role(_ text: String) throws -> Role {
+        guard let role = Role(rawValue: text) else {
+            throw InputError(self.say("Choose a role.", "Elige un rol."))
+        }
+        return role
+    }
+}

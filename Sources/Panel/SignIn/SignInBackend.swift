@@ -1,0 +1,36 @@
+package import BanderaWire
+package import Flags
+package import OpenID
+
+/// What signing in needs from a node.
+package protocol SignInBackend: Sendable {
+    var settings: SignInSettings { get }
+
+    /// Waits until the node has applied everything that the cluster has committed.
+    func catchUp() async throws(Status)
+
+    /// Replicates a change of the sessions, and returns its revision.
+    func commit(_ change: SignInChange) async throws(Status) -> Revision
+
+    /// Counts a failed sign-in for the audit log.
+    func countDenied(_ actor: String, in organization: String)
+
+    /// Logs why single sign-on has failed; visitors do not learn the cause.
+    func log(_ error: OpenIDError, of organization: String)
+}
+
+/// What the node's configuration says about signing in.
+package struct SignInSettings: Sendable {
+    /// Where the node listens, as `host:port`.
+    let address: String
+    /// Where browsers reach it, such as `https://flags.example.com`.
+    let origin: String
+    /// By organization.
+    let providers: [String: IdentityProvider]
+
+    package init(address: String, origin: String, providers: [String: ProviderSettings]) {
+        self.address = address
+        self.origin = origin
+        self.providers = providers.mapValues(IdentityProvider.init)
+    }
+}
