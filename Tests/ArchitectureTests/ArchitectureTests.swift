@@ -71,6 +71,7 @@ struct ArchitectureTests {
         let reach = TargetTable.reach(of: "BanderaClient")
         let server: Set<String> = ["Raft", "Replica", "RaftStorage", "FlagStore", "Ledger", "Node"]
         #expect(reach.isDisjoint(with: server))
+        #expect(!reach.contains("CCurl"))
     }
 
     @Test("The SDK's targets have names that no application uses, and run wherever applications do")

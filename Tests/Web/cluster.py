@@ -1,5 +1,6 @@
 """The cluster under test, and organizations that tests create in it."""
 
+import json
 import os
 import secrets
 import signal
@@ -92,6 +93,12 @@ class Organization:
 
 def new_name():
     return f"web-{secrets.token_hex(4)}"
+
+
+def bandera(*arguments, **variables):
+    """Runs a command as the operator, and returns its JSON. A variable that is `None` is removed."""
+    environment = {name: value for name, value in (os.environ | variables).items() if value is not None}
+    return json.loads(subprocess.check_output(["bandera", *arguments, "-o", "json"], env=environment, timeout=60))
 
 
 def leader():

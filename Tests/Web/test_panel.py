@@ -1,10 +1,11 @@
 """The panel: signing in, and what its pages show to whom."""
 
 import re
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from cluster import Organization, new_name
+from cluster import HOME, NODES, WEB, Organization, bandera, kill_node, new_name, start_dead_nodes, wait_until
 from cluster import Client as Browser
 
 HOSTILE = "\"><script>alert(1)</script>'&"
@@ -23,6 +24,24 @@ def sign_in(token, **headers):
     return browser, response
 
 
+def link_code(**variables):
+    return bandera("panel", **variables)["link"].partition("code=")[2]
+
+
+def use_link(code, node=NODES[0]):
+    """Returns the session that the link opens, or `None`."""
+    response = Browser().post(f"http://{node}/panel/sign-in/link", data={"code": code}, allow_redirects=False)
+    assert response.status_code in (303, 401)
+    return response.cookies.get("bandera_session")
+
+
+def identity(session, node=NODES[0], organization="acme"):
+    """Who a node takes the session for, or `None`."""
+    page = Browser().get(f"http://{node}/panel/{organization}/production/settings", cookies={"bandera_session": session})
+    assert page.status_code == 200
+    return None if "/sign-in" in page.url else re.search("<dd><code>([^<]+)", page.text)[1]
+
+
 @pytest.fixture(scope="module")
 def viewer(organization):
     return sign_in(organization.client("viewer").token)[0]
@@ -39,6 +58,48 @@ def test_person_signs_in_and_out(organization):
     assert browser.get("/panel").url.endswith("/panel/sign-in")
 
 
+def test_link_opens_one_session_in_the_cluster():
+    code = link_code()
+    for node in NODES:
+        assert "operator/dev" in Browser().get(f"http://{node}/panel/sign-in/link?code={code}").text
+    assert identity(code) is None
+    with ThreadPoolExecutor(6) as pool:
+        (session,) = filter(None, pool.map(use_link, [code] * 6, NODES * 2))
+    assert [identity(session, node) for node in NODES] == ["operator/dev"] * 3
+    assert use_link(session) is None
+
+
+def test_session_outlives_a_restart_and_ends_on_all_nodes():
+    session = use_link(link_code())
+    kill_node(3)
+    start_dead_nodes()
+    assert identity(session, NODES[2]) == "operator/dev"
+    Browser().post("/panel/sign-out", cookies={"bandera_session": session})
+    wait_until(lambda: not any(identity(session, node) for node in NODES))
+
+
+def test_link_ends_with_its_certificate():
+    name, folder = new_name(), HOME / "certificates"
+    bandera("certificates", "issue", "operator", name, "--directory", folder)
+    files = {"BANDERA_CERTIFICATE": f"{folder}/operator-{name}.pem", "BANDERA_KEY": f"{folder}/operator-{name}-key.pem"}
+    session, unused = use_link(link_code(**files)), link_code(**files)
+    assert identity(session) == f"operator/{name}"
+    bandera("certificates", "revoke", files["BANDERA_CERTIFICATE"])
+    wait_until(lambda: identity(session) is None)
+    assert use_link(unused) is None
+
+
+def test_link_has_the_identity_of_its_token(organization):
+    client = organization.client("viewer")
+    code = link_code(BANDERA_TOKEN=client.token, BANDERA_CERTIFICATE=None, BANDERA_KEY=None)
+    assert identity(use_link(code), organization=organization.name) == f"token/{organization.name}/{client.token_id}"
+
+
+@pytest.mark.parametrize("session", ["", ".", "1.a", f"{2**64 - 1}.a", f"{2**64}.a"])
+def test_unknown_session_is_refused(session):
+    assert identity(session) is None
+
+
 @pytest.mark.parametrize("token", ["", "wrong", "é" * 20_000], ids=["none", "wrong", "long"])
 def test_wrong_token_is_refused(token):
     browser, response = sign_in(token)
@@ -52,11 +113,13 @@ def test_token_of_an_application_is_refused(organization, role):
     assert sign_in(organization.client(role).token)[1].status_code == 401
 
 
-def test_form_of_another_site_is_refused(organization):
+@pytest.mark.parametrize("headers", [{"Sec-Fetch-Site": "same-site"}, {"Origin": f"http://{NODES[1]}"}, {"Origin": "null"}])
+def test_form_of_another_site_is_refused(organization, headers):
     token = organization.client("viewer").token
-    browser, response = sign_in(token, **{"Sec-Fetch-Site": "cross-site"})
+    browser, response = sign_in(token, **headers)
     assert response.status_code == 403
     assert not browser.cookies
+    assert sign_in(token, Origin=WEB)[0].cookies
 
 
 def test_session_ends_with_its_token(organization, flag):
@@ -64,11 +127,11 @@ def test_session_ends_with_its_token(organization, flag):
     browser, _ = sign_in(client.token)
     assert browser.get(flag).status_code == 200
     organization.revoke(client)
-    assert browser.get(flag).url.endswith("/panel/sign-in")
+    assert "/panel/sign-in?next=" in browser.get(flag).url
 
 
 def test_cookie_is_for_the_server_alone(organization):
-    _, response = sign_in(organization.client("viewer").token, Origin="https://panel.example")
+    _, response = sign_in(organization.client("viewer").token, **{"X-Forwarded-Proto": "https"})
     cookie = response.history[0].headers["set-cookie"]
     assert {"HttpOnly", "Secure", "SameSite=Lax", "Path=/panel"} <= set(cookie.split("; "))
 
@@ -81,12 +144,12 @@ def test_pages_of_other_organizations_are_hidden(viewer, page):
     unknown = viewer.get(f"/panel/{new_name()}/production{page}")
     other.remove()
     assert (response.status_code, unknown.status_code) == (403, 403)
-    assert "theme" not in response.text
+    assert "theme</" not in response.text
 
 
 def test_texts_stay_texts(viewer, organization, flag):
     for page in (viewer.get(flag), viewer.get(flag.rpartition("/")[0])):
-        assert "&lt;script&gt;" in page.text and "<script" not in page.text
+        assert "&lt;script&gt;" in page.text and "<script>" not in page.text
         assert "default-src 'none'" in page.headers["content-security-policy"]
 
 
@@ -107,7 +170,7 @@ def test_language_is_remembered(organization, flag):
 
 
 def test_files_never_change(viewer, flag):
-    links = re.findall(r'(?:href|src)="(/panel/assets/[^"#]+)', viewer.get(flag).text)
+    links = re.findall(r'(?:href|src)="(/panel/_assets/[^"#]+)', viewer.get(flag).text)
     assert len(set(links)) >= 3
     for link in set(links):
         response = Browser().get(link)

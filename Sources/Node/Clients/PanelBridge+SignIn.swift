@@ -7,7 +7,8 @@ internal import OpenID
 internal import Panel
 internal import Service
 
-extension PanelBridge: SignInBackend {
+/// The requirements of `SignInBackend`.
+extension PanelBridge {
     var settings: SignInSettings { self.surroundings.signIn }
 
     func catchUp() async throws(Status) {

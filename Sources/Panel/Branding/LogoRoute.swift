@@ -26,7 +26,7 @@ enum LogoRoute {
     ) async throws(Status) -> WebResponse {
         let state = await backend.state()
         let caller = try? backend.access.caller(
-            with: PanelVisit(request).credentials,
+            with: PanelVisit(request, backend.settings).credentials,
             in: state.store,
             now: state.now
         )
