@@ -15,6 +15,8 @@ package struct Activations: Sendable {
         package let rollbackReason: String?
     }
 
+    /// The number of live flags after all events.
+    package let liveCount: Int
     /// Newest first.
     package var events: [Event] = []
     /// Whether the limit of rows was reached, so that the oldest events are missing.
@@ -44,7 +46,7 @@ extension Ledger {
                     Int64(clamping: store.applied.rawValue),
                 ]
             )
-            var found = Activations()
+            var found = Activations(liveCount: store.view(of: environment)?.servingCount ?? 0)
             var states: [FlagKey: Switches] = [:]
             for _ in 0..<rowsMax {
                 guard let row = try rows.next() else { return found }

@@ -40,11 +40,11 @@ package struct ChartAxis {
             .filter { $0 >= self.from && $0 <= self.to }
     }
 
-    /// Round numbers from zero to the greatest one that is not above `highest`.
+    /// Round numbers from zero to the first one that is not below `highest`.
     static func steps(upTo highest: Double, most: Int) -> [Double] {
         guard highest > 0, highest.isFinite else { return [0] }
         let step = Self.step(highest, most)
-        return (0...most).map { Double($0) * step }.filter { $0 <= highest }
+        return (0...most).map { Double($0) * step }.filter { $0 - step < highest }
     }
 
     /// The least of 1, 2, 5, 10, 20 … that divides a length into no more than `most` parts.

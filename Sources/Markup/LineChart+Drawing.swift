@@ -6,8 +6,8 @@ extension LineChart {
     /// The drawing. Texts are placed by percent and keep their size; only the lines are stretched.
     var drawing: HTML {
         let highest = self.lines.flatMap(\.values).compactMap(\.self).filter(\.isFinite).max() ?? 0
-        let axis = ChartAxis(from: 0, to: highest)
         let steps = ChartAxis.steps(upTo: highest, most: 3)
+        let axis = ChartAxis(from: 0, to: max(highest, steps.last ?? 0))
         let rules = steps.map { value -> HTML in
             let y = ChartAxis.coordinate(Self.height(value, axis))
             return "<line class=\"rule\" x2=\"100%\" y1=\"\(y)\" y2=\"\(y)\"/>\n"

@@ -32,6 +32,7 @@ final class ClientLoop: TransportService {
         let startedAt: NIODeadline
         let drills: DrillFaults?
         let drillReports: DrillFolder?
+        let pageReads = WaitingCalls(perOrganizationMax: NodeLimits.pageReadsPerOrganizationMax)
         /// Hands requests to the consensus loop.
         let ask: @Sendable ([ConsensusRequest]) -> Void
         let logger: Logger

@@ -93,9 +93,16 @@ struct PanelBridge: PanelBackend {
     }
 
     func records<Found: Sendable>(
+        of organization: String,
         _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
     ) async throws(Status) -> Found {
-        guard !Task.isCancelled else { throw Status(code: .cancelled) }
+        // Open pages all read after the same commit, so they wait for their turn instead of failing.
+        let turns = self.surroundings.pageReads
+        while !turns.begin(organization) {
+            try? await Task.sleep(for: NodeLimits.pageReadRetry)
+            guard !Task.isCancelled else { throw Status(code: .cancelled) }
+        }
+        defer { turns.end(organization) }
         let found: Result<Found, Status> = await withCheckedContinuation { continuation in
             // Waits for no revision, so that pages are shown while the recording is stopped.
             let job = LedgerThread.Read(atLeast: .zero) { ledger in

@@ -1,10 +1,11 @@
 package import Drills
 internal import FoundationEssentials
+internal import Glibc
 internal import Panel
 
 /// A folder with the JSON reports of drills.
 package struct DrillFolder: Sendable {
-    private static let fileBytesMax: UInt64 = 4 << 20
+    private static let fileBytesMax = 4 << 20
     private static let listedMax = 10
 
     private let path: String
@@ -29,8 +30,8 @@ package struct DrillFolder: Sendable {
     ///
     /// Opens only files that the folder lists, so a name cannot lead out of it.
     func drills(of cluster: String, named wanted: String?) -> [SavedDrill] {
-        self.names.filter { wanted == nil || $0 == wanted }.prefix(Self.listedMax).compactMap {
-            name in
+        let names = self.names.filter { wanted == nil || $0 == wanted }
+        return names.prefix(Self.listedMax).compactMap { name in
             guard let json = self.bytes(name), let report = Self.decode(json),
                 report.cluster == cluster
             else { return nil }
@@ -41,10 +42,9 @@ package struct DrillFolder: Sendable {
     /// Reads a regular file within the size limit.
     private func bytes(_ name: String) -> [UInt8]? {
         let file = "\(self.path)/\(name).json"
-        guard let attributes = try? FileManager.default.attributesOfItem(atPath: file),
-            attributes[.type] as? FileAttributeType == .typeRegular,
-            let size = attributes[.size] as? any BinaryInteger,
-            UInt64(clamping: size) <= Self.fileBytesMax
+        var status = stat()
+        guard unsafe stat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
+            status.st_size <= Self.fileBytesMax
         else { return nil }
         return FileManager.default.contents(atPath: file).map { Array($0) }
     }

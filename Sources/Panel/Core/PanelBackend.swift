@@ -29,6 +29,7 @@ package protocol PanelBackend: SignInBackend {
 
     /// Reads the record store on one of its threads. The caller checks the rights.
     func records<Found: Sendable>(
+        of organization: String,
         _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
     ) async throws(Status) -> Found
 

@@ -107,11 +107,11 @@ struct AttentionList: PanelView {
                 ? self.say("\(key) was rolled back", "\(key) se revirtió")
                 : self.say("The release of \(key) stopped", "El lanzamiento de \(key) se detuvo"),
             "\(self.origin(alert.raisedBy, alert.raisedAt, reason)) \(details)",
-            """
-            <form class="inline" method="post" action="\(self.link(.action, "alert-acknowledge"))">\
-            \(HTML.hidden([("id", id)]))<button class="button"\(self.needs(.release))>\
-            \(self.say("Acknowledge", "Confirmar"))</button></form>
-            """
+            self.button(
+                self.tell("Acknowledge", "Confirmar"),
+                AlertAcknowledgeAction.self,
+                [("id", id)]
+            )
         )
     }
 

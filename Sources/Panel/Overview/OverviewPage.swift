@@ -23,10 +23,14 @@ struct OverviewPage: PanelPage {
         self.activeCount = context.store.view(of: id)?.servingCount ?? 0
         guard self.cluster.local?.condition != .diskFull else { return }
         var latest = AuditRequest(organization: id.organization, environment: id.environment)
-        latest.limit = UInt32(PanelLimits.highlightsMax)
+        // One change can have rows for its flag, its release and its alert.
+        latest.limit = UInt32(PanelLimits.highlightsMax * 3)
         latest.newestFirst = true
-        self.changes = (try? await context.ask(latest))?.rows ?? []
-        self.tiles = try? await OverviewTiles(context, activeCount: self.activeCount)
+        for row in (try? await context.ask(latest))?.rows ?? [] {
+            if self.changes.last?.revision == row.revision { self.changes.removeLast() }
+            self.changes.append(row)
+        }
+        self.tiles = try? await OverviewTiles(context)
     }
 
     var contents: HTML {
@@ -38,7 +42,7 @@ struct OverviewPage: PanelPage {
             <div class="cols">\(attention.html)\(RegionsSection(cluster: self.cluster).html)</div>
             <div id="measures">\(self.tiles?.html ?? "")</div>
             <section aria-labelledby="latest"><h2 id="latest">\(self.say("Latest changes", "Últimos cambios"))</h2>
-            <ol class="log latest">\(each: self.changes, self.change)</ol>
+            <ol class="log latest">\(each: self.changes.prefix(PanelLimits.highlightsMax), self.change)</ol>
             <div class="foot"><a href="\(self.link(.audit))">\(self.say("All changes", "Todos los cambios"))</a></div>
             </section>
             """

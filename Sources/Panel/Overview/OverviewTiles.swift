@@ -12,7 +12,7 @@ struct OverviewTiles: PanelView {
     private let usage: UsageSummary
     private let isCut: Bool
 
-    init(_ context: PanelContext, activeCount: Int) async throws {
+    init(_ context: PanelContext) async throws {
         let reader = UsageReader(context: context)
         let days = UsageSpan.fortnight.window(at: context.now)
         let history = try await reader.activations(since: days.start(0))
@@ -23,7 +23,7 @@ struct OverviewTiles: PanelView {
         self.context = context
         self.days = days
         self.active = changes.indices.map {
-            max(0, activeCount - changes.dropFirst($0 + 1).reduce(0, +))
+            max(0, history.liveCount - changes.dropFirst($0 + 1).reduce(0, +))
         }
         (self.span, self.usage) = try await reader.summary(of: .fortnight, or: [.day, .hour])
         self.isCut = history.isCut || self.usage.isCut
@@ -96,7 +96,7 @@ struct OverviewTiles: PanelView {
     private var errors: HTML {
         let title =
             self.say("Errors by feature, ", "Errores por función, ") + self.name(of: self.span)
-        guard let worst = self.usage.failing.first?.total.errorPercent else {
+        guard let worst = self.usage.failing.compactMap(\.total.errorPercent).max() else {
             return self.tile(
                 title,
                 "0",

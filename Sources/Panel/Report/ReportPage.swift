@@ -121,7 +121,7 @@ struct ReportPage: PanelPage {
         let measures = [UsageMeasure.evaluations, .errors].map {
             (
                 self.name(of: $0), self.text($0, of: self.usage.total),
-                self.text($0.value(self.usageBefore.total) ?? 0, as: $0)
+                self.text($0, of: self.usageBefore.total)
             )
         }
         let previous = self.say("in ", "en ") + self.period.previous.name(in: self.format.language)

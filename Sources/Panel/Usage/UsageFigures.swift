@@ -2,6 +2,9 @@ internal import Flags
 
 /// Sums of usage, and the figures that follow from them. A figure without data is `nil`.
 struct UsageFigures: Hashable, Sendable {
+    /// An error rate from fewer errors is mostly chance.
+    private static let errorsMin: UInt64 = 10
+
     private(set) var counts = UsageCounts()
     /// Evaluations that returned a variation other than the off variation.
     private var served = 0.0
@@ -49,9 +52,15 @@ struct UsageFigures: Hashable, Sendable {
         Self.mean(Double(self.counts.feedbackThousandths) / 1_000, self.counts.feedbacks)
     }
 
-    /// Whether there are at least 10 errors, at three times the rate of `all` or more.
+    /// Orders by error rate; rates from few errors rank below all others.
+    var errorRank: (UInt64, Double) {
+        (min(self.counts.errors, Self.errorsMin), self.errorPercent ?? 0)
+    }
+
+    /// Whether there are enough errors, at three times the rate of `all` or more.
     func hasManyErrors(among all: UsageFigures) -> Bool {
-        self.counts.errors >= 10 && (self.errorPercent ?? 0) >= 3 * (all.errorPercent ?? 0)
+        self.counts.errors >= Self.errorsMin
+            && (self.errorPercent ?? 0) >= 3 * (all.errorPercent ?? 0)
     }
 
     private static func mean(_ sum: Double, _ count: UInt64) -> Double? {

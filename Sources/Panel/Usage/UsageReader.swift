@@ -97,7 +97,8 @@ struct UsageReader: PanelView {
     ) async throws(Status) -> Found {
         guard self.context.may(right) else { throw Status(code: .permissionDenied) }
         let key = Key(environment: self.store.environment(self.environment), question: question)
-        return try await self.context.backend.records { ledger throws(LedgerError) in
+        return try await self.context.backend.records(of: self.environment.organization) {
+            ledger throws(LedgerError) in
             try ledger.slowReads.result(for: key) { () throws(LedgerError) in try read(ledger) }
         }
     }

@@ -29,7 +29,7 @@ struct UsageSummary: Sendable {
     private(set) var steps: [UsageFigures]
     /// The groups with the most evaluations, largest first.
     private(set) var groups: [Group] = []
-    /// The three groups with the most errors, highest rate first.
+    /// The three groups with the highest error rates.
     private(set) var failing: [Group] = []
     /// The sum of the groups that are not in `groups`.
     private(set) var rest = Group(name: UsageRow.others)
@@ -67,9 +67,8 @@ struct UsageSummary: Sendable {
         }
         self.unranked = [:]
         self.groups = Array(all.prefix(limit))
-        self.failing = all.filter { $0.total.counts.errors > 0 }
-            .sorted { $0.total.counts.errors > $1.total.counts.errors }.prefix(3)
-            .sorted { ($0.total.errorPercent ?? 0) > ($1.total.errorPercent ?? 0) }
+        let failing = all.filter { $0.total.counts.errors > 0 }
+        self.failing = Array(failing.sorted { $0.total.errorRank > $1.total.errorRank }.prefix(3))
         for group in all.dropFirst(limit) {
             self.rest.total.add(group.total)
             self.rest.evaluations.merge(group.evaluations, uniquingKeysWith: +)

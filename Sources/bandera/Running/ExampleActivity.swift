@@ -32,21 +32,25 @@ enum ExampleActivity {
     /// Rolls the faulty flag back while an SDK is subscribed, so that the delivery is measured.
     private static func rollBack(in session: ClusterSession) async throws {
         let settings = try session.settings.administration()
+        var timing = ClientTiming()
+        timing.acknowledgementDelay = .zero
         let subscriber = try BanderaClient(
             ClientConfiguration(
                 endpoints: settings.endpoints,
                 environment: self.production,
                 credentials: settings.credentials,
                 cluster: settings.cluster,
-                usage: .off
+                usage: .off,
+                timing: timing
             )
         )
         do {
             _ = try await subscriber.waitUntilReady()
-            _ = try await session.client.write(
+            let rollback = try await session.client.write(
                 .emergencyRollback(self.production, self.faulty),
                 on: WriteTerms(reason: "totals off by one cent")
             )
+            try await subscriber.waitForRevision(rollback.revision)
             let archived = try await session.client.write(
                 .archiveFlag(self.production, self.faulty)
             )
