@@ -14,6 +14,7 @@ ACME = f"{SITE}/api/v1/organizations/acme"
 PRODUCTION = f"{SITE}/api/v1/environments/acme/production"
 SETTINGS = f"{SITE}/panel/acme/production/settings"
 operator = TrustingClient(WEB_TOKEN)
+pytestmark = pytest.mark.filterwarnings("ignore:get_jwt_config")
 
 
 @pytest.fixture(scope="module")

@@ -74,6 +74,7 @@ def test_session_outlives_a_restart_and_ends_on_all_nodes():
     kill_node(3)
     start_dead_nodes()
     assert identity(session, NODES[2]) == "operator/dev"
+    bandera("cluster", "verify")
     Browser().post("/panel/sign-out", cookies={"bandera_session": session})
     wait_until(lambda: not any(identity(session, node) for node in NODES))
 

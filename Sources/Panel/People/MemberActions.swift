@@ -55,8 +55,8 @@ struct AddMembers: PanelAction {
                 "Cada miembro necesita un token para entrar. Créalo después."
             )
             : self.say(
-                "They can use single sign-on at once.",
-                "Podrán usar el inicio de sesión único de inmediato."
+                "They can use single sign-on at once. Email addresses must be in lower case.",
+                "Podrán usar el inicio de sesión único de inmediato. Los correos deben estar en minúsculas."
             )
         return PanelChange(
             title: self.title,

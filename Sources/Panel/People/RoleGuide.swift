@@ -74,10 +74,10 @@ struct RoleGuide: PanelView {
     }
 
     /// A labelled `select` with the name `role`.
-    func field(_ roles: [Role]) -> HTML {
+    func field(_ roles: [Role], after others: [(String, String)] = []) -> HTML {
         """
         <label class="field">\(self.say("Role", "Rol"))<select name="role">\
-        \(HTML.options(roles.map { ($0.rawValue, $0.rawValue) }, chosen: ""))</select></label>
+        \(HTML.options(others + roles.map { ($0.rawValue, $0.rawValue) }, chosen: ""))</select></label>
         """
     }
 

@@ -26,11 +26,12 @@ struct CreateToken: PanelAction {
             "The person who signs in with it. Leave it empty for a program.",
             "La persona que entra con él. Déjalo vacío para un programa."
         )
+        let inherited = ("", self.say("The member's role", "El del miembro"))
         let fields: HTML = """
             \(HTML.field(self.say("Name", "Nombre"), "token", "", "required maxlength=\"128\" placeholder=\"billing-api\""))
             \(HTML.field(self.say("Member", "Miembro"), "member", "", "maxlength=\"128\" list=\"member-names\"", hint: owner))
             \(HTML.datalist("member-names", members.lazy.map(\.name)))
-            <div class="row">\(RoleGuide(context: self.context).field(RoleGuide.tokenRoles))
+            <div class="row">\(RoleGuide(context: self.context).field(RoleGuide.tokenRoles, after: [inherited]))
             <label class="field">\(self.say("Environment", "Entorno"))<select name="environment">\
             \(HTML.options([("", self.say("All", "Todos"))] + environments, chosen: ""))</select></label>
             \(HTML.field(self.say("Expires (empty: never)", "Vence (vacío: nunca)"), "expires", day, "type=\"date\""))</div>
@@ -45,7 +46,7 @@ struct CreateToken: PanelAction {
 
     /// Each step makes a new secret; only that of the commit is stored and shown.
     func change(_ form: PanelForm) throws -> PanelChange {
-        let role = try RoleGuide(context: self.context).role(form["role"])
+        let role = try self.role(in: form)
         guard role.isHuman || !form["environment"].isEmpty else {
             throw InputError(
                 self.say(
@@ -73,6 +74,25 @@ struct CreateToken: PanelAction {
             result: self.reveal(secret),
             isSensitive: true
         )
+    }
+
+    /// The chosen role, or else the highest one that the member has in any environment.
+    private func role(in form: PanelForm) throws -> Role {
+        let name = form["member"]
+        guard form["role"].isEmpty, !name.isEmpty else {
+            return try RoleGuide(context: self.context).role(form["role"])
+        }
+        guard let member = self.store.member(name, of: self.environment.organization) else {
+            throw InputError(
+                self.say(
+                    "There is no member with this name. Add the member first.",
+                    "No hay un miembro con este nombre. Agrégalo primero."
+                )
+            )
+        }
+        return member.environmentRoles.map(\.role).reduce(member.role) {
+            $1.rank < $0.rank ? $1 : $0
+        }
     }
 
     /// The end of a day in the reader's time zone.

@@ -34,6 +34,7 @@ struct SignInPage {
             "Your administrator gave it to you once. Lost? They can make a new one.",
             "Tu administrador te lo dio una sola vez. ¿Lo perdiste? Puede crear otro."
         )
+        let origin = RequestOrigin(self.route.request, self.route.backend.settings).text
         let command = self.say(
             "Run this command, and open the link that it prints.",
             "Ejecuta este comando y abre el enlace que muestra."
@@ -47,7 +48,7 @@ struct SignInPage {
             <button class="button\(if: self.provider == nil, " go")">\(self.say("Sign in", "Entrar"))</button></form>
             \(self.providerForm)
             <details class="other"><summary>\(self.say("I am an operator and have a certificate", "Soy operador y tengo un certificado"))</summary>
-            <p>\(command)</p><pre class="code">bandera panel</pre></details>
+            <p>\(command)</p><pre class="code">bandera panel --url \(origin)</pre></details>
             \(self.otherLanguage())
             """
         return self.response(self.title, contents, status: problem?.status ?? 200)
