@@ -90,7 +90,9 @@ private struct Switches {
 
     var count: Int { self.isEnabled && self.isActive && !self.isArchived ? 1 : 0 }
 
-    /// The state before a change with these old values. A new flag has none.
+    /// The state before a change with these old values.
+    ///
+    /// A new flag has none.
     func undoing(_ json: String) throws -> Switches {
         guard !json.isEmpty, case .object(let fields) = try JSONReader.value(json) else {
             return Switches(nil)

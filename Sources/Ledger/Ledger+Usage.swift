@@ -128,7 +128,9 @@ extension UsageSelection {
         return Array(stride(from: first, to: end, by: Int(length)))
     }
 
-    /// Searches each period; retention leaves some thousand. Returns whether rows were left out.
+    /// Searches each period; retention leaves some thousand.
+    ///
+    /// Returns whether rows were left out.
     fileprivate func visit(
         _ periods: [Int64],
         in database: Database,

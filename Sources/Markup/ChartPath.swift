@@ -10,7 +10,9 @@ package struct ChartPath {
         self.runs = points.split { $0 == nil }.map { $0.compactMap(\.self) }
     }
 
-    /// The line. A single point becomes a short dash.
+    /// The line.
+    ///
+    /// A single point becomes a short dash.
     package var line: String {
         self.runs.map { Self.data($0) + ($0.count == 1 ? "m-2 0h4" : "") }.joined()
     }

@@ -1,9 +1,13 @@
 extension LineChart {
-    /// The height of the line of zero. The greatest value is `roof` below the upper edge.
+    /// The height of the line of zero.
+    ///
+    /// The greatest value is `roof` below the upper edge.
     private static let floor = 149.0
     private static let roof = 26.0
 
-    /// The drawing. Texts are placed by percent and keep their size; only the lines are stretched.
+    /// The drawing.
+    ///
+    /// Texts are placed by percent and keep their size; only the lines are stretched.
     var drawing: HTML {
         let highest = self.lines.flatMap(\.values).compactMap(\.self).filter(\.isFinite).max() ?? 0
         let steps = ChartAxis.steps(upTo: highest, most: 3)

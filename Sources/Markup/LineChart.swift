@@ -27,7 +27,9 @@ package struct LineChart {
         }
     }
 
-    /// The classes of the lines, which differ in color and dashes. Further lines are only in the table.
+    /// The classes of the lines, which differ in color and dashes.
+    ///
+    /// Further lines are only in the table.
     package static let kinds = ["a", "b", "c"]
 
     let title: String
@@ -37,11 +39,15 @@ package struct LineChart {
     let text: (Double) -> String
     /// The labels of the time axis.
     package var ticks: [Place] = []
-    /// Events, drawn as vertical lines. The first two different texts are shown.
+    /// Events, drawn as vertical lines.
+    ///
+    /// The first two different texts are shown.
     package var marks: [Place] = []
     /// Shaded periods, in percent of the width.
     package var shades: [(from: Double, to: Double)] = []
-    /// Whether the last value is still growing. Its part of the line is dotted.
+    /// Whether the last value is still growing.
+    ///
+    /// Its part of the line is dotted.
     package var isLastOpen = false
     package var headingLevel = 2
     /// Follows the legend.

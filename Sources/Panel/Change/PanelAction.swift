@@ -25,7 +25,9 @@ struct PanelChange {
     var verb: String
     /// In order; `basedOn` is the revision of the object that the action has read.
     var writes: [WriteRequest]
-    /// A change of the cluster itself, instead of writes. Its form is its confirmation.
+    /// A change of the cluster itself, instead of writes.
+    ///
+    /// Its form is its confirmation.
     var clusterAction: ClusterAction?
     /// What else will happen, in a sentence.
     var effect = ""

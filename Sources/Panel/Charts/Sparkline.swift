@@ -6,7 +6,9 @@ struct Sparkline {
 
     init(_ values: [Double?]) { self.values = values }
 
-    /// A line of counts. The last one is still growing, and is left out while it is below the one before.
+    /// A line of counts.
+    ///
+    /// The last one is still growing, and is left out while it is below the one before.
     init(counts: [Double]) {
         let isBehind = (counts.last ?? 0) < (counts.dropLast().last ?? 0)
         self.values = counts.dropLast(isBehind ? 1 : 0).map { $0 }

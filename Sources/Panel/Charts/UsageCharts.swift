@@ -33,7 +33,9 @@ struct UsageCharts: PanelView {
         }
     }
 
-    /// One line for each summary. The chart of errors marks the rollbacks of `flag`, or of all flags.
+    /// One line for each summary.
+    ///
+    /// The chart of errors marks the rollbacks of `flag`, or of all flags.
     func chart(
         _ measure: UsageMeasure,
         _ lines: [(name: String, usage: UsageSummary)],

@@ -3,7 +3,9 @@ internal import Markup
 
 /// The health of the cluster and its reason, as one node sees it.
 struct ClusterHealth {
-    /// Green, yellow or red. The raw value is the name of the class and of the icon.
+    /// Green, yellow or red.
+    ///
+    /// The raw value is the name of the class and of the icon.
     enum Level: String {
         case good, warn, bad
     }

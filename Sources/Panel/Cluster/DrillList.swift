@@ -2,7 +2,9 @@ internal import Drills
 internal import Flags
 internal import Markup
 
-/// The latest drills. Only operators see them.
+/// The latest drills.
+///
+/// Only operators see them.
 struct DrillList: PanelView {
     let context: PanelContext
     /// `nil` if the node has no folder of reports.

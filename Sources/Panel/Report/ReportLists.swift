@@ -4,7 +4,9 @@ internal import Flags
 internal import Ledger
 internal import Markup
 
-/// The features that a report names. The lists are short, so that the report fits on one page.
+/// The features that a report names.
+///
+/// The lists are short, so that the report fits on one page.
 struct ReportLists: PanelView {
     let context: PanelContext
 

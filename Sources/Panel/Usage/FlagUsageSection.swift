@@ -3,7 +3,9 @@ internal import FlagStore
 internal import Flags
 internal import Markup
 
-/// The results of a flag by variation, as a table and as charts. The page needs `charts.js`.
+/// The results of a flag by variation, as a table and as charts.
+///
+/// The page needs `charts.js`.
 struct FlagUsageSection: PanelView {
     private static let measures: [UsageMeasure] = [
         .evaluations, .errors, .latency, .conversions, .feedback,

@@ -1,6 +1,8 @@
 internal import Flags
 
-/// Sums of usage, and the figures that follow from them. A figure without data is `nil`.
+/// Sums of usage, and the figures that follow from them.
+///
+/// A figure without data is `nil`.
 struct UsageFigures: Hashable, Sendable {
     /// An error rate from fewer errors is mostly chance.
     private static let errorsMin: UInt64 = 10

@@ -1,7 +1,9 @@
 internal import Flags
 internal import Markup
 
-/// A figure of usage: a chart, or a column of a table. The raw value is its column in CSV files.
+/// A figure of usage: a chart, or a column of a table.
+///
+/// The raw value is its column in CSV files.
 enum UsageMeasure: String, CaseIterable {
     case evaluations
     case errors = "error_percent"

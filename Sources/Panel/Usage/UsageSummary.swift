@@ -1,6 +1,8 @@
 internal import Flags
 
-/// The column by which usage is broken down. The raw value is its name in addresses.
+/// The column by which usage is broken down.
+///
+/// The raw value is its name in addresses.
 enum UsageGrouping: String, CaseIterable, Sendable {
     case flag, variation, company, plan, region
 

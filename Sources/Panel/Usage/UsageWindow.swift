@@ -2,7 +2,9 @@ internal import BanderaUsage
 internal import Flags
 internal import Ledger
 
-/// The length of time that a chart covers. The raw value is its name in addresses.
+/// The length of time that a chart covers.
+///
+/// The raw value is its name in addresses.
 enum UsageSpan: String, CaseIterable, Sendable {
     case hour = "1h"
     case day = "24h"
@@ -24,7 +26,9 @@ enum UsageSpan: String, CaseIterable, Sendable {
     }
 }
 
-/// Consecutive steps of equal length. Each is one point of a chart.
+/// Consecutive steps of equal length.
+///
+/// Each is one point of a chart.
 struct UsageWindow: Hashable, Sendable {
     let count: Int
     let resolution: UsageResolution

@@ -4,7 +4,9 @@ internal import Flags
 
 /// What `example load --with-activity` adds: a team, a staging environment, usage and a rollback.
 enum ExampleActivity {
-    /// A flag that causes errors. It is rolled back and archived.
+    /// A flag that causes errors.
+    ///
+    /// It is rolled back and archived.
     static let faulty = FlagKey("price_rounding_v2")
 
     private static let production = ExampleTenant.environment

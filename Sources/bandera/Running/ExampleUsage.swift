@@ -63,7 +63,9 @@ struct ExampleUsage {
         }
     }
 
-    /// Counts one evaluation and its events. A hash replaces chance, so that every run is the same.
+    /// Counts one evaluation and its events.
+    ///
+    /// A hash replaces chance, so that every run is the same.
     private static func use(
         _ value: WatchEvent.Values.FlagValue,
         by context: EvaluationContext,
