@@ -63,7 +63,7 @@ extension TenancyRequest: ServedRequest {
             plans: store.plans(of: only),
             companies: page.elements,
             members: managesAccess ? store.members(of: only) : [],
-            tokens: managesAccess ? store.tokens(of: only).map(\.withoutHash) : [],
+            tokens: managesAccess ? store.tokens(of: only) : [],
             hasMoreCompanies: page.hasMore
         )
     }
