@@ -34,7 +34,7 @@ def test_a_second_browser_follows_the_slider_and_its_undo(tenant, reader):
     typed.fill("half a na")
 
     ana.main.get_by_role("slider").fill("60")
-    expect(ana.main.locator("#touch")).to_contain_text(re.compile(r"Will get it: about (4[6-9]|5[0-4])\s%"))
+    expect(ana.main.locator("#touch")).to_contain_text("Will get it: about 50 % of users")
     ana.press("Review and save")
     expect(ana.review).to_be_visible()
     ana.check("state-review")

@@ -49,7 +49,8 @@ struct FlagPage: PanelPage {
 
     private func summary(_ reach: UserSample.Reach) -> HTML {
         let (flag, words) = (self.flag, self.flagWords)
-        let audience = words.audience(flag.audience).joined(separator: "; ")
+        let lists = words.audience(flag.audience)
+        let audience = lists.count > 1 ? self.say("its audience", "su audiencia") : lists.joined()
         let (share, whom) = (
             words.percent(flag.rollout),
             audience.isEmpty ? self.say("everybody", "todos") : audience

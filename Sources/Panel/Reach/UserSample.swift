@@ -64,11 +64,26 @@ struct UserSample {
 
     /// What a flag gives the users, from the first on, as far as the time allows.
     func evaluate(_ key: FlagKey, in store: FlagStore) -> [Evaluation] {
-        guard let view = store.view(of: self.context.environment) else { return [] }
+        guard let view = store.view(of: self.context.environment),
+            let stored = view.compiledFlag(key)
+        else { return [] }
+        let share = stored.flag.rollout.share
+        let extremes = [RolloutPercentage.none, .all].map { rollout in
+            var flag = stored.flag
+            flag.rollout = rollout
+            return CompiledFlag(flag, previous: stored)
+        }
         let deadline = ContinuousClock.now + Self.timeMax
         var results: [Evaluation] = []
         for user in self.users {
-            results.append(view.evaluate(key, user, now: self.context.now))
+            // Hashed keys would put 11 % of the sample into a rollout of 10 %. Multiples of the
+            // golden ratio spread evenly instead.
+            let place = (Double(results.count + 1) * 0.618_033_988_75).truncatingRemainder(
+                dividingBy: 1
+            )
+            results.append(
+                extremes[place < share ? 1 : 0].evaluate(user, now: self.context.now, in: view)
+            )
             if results.count.isMultiple(of: 16), .now > deadline { break }
         }
         return results

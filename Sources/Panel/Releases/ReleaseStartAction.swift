@@ -1,4 +1,6 @@
 internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
 internal import Flags
 
 /// Starts a release.
@@ -32,15 +34,33 @@ struct ReleaseStartAction: PanelAction {
                 "Iniciar el lanzamiento de \(flag.key)"
             ),
             verb: self.here("Start", "Iniciar"),
-            writes: [
-                WriteRequest(
-                    command: .startRelease(self.environment, flag.key, plan),
-                    basedOn: flag.revision
-                )
-            ],
+            writes: try self.writes(starting: plan, of: flag),
             effect: self.say("Steps: ", "Pasos: ") + ReleaseWords(context: self.context).plan(plan),
             destination: { _ in self.link(.releases) }
         )
+    }
+
+    /// A release needs a flag that is on: any other is first turned on at 0 %.
+    private func writes(starting plan: ReleasePlan, of flag: Flag) throws -> [WriteRequest] {
+        let start = Command.startRelease(self.environment, flag.key, plan)
+        guard !flag.isOn, flag.release == nil else {
+            return [WriteRequest(command: start, basedOn: flag.revision)]
+        }
+        var definition = try FlagSwitchAction(context: self.context).definition(
+            of: flag,
+            isOn: true
+        )
+        definition.rollout = .none
+        guard self.store.environment(self.environment)?.approvals ?? 0 == 0 else {
+            throw InputError(
+                self.say(
+                    "\(flag.key) is off, and this environment requires approvals. Turn it on at 0 % first; start the release when that is approved.",
+                    "\(flag.key) está apagado y este entorno requiere aprobaciones. Primero enciéndelo al 0 %; inicia el lanzamiento cuando se apruebe."
+                ),
+                code: .failedPrecondition
+            )
+        }
+        return try self.writes(making: flag, definition) + [WriteRequest(command: start)]
     }
 
     private func steps(_ form: PanelForm, for flag: Flag) throws -> [ReleaseStep] {
