@@ -42,6 +42,9 @@ struct ChangeFlow: PanelView {
             return ConflictView(context: self.context, conflict: conflict).step(form)
         }
         if let command = change.clusterAction {
+            guard !self.needsRenewal(for: change) else {
+                return ChangeOutcome(context: self.context).renewal(before: change)
+            }
             let answer = try await self.context.ask(AdministerRequest(command: command))
             return ChangeOutcome(context: self.context).saved(change, at: answer.revision)
         }

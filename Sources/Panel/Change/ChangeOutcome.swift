@@ -39,6 +39,16 @@ struct ChangeOutcome: PanelView {
         )
     }
 
+    /// Asks for a new sign-in, for a change that has no review.
+    func renewal(before change: PanelChange) -> ChangeStep {
+        let back = self.backButton(self.say("Back", "Volver"))
+        return ChangeStep(
+            title: change.title,
+            status: 409,
+            contents: "\(self.renewalNotice)<div class=\"acts\">\(back)</div>"
+        )
+    }
+
     func forbidden(_ advice: String) -> ChangeStep {
         let failure = PanelFailure(Status(code: .permissionDenied), language: self.format.language)
         return self.problem(failure, "\(advice)")

@@ -43,7 +43,7 @@ struct PanelChange {
     var confirmation: String?
     /// Whether it takes something away: the last button is red.
     var isDestructive = false
-    /// Whether it grants access or deletes for good, and so needs a recent sign-in.
+    /// Whether it needs a recent sign-in: it grants access, lowers approvals, or deletes for good.
     var isSensitive = false
     /// Whether its form is confirmation enough, so that there is no review.
     var isImmediate = false

@@ -57,6 +57,7 @@ struct SaveEnvironmentAction: PanelAction {
             named: id.environment,
             basedOn: current?.revision
         )
+        change.isSensitive = self.lowersApprovals(environment)
         if current == nil { change.destination = { _ in PanelAddress(id, .organizations).link } }
         return change
     }
@@ -89,5 +90,12 @@ struct RemoveEnvironmentAction: PanelAction {
         change.confirmation = id.description
         change.isSensitive = true
         return change
+    }
+}
+
+extension PanelView {
+    /// Whether these settings require fewer approvals than their environment does now.
+    func lowersApprovals(_ settings: Environment) -> Bool {
+        (settings.approvals ?? 0) < (self.store.environment(settings.id)?.approvals ?? 0)
     }
 }

@@ -114,7 +114,8 @@ struct ProposalDecideAction: PanelAction {
             title: verb + self.say(" the change of ", " el cambio de ") + proposal.subject,
             verb: self.here(verb, verb),
             writes: [WriteRequest(command: .tenancy(command))],
-            summary: "<div>\(view.difference(proposal))</div>"
+            summary: "<div>\(view.difference(proposal))</div>",
+            isSensitive: form.has("approve") && proposal.setting.map(self.lowersApprovals) == true
         )
     }
 }

@@ -11,12 +11,9 @@ extension PanelView {
     /// Whether the reader has presented a credential in the last minutes.
     var isRecentlySignedIn: Bool { self.session.map { self.context.now < $0.recentUntil } ?? false }
 
-    /// Whether the reader must sign in again before a change; an emergency rollback never waits.
+    /// Whether the reader must sign in again before a change.
     func needsRenewal(for change: PanelChange) -> Bool {
         change.isSensitive && !self.isRecentlySignedIn
-            && !change.writes.allSatisfy {
-                if case .emergencyRollback = $0.command { true } else { false }
-            }
     }
 
     /// Opens another tab, so that the form and its review stay as they are.
