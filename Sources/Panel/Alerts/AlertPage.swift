@@ -30,7 +30,8 @@ struct AlertPage: PanelPage {
             limit: 1,
             before: Revision(id + 1)
         )
-        self.reason = (try? await context.ask(request).rows.first?.reason) ?? ""
+        let rows = (try? await context.ask(request).rows) ?? []
+        self.reason = rows.first { $0.revision == alert.id }?.reason ?? ""
     }
 
     private var words: AlertWords { AlertWords(context: self.context, alert: self.alert) }
@@ -94,7 +95,7 @@ struct AlertPage: PanelPage {
             self.context.now.milliseconds(since: self.alert.raisedAt) > Self.reportMilliseconds
         let state =
             node.health == .unreachable
-            ? self.say("unreachable", "inaccesible")
+            ? self.say("unreachable", "sin conexión")
             : isLate ? self.say("no report", "sin informe") : self.say("waiting", "esperando")
         return """
             <li>\(self.name(node.region, node.id))<progress max="1" value="0" aria-label="\(node.region)"></progress>\

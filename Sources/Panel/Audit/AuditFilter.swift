@@ -101,7 +101,7 @@ struct AuditFilter: PanelView {
         ]
         return """
             <form class="filters audit" id="filters" role="search" data-filter>
-            \(self.searchField(self.say("Search the log", "Buscar en el registro"), placeholder: hint))
+            \(self.searchField(self.say("Search the log", "Buscar en la auditoría"), placeholder: hint))
             \(self.filter("who", any: self.say("Anybody", "Cualquiera"), Set(members + names).sorted().map { ($0, $0) }))
             <span class="contents">\(if: self.tab == .changes, self.objectFilters)</span>
             <span class="period">\(self.day("from", self.say("From", "Desde")))\(self.day("to", self.say("To", "Hasta")))</span>\(self.filterButton)

@@ -9,7 +9,7 @@ enum AuditWords {
         ("flag", ("Flags", "Flags"), ("the flag", "el flag")),
         ("segment", ("Segments", "Segmentos"), ("the segment", "el segmento")),
         ("release", ("Releases", "Lanzamientos"), ("the release of", "el lanzamiento de")),
-        ("proposal", ("Approvals", "Aprobaciones"), ("a request for", "una solicitud para")),
+        ("proposal", ("Proposals", "Propuestas"), ("a proposal for", "una propuesta para")),
         ("alert", ("Alerts", "Alertas"), ("an alert for", "una alerta de")),
         ("plan", ("Plans", "Planes"), ("the plan", "el plan")),
         ("company", ("Companies", "Empresas"), ("the company", "la empresa")),
@@ -27,7 +27,7 @@ enum AuditWords {
         .create: ("requested approval to change", "solicitó aprobación para cambiar"),
         .releaseApprove: ("approved a change of", "aprobó un cambio de"),
         .complete: ("gave the last approval to change", "dio la última aprobación para cambiar"),
-        .revoke: ("cancelled the request to change", "canceló la solicitud para cambiar"),
+        .revoke: ("cancelled the proposal to change", "canceló la propuesta para cambiar"),
     ]
 
     /// The words between the actor and the name of the object.
@@ -62,16 +62,16 @@ enum AuditWords {
             ("ran an emergency rollback of", "hizo un rollback de emergencia de")
         case .scheduleStart: ("applied the start date of", "aplicó la fecha de inicio de")
         case .scheduleEnd: ("applied the end date of", "aplicó la fecha de fin de")
-        case .overrideSet: ("set an override of", "definió una excepción de")
-        case .overrideRemove: ("removed an override of", "quitó una excepción de")
+        case .overrideSet: ("set an override of", "definió un override de")
+        case .overrideRemove: ("removed an override of", "quitó un override de")
         case .releaseStart: ("started the release of", "inició el lanzamiento de")
         case .releaseStep: ("began a release step of", "inició un paso del lanzamiento de")
         case .releaseApprove: ("approved a release step of", "aprobó un paso del lanzamiento de")
         case .releasePause: ("paused the release of", "pausó el lanzamiento de")
         case .releaseResume: ("resumed the release of", "reanudó el lanzamiento de")
         case .releaseSkip: ("skipped to the next step of", "adelantó el siguiente paso de")
-        case .releaseAbort: ("aborted the release of", "canceló el lanzamiento de")
-        case .releaseComplete: ("completed the release of", "completó el lanzamiento de")
+        case .releaseAbort: ("aborted the release of", "abortó el lanzamiento de")
+        case .releaseComplete: ("completed the release of", "terminó el lanzamiento de")
         }
     }
 }

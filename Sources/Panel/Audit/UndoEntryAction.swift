@@ -96,7 +96,7 @@ struct UndoEntryAction: PanelAction {
             throw InputError(
                 self.say(
                     "A release controls this flag. Pause or abort the release instead.",
-                    "Un lanzamiento controla este flag. Pausa o cancela el lanzamiento."
+                    "Un lanzamiento controla este flag. Pausa o aborta el lanzamiento."
                 )
             )
         }

@@ -30,11 +30,11 @@ struct ChangeOutcome: PanelView {
             title: self.say("Approval requested", "Aprobación solicitada"),
             contents: """
                 <p data-done data-stay>\(self.say(
-                    "Nothing changes until somebody else approves the request.",
-                    "Nada cambia hasta que otra persona apruebe la solicitud."
+                    "Nothing changes until somebody else approves the proposal.",
+                    "Nada cambia hasta que otra persona apruebe la propuesta."
                 ))</p>
                 <div class="acts">\(self.backButton(self.say("Close", "Cerrar")))\
-                <a class="button go" href="\(self.link(.releases))">\(self.say("See the request", "Ver la solicitud"))</a></div>
+                <a class="button go" href="\(self.link(.releases))">\(self.say("See the proposal", "Ver la propuesta"))</a></div>
                 """
         )
     }

@@ -23,7 +23,7 @@ struct FieldWords: PanelView {
         "member": ("Member", "Miembro"), "name": ("Name", "Nombre"),
         "off_variation": ("Off variation", "Variación de apagado"),
         "on_variation": ("On variation", "Variación de encendido"),
-        "overrides": ("Overrides", "Excepciones"), "owner": ("Owner", "Responsable"),
+        "overrides": ("Overrides", "Overrides"), "owner": ("Owner", "Responsable"),
         "plan": ("Plan", "Plan"),
         "prerequisites": ("Prerequisites", "Prerrequisitos"), "primary_color": ("Colour", "Color"),
         "quotas": ("Quotas", "Cuotas"), "region": ("Region", "Región"), "role": ("Role", "Rol"),

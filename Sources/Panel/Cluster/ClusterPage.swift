@@ -81,7 +81,7 @@ struct ClusterPage: PanelPage {
         case .leader: "<b class=\"lead\">\(icon: .flag)\(self.say("leader", "líder"))</b>"
         case .follower: self.tell("follower", "seguidor")
         case .candidate: self.tell("candidate", "candidato")
-        case .learner: self.tell("learner", "aprendiz")
+        case .learner: "learner"
         case .unknown: "–"
         }
     }
@@ -93,7 +93,7 @@ struct ClusterPage: PanelPage {
                 self.say("Leader", "Líder"),
                 health.leader.map { "\($0.name), \($0.region)" } ?? self.say("none", "ninguno")
             ),
-            (self.say("Election term", "Mandato"), self.format.whole(local?.term ?? 0)),
+            (self.say("Election term", "Término"), self.format.whole(local?.term ?? 0)),
             (
                 self.say("Last commit", "Último commit"),
                 self.format.revision(Revision(local?.commit ?? 0))

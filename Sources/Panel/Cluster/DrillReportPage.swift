@@ -29,7 +29,7 @@ struct DrillReportPage: PanelPage {
 
     var contents: HTML {
         """
-        <div class="head"><nav class="crumbs" aria-label="\(self.say("Location", "Ubicación"))">\
+        <div class="head"><nav class="crumbs" aria-label="\(self.say("Breadcrumb", "Ruta"))">\
         <a href="\(self.link(.cluster))#drills">\(self.say("Drills", "Simulacros"))</a> / \(self.title)</nav>
         <div class="acts noprint"><button class="button scripted" type="button" data-print>\
         \(icon: .print)\(self.say("Print", "Imprimir"))</button>\

@@ -88,7 +88,7 @@ struct RemoveCompanyAction: PanelAction {
         )
         change.effect = self.say(
             "Overrides and rules that name the company do not change.",
-            "Las excepciones y reglas que mencionan a la empresa no cambian."
+            "Los overrides y las reglas que mencionan a la empresa no cambian."
         )
         return change
     }

@@ -38,7 +38,7 @@ struct CompanyTable: PanelView {
         return """
             <table class="firms" id="companies"><thead><tr><th>\(self.say("Company", "Empresa"))</th><th>Plan</th>\
             <th>\(self.say("Region", "Región"))</th>\(if: count > 0, flags)<th>\(self.say("Attributes", "Atributos"))</th>\
-            <th class="r">\(self.say("Overrides", "Excepciones"))</th></tr></thead>
+            <th class="r">Overrides</th></tr></thead>
             <tbody>\(each: self.companies, self.row)</tbody></table>
             """
     }
@@ -52,7 +52,7 @@ struct CompanyTable: PanelView {
             title="\(company.title)">\(company.title)</a><small class="clip">\(company.id)</small></th>\
             <td class="clip">\(self.plans.first { $0.id == company.plan }?.title ?? "")</td><td class="clip">\(company.region)</td>\
             \(if: !self.flags.isEmpty, self.flagCells(company))<td class="clip any">\(attributes.joined(separator: ", "))</td>\
-            <td class="r num" data-l="\(self.say("Overrides", "Excepciones"))">\
+            <td class="r num" data-l="Overrides">\
             \(self.overrideCounts[company.id].map { self.format.whole($0) } ?? "")</td></tr>
             """
     }

@@ -21,7 +21,7 @@ struct FlagFields: PanelView {
             """
             <p class="any">\(self.say(
                 "Overrides have their own permissions and are saved one by one, on the page of",
-                "Las excepciones tienen sus propios permisos y se guardan una por una, en la página de"
+                "Los overrides tienen sus propios permisos y se guardan uno por uno, en la página de"
             )) \(self.flagWords.anchor(self.flag.key)).</p>
             """
         case .targets: self.targets

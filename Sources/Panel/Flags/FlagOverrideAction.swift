@@ -35,7 +35,7 @@ struct FlagOverrideAction: PanelAction {
             to: definition,
             title: self.say(
                 "Change the overrides of \(flag.key)",
-                "Cambiar las excepciones de \(flag.key)"
+                "Cambiar los overrides de \(flag.key)"
             )
         )
     }
@@ -64,7 +64,7 @@ struct FlagOverrideAction: PanelAction {
                 "The most specific level wins, unless a level above it is locked.",
                 "Gana el nivel más específico, salvo que un nivel superior esté bloqueado."
             ))</p>
-            \(self.opener("\(icon: .plus)\(self.say("Add an override", "Agregar una excepción"))", dialog: "override", needs: Self.right, class: "link"))
+            \(self.opener("\(icon: .plus)\(self.say("Add an override", "Agregar un override"))", dialog: "override", needs: Self.right, class: "link"))
             """
     }
 
@@ -73,11 +73,11 @@ struct FlagOverrideAction: PanelAction {
             self.context.may(Override(level: $0, variation: "").accessAction)
         }
         let lock: HTML = """
-            <label><input type="checkbox" name="locked"> \(self.say("Lock: lower levels cannot override it", "Bloquear: los niveles inferiores no pueden cambiarla"))</label>
+            <label><input type="checkbox" name="locked"> \(self.say("Lock: lower levels cannot override it", "Bloquear: los niveles inferiores no pueden cambiarlo"))</label>
             """
         return self.dialog(
             "override",
-            title: self.say("Add an override", "Agregar una excepción"),
+            title: self.say("Add an override", "Agregar un override"),
             Self.self,
             """
             \(HTML.hidden([("key", flag.key.rawValue)]))

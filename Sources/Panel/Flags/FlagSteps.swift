@@ -15,7 +15,7 @@ struct FlagSteps: PanelView {
         switch step {
         case .schedule: self.say("Schedule", "Calendario")
         case .prerequisites: self.say("Prerequisites", "Prerrequisitos")
-        case .overrides: self.say("Overrides", "Excepciones")
+        case .overrides: "Overrides"
         case .targets: self.say("Individual users", "Usuarios individuales")
         case .audience: self.say("Audience", "Audiencia")
         case .rules: self.say("Rules", "Reglas")
@@ -27,7 +27,7 @@ struct FlagSteps: PanelView {
         switch step {
         case .schedule: self.say("Is it on today?", "¿Está encendido hoy?")
         case .prerequisites: self.say("Do other flags allow it?", "¿Lo permiten otros flags?")
-        case .overrides: self.say("Is there an override?", "¿Hay una excepción?")
+        case .overrides: self.say("Is there an override?", "¿Hay un override?")
         case .targets: self.say("Is the user named?", "¿Se nombra al usuario?")
         case .audience: self.say("Is the user in the audience?", "¿Está en la audiencia?")
         case .rules: self.say("Does a rule match?", "¿Se cumple una regla?")

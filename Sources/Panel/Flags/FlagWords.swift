@@ -71,7 +71,7 @@ struct FlagWords: PanelView {
     func override(_ override: Override) -> String {
         let place = "\(self.name(override.level)) \(override.subject)".trimmed
         return "\(place): \(override.variation)"
-            + (override.isLocked ? self.say(", locked", ", bloqueada") : "")
+            + (override.isLocked ? self.say(", locked", ", bloqueado") : "")
     }
 
     func prerequisite(_ other: Prerequisite) -> String {
@@ -108,7 +108,7 @@ struct FlagWords: PanelView {
     func clause(_ clause: Clause) -> String {
         let subject =
             clause.comparison == .segment ? self.say("the user", "el usuario") : clause.attribute
-        let values = self.some(clause.values.map(ValueText.text), max: PanelLimits.differencesMax)
+        let values = self.some(RuleFields.lines(of: clause), max: PanelLimits.differencesMax)
         return
             "\(subject) \(self.comparison(clause.comparison, isNegated: clause.isNegated)) \(values)"
             .trimmed

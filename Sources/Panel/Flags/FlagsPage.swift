@@ -104,7 +104,7 @@ struct FlagsPage: PanelPage {
             <form method="post" action="\(self.link(to: FlagBulkAction.self))" data-bulk>
             <table class="list flags"><thead><tr><th class="pick"><label><input class="scripted" type="checkbox">\
             <span class="sr">\(self.say("Select all", "Seleccionar todos"))</span></label></th><th>Flag</th>\
-            <th class="st">\(self.say("State", "Estado"))</th><th class="ro">\(self.say("Rollout", "Porcentaje"))</th>\
+            <th class="st">\(self.say("State", "Estado"))</th><th class="ro">\(self.say("Percentage", "Porcentaje"))</th>\
             <th class="who">\(self.say("For", "Para"))</th><th class="ev r">\(self.say("Evaluations", "Evaluaciones")), 24 h</th>\
             <th class="by">\(self.say("Owner", "Responsable"))</th>\
             <th class="ch r" aria-sort="descending">\(self.say("Changed", "Cambio"))\(icon: .fall)</th>\

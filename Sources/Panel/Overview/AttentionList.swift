@@ -62,7 +62,7 @@ struct AttentionList: PanelView {
 
     private func release(_ release: Release) -> HTML {
         let (key, starter) = (release.flag.rawValue, self.person(release.startedBy))
-        let (step, steps) = (Int(release.step) + 1, release.plan.steps.count)
+        let position = ReleaseWords(context: self.context).position(release)
         let since = self.format.time(release.pausedAt ?? release.stepStartedAt)
         let isPaused = release.state == .paused
         return self.item(
@@ -72,8 +72,8 @@ struct AttentionList: PanelView {
                 ? self.say("\(key) is paused", "\(key) está en pausa")
                 : self.say("\(key) waits for an approval", "\(key) espera una aprobación"),
             self.tell(
-                "Since \(since), at step \(step) of \(steps). Started by \(starter).",
-                "Desde \(since), en el paso \(step) de \(steps). Lo inició \(starter)."
+                "Since \(since), at \(position). Started by \(starter).",
+                "Desde \(since), en el \(position). Lo inició \(starter)."
             ),
             self.open(.releases, self.say("Review", "Revisar"))
         )
@@ -84,8 +84,8 @@ struct AttentionList: PanelView {
             "proposal-\(proposal.id)",
             .people,
             self.say(
-                "A change of \(proposal.subject) waits for a review",
-                "Un cambio de \(proposal.subject) espera una revisión"
+                "A change of \(proposal.subject) waits for an approval",
+                "Un cambio de \(proposal.subject) espera una aprobación"
             ),
             self.origin(proposal.proposedBy, proposal.proposedAt, proposal.reason),
             self.open(.releases, self.say("Review", "Revisar"))
@@ -93,7 +93,7 @@ struct AttentionList: PanelView {
     }
 
     private func alert(_ alert: Alert) -> HTML {
-        let (key, id) = (alert.flag.rawValue, String(alert.id.rawValue))
+        let (words, id) = (AlertWords(context: self.context, alert: alert), alert.id.description)
         // The message is in English; after its first colon comes the reason that was given.
         let reason =
             alert.kind == .emergencyRollback
@@ -103,15 +103,9 @@ struct AttentionList: PanelView {
         return self.item(
             "alert-\(id)",
             alert.kind.isRollback ? .rolledBack : .warn,
-            alert.kind.isRollback
-                ? self.say("\(key) was rolled back", "\(key) se revirtió")
-                : self.say("The release of \(key) stopped", "El lanzamiento de \(key) se detuvo"),
+            words.title,
             "\(self.origin(alert.raisedBy, alert.raisedAt, reason)) \(details)",
-            self.button(
-                self.tell("Acknowledge", "Confirmar"),
-                AlertAcknowledgeAction.self,
-                [("id", id)]
-            )
+            words.acknowledgement
         )
     }
 

@@ -47,8 +47,8 @@ struct RoleGuide: PanelView {
             )
         case .releaseManager:
             self.say(
-                "Change active flags, run releases, approve requests, emergency rollback.",
-                "Cambiar flags activos, ejecutar lanzamientos, aprobar solicitudes, rollback de emergencia."
+                "Change active flags, run releases, approve proposals, emergency rollback.",
+                "Cambiar flags activos, ejecutar lanzamientos, aprobar propuestas, rollback de emergencia."
             )
         case .organizationAdmin:
             self.say(

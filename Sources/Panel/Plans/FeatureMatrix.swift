@@ -94,7 +94,7 @@ struct FeatureMatrix: PanelView {
             """
         let note = self.say(
             "“Always” and “Never” are overrides. A percentage comes from the flag itself. Lower levels cannot replace a locked override. Individually targeted users can differ.",
-            "“Siempre” y “Nunca” son excepciones. Un porcentaje viene del propio flag. Los niveles inferiores no pueden reemplazar una excepción bloqueada. Los usuarios individuales pueden diferir."
+            "“Siempre” y “Nunca” son overrides. Un porcentaje viene del propio flag. Los niveles inferiores no pueden reemplazar un override bloqueado. Los usuarios individuales pueden diferir."
         )
         return """
             <form id="matrix" method="post" action="\(self.link(to: GrantFeaturesAction.self))" data-matrix>
@@ -102,7 +102,7 @@ struct FeatureMatrix: PanelView {
             \(if: !self.flags.isEmpty, "<p class=\"after\">\(note)</p>")\(pages.footer(csv: "features"))
             <div class="bulk"><b class="tally">\(self.say("Selected:", "Selección:")) </b>
             \(self.choice(.always, self.say("Always", "Siempre")))\(self.choice(.never, self.say("Never", "Nunca")))
-            \(self.choice(.inherit, self.say("Remove override", "Quitar excepción")))
+            \(self.choice(.inherit, self.say("Remove override", "Quitar override")))
             <button class="icon" type="reset" aria-label="\(self.say("Select none", "Quitar la selección"))">\(icon: .x)</button></div></form>
             """
     }

@@ -37,7 +37,7 @@ struct GrantFeaturesAction: PanelAction {
             subjects.insert(cell[1])
         }
         return PanelChange(
-            title: self.say("Change overrides", "Cambiar excepciones"),
+            title: self.say("Change overrides", "Cambiar overrides"),
             verb: self.here("Save", "Guardar"),
             writes: writes,
             effect: level == .plan && self.context.may(.readTenancy)

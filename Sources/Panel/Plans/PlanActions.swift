@@ -55,7 +55,7 @@ struct RemovePlanAction: PanelAction {
         )
         change.effect = self.say(
             "Overrides and rules that name the plan do not change.",
-            "Las excepciones y reglas que mencionan el plan no cambian."
+            "Los overrides y las reglas que mencionan el plan no cambian."
         )
         return change
     }

@@ -41,7 +41,7 @@ struct ReachWords: PanelView {
             return "<span class=\"gives\">\(self.text)\(note)</span>"
         }
         let lock: HTML =
-            " \(icon: .lock)<span class=\"sr\">\(self.say("locked", "bloqueada"))</span>"
+            " \(icon: .lock)<span class=\"sr\">\(self.say("locked", "bloqueado"))</span>"
         return """
             <span class="gives \(self.reach.isAvailable(self.flag) ? "yes" : "never")">\(self.text)\
             \(if: override.isLocked, lock)\(note)</span>

@@ -88,7 +88,7 @@ struct StepWords: PanelView {
 
     private var override: (String, String) {
         guard self.step.isDecisive else {
-            return (self.say("No override applies.", "No aplica ninguna excepción."), "")
+            return (self.say("No override applies.", "No aplica ningún override."), "")
         }
         let level =
             OverrideLevel.allCases.first { self.step.outcome.hasPrefix($0.rawValue) }.map(
@@ -97,11 +97,11 @@ struct StepWords: PanelView {
         return (
             self.say(
                 "An override decides, at the level \(level).",
-                "Decide una excepción, en el nivel \(level)."
+                "Decide un override, en el nivel \(level)."
             ),
             self.say(
                 "Remove or change the override at the level \(level).",
-                "Quita o cambia la excepción del nivel \(level)."
+                "Quita o cambia el override del nivel \(level)."
             )
         )
     }

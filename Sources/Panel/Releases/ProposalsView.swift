@@ -37,7 +37,7 @@ struct ProposalsView: PanelView {
             let author = self.person(proposal.proposedBy)
             return """
                 <li>\(self.format.time(proposal.finishedAt ?? proposal.proposedAt))<span><b>\(self.person(proposal.finishedBy))</b> \(verb) \
-                \(self.say("the request of \(author) for", "la solicitud de \(author) para")) \(proposal.subject) \
+                \(self.say("the proposal of \(author) for", "la propuesta de \(author) para")) \(proposal.subject) \
                 <span class="any">\(proposal.finishedReason)</span></span></li>
                 """
         }
@@ -51,8 +51,8 @@ struct ProposalsView: PanelView {
         let text: String
         if proposal.state == .outdated {
             text = self.say(
-                "Outdated: it has changed since this request. Reject it, and ask again.",
-                "Desactualizada: cambió después de esta solicitud. Recházala y solicítala de nuevo."
+                "Outdated: its subject has changed since this proposal. Reject it, and ask again.",
+                "Desactualizada: su objeto cambió después de esta propuesta. Recházala y proponla de nuevo."
             )
         } else if let plan = proposal.plan {
             text =
@@ -105,8 +105,10 @@ struct ProposalDecideAction: PanelAction {
         guard let proposal = view.proposals.first(where: { $0.id == id }) else {
             throw Status(code: .notFound)
         }
-        let verb =
-            form.has("approve") ? self.say("Approve", "Aprobar") : self.say("Reject", "Rechazar")
+        let refusal =
+            proposal.proposedBy == self.context.caller.actor
+            ? self.say("Withdraw", "Retirar") : self.say("Reject", "Rechazar")
+        let verb = form.has("approve") ? self.say("Approve", "Aprobar") : refusal
         let command = TenancyCommand(
             kind: .decideProposal(self.environment, id, isApproved: form.has("approve"))
         )

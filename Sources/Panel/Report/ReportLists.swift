@@ -59,10 +59,10 @@ struct ReportLists: PanelView {
                 self.store.flag(self.environment, release.flag)?.flag.rollout
                 ?? RolloutPercentage.none
             let share = FlagWords(context: self.context).percent(rollout)
-            let (step, steps) = (Int(release.step) + 1, release.plan.steps.count)
+            let position = ReleaseWords(context: self.context).position(release)
             return """
                 <b>\(self.feature(release.flag))</b> \(release.state == .paused ? self.say("paused", "en pausa") : "") \
-                \(self.say("at \(share), step \(step) of \(steps)", "al \(share), paso \(step) de \(steps)"))
+                \(self.say("at \(share), \(position)", "al \(share), \(position)"))
                 """
         }
     }
