@@ -18,6 +18,8 @@ enum PanelLimits {
     static let rowsMax = 50
     /// Entries of the organization menu, and suggestions of an input.
     static let choicesMax = 50
+    /// Flags of a list that one change can select.
+    static let bulkFlagsMax = 100
     /// Words of a search.
     static let searchWordsMax = 16
 

@@ -66,7 +66,13 @@ struct FlagBulkAction: PanelAction {
     }
 
     func change(_ form: PanelForm) throws -> PanelChange {
-        let flags = try form.lines("key").map(self.flag(named:))
+        let (keys, limit) = (form.lines("key"), PanelLimits.bulkFlagsMax)
+        guard keys.count <= limit else {
+            throw InputError(
+                self.say("Select at most \(limit) flags.", "Selecciona como máximo \(limit) flags.")
+            )
+        }
+        let flags = try keys.map(self.flag(named:))
         var change = PanelChange(
             title: self.say("Change ", "Cambiar ")
                 + self.count(flags.count, ("flag", "flags"), ("flag", "flags")),

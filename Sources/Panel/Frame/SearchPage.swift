@@ -116,15 +116,13 @@ struct SearchPage: PanelPage {
 
     private var companies: [Entry] {
         guard !self.search.isEmpty, self.context.may(open: .companies) else { return [] }
-        return self.first(of: self.store.companies(of: self.environment.organization)) {
-            [$0.id, $0.name]
+        let organization = self.environment.organization
+        var ids: [String] = []
+        self.store.visitCompanies(of: organization) { company in
+            if self.search.matches([company.id, company.name]) { ids.append(company.id) }
         }
-        .map {
-            (
-                .firm, $0.name.isEmpty ? $0.id : $0.name, "\($0.plan) \($0.region)",
-                self.link(.companies, $0.id)
-            )
-        }
+        return ids.smallest(Self.entriesMax).compactMap { self.store.company($0, of: organization) }
+            .map { (.firm, $0.title, "\($0.plan) \($0.region)", self.link(.companies, $0.id)) }
     }
 
     private var segments: [Entry] {
