@@ -11,9 +11,7 @@ struct AlertsPage: PanelPage {
 
     init(_ context: PanelContext) {
         self.context = context
-        self.alerts = context.store.alerts(of: context.environment.organization).filter {
-            $0.environment == context.environment
-        }
+        self.alerts = context.alerts(includeAcknowledged: true)
     }
 
     var contents: HTML {
@@ -113,5 +111,16 @@ struct AlertAcknowledgeAction: PanelAction {
             ],
             isImmediate: true
         )
+    }
+}
+
+extension PanelView {
+    /// The alerts of this environment, newest first.
+    func alerts(includeAcknowledged: Bool) -> [Alert] {
+        self.store.alerts(
+            of: self.environment.organization,
+            includeAcknowledged: includeAcknowledged
+        )
+        .filter { $0.environment == self.environment }
     }
 }

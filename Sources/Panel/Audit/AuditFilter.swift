@@ -37,13 +37,10 @@ struct AuditFilter: PanelView {
     func period() throws -> (since: Timestamp?, until: Timestamp?) {
         // 36 hours after midnight is on the next day, also when the clocks change.
         let next = try self.midnight(self.context.parameter("to")).map {
-            self.date($0.advanced(by: 36 * 3_600_000))
+            self.format.date($0.advanced(by: 36 * 3_600_000))
         }
         return (try self.midnight(self.context.parameter("from")), try? self.midnight(next ?? ""))
     }
-
-    /// `2026-12-18`, the value of `from` and `to`.
-    func date(_ moment: Timestamp) -> String { String(self.format.input(moment).prefix(10)) }
 
     private func midnight(_ date: String) throws -> Timestamp? {
         date.isEmpty ? nil : try WrittenTime(parsing: date).moment(in: self.format.zone)

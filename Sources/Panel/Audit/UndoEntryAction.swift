@@ -5,6 +5,8 @@ internal import Flags
 internal import Markup
 
 /// Returns the fields of one entry of the audit log to their earlier values.
+///
+/// Unlike `FlagUndoAction` it needs only the entry, so the log can tell which of its rows are safe.
 struct UndoEntryAction: PanelAction {
     static let name = "undo-entry"
     static let right = AccessAction.prepare
@@ -54,12 +56,8 @@ struct UndoEntryAction: PanelAction {
         else { return [] }
         let reason = "undo r\(row.revision)"
         if row.place == self.environment, let flag = row.flag(in: self.store) {
-            return try self.commands(undoing: entry, of: flag).enumerated().map { index, command in
-                WriteRequest(
-                    command: command,
-                    reason: reason,
-                    basedOn: index == 0 ? flag.revision : nil
-                )
+            return try self.writes(undoing: entry, of: flag).map {
+                WriteRequest(command: $0.command, reason: reason, basedOn: $0.basedOn)
             }
         }
         guard row.kind == "company", let earlier = try? Company(document: entry.before) else {
@@ -71,10 +69,10 @@ struct UndoEntryAction: PanelAction {
         return [WriteRequest(command: .putCompany(earlier), reason: reason, basedOn: row.revision)]
     }
 
-    private func commands(
+    private func writes(
         undoing entry: AuditSentence,
         of flag: Flag
-    ) throws(InputError) -> [Command] {
+    ) throws(InputError) -> [WriteRequest] {
         let changed = entry.after.fields
         let isCurrent = changed.allSatisfy { name, value in
             Flag.Field(rawValue: name).map { flag.value(of: $0) == value } ?? false
@@ -86,11 +84,9 @@ struct UndoEntryAction: PanelAction {
             guard case .array(let documents) = entry.before.fields["overrides"] ?? .array([]),
                 let earlier = try? documents.map({ try Override(document: $0) })
             else { return [] }
-            let (removed, set) = Override.changes(from: flag.targeting.overrides, to: earlier)
-            return removed.map {
-                .removeOverride(self.environment, flag.key, $0.level, subject: $0.subject)
-            }
-                + set.map { .setOverride(self.environment, flag.key, $0) }
+            var definition = flag.definition
+            definition.targeting.overrides = earlier
+            return (try? self.writes(making: flag, definition)) ?? []
         }
         guard flag.release == nil else {
             throw InputError(
@@ -103,7 +99,12 @@ struct UndoEntryAction: PanelAction {
         guard let patch = try? FlagPatch(document: entry.before), !patch.isEmpty,
             patch.status != .draft
         else { return [] }
-        return [.updateFlag(self.environment, flag.key, patch)]
+        return [
+            WriteRequest(
+                command: .updateFlag(self.environment, flag.key, patch),
+                basedOn: flag.revision
+            )
+        ]
     }
 
     private var changedLater: InputError {

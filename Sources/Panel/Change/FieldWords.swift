@@ -72,7 +72,7 @@ struct FieldWords: PanelView {
 
     /// One text for a value, or one for each element of a list.
     func texts(_ name: String, _ value: Value) -> [String] {
-        let words = FlagWords(context: self.context)
+        let words = self.flagWords
         switch (name, value) {
         case ("client_side", .null): return self.texts(name, .bool(true))
         case (_, .null), (_, .string("")): return []

@@ -20,8 +20,9 @@ enum PanelActions {
             SaveBrandingAction.self, UndoEntryAction.self, VerifyHistoryAction.self,
 
             // People.
-            AddMembers.self, ChangeRoles.self, RemoveMember.self, CreateToken.self,
-            RevokeToken.self,
+            AddMembersAction.self, ChangeRolesAction.self, RemoveMemberAction.self,
+            CreateTokenAction.self,
+            RevokeTokenAction.self,
         ]
     }
 }

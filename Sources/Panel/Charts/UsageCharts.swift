@@ -75,9 +75,7 @@ struct UsageCharts: PanelView {
 extension PanelView {
     /// The alerts of this environment's rollbacks, newest first.
     var rollbackAlerts: [Alert] {
-        self.store.alerts(of: self.environment.organization).filter {
-            $0.environment == self.environment && $0.kind.isRollback
-        }
+        self.alerts(includeAcknowledged: true).filter(\.kind.isRollback)
     }
 }
 

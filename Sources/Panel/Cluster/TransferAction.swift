@@ -30,10 +30,8 @@ struct TransferAction: PanelAction {
         return """
             <dialog id="transfer" aria-labelledby="transfer-title">
             <form method="post" action="\(self.link(to: Self.self))"><h2 id="transfer-title">\(self.title)</h2>
-            <p>\(effect)</p><label class="field">\(self.say("New leader", "Nuevo líder"))\
-            <select name="to">\(HTML.options(choices, chosen: ""))</select></label>
-            <div class="acts"><button class="button" type="button" commandfor="transfer" command="close">\
-            \(self.say("Cancel", "Cancelar"))</button><button class="button go">\(self.title)</button></div>
+            <p>\(effect)</p>\(HTML.choice(self.say("New leader", "Nuevo líder"), "to", choices, chosen: ""))
+            <div class="acts">\(self.cancelButton(dialog: "transfer"))<button class="button go">\(self.title)</button></div>
             </form></dialog>
             """
     }

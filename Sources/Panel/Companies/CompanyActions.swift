@@ -28,7 +28,7 @@ struct SaveCompanyAction: PanelAction {
         )
         return """
             \(id)\(self.nameField(company?.name ?? ""))
-            <div class="row"><label class="field">Plan<select name="plan">\(HTML.options(plans, chosen: company?.plan ?? ""))</select></label>
+            <div class="row">\(HTML.choice("Plan", "plan", plans, chosen: company?.plan ?? ""))
             \(HTML.field(self.say("Region", "Región"), "region", company?.region ?? "", "maxlength=\"\(FlagsLimits.identifierBytesMax)\""))</div>
             \(attributes)
             """

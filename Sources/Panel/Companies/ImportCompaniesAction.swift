@@ -25,7 +25,7 @@ struct ImportCompaniesAction: PanelAction {
             <small>\(hint)</small><input type="file" name="file" accept=".csv,.tsv,.txt,text/csv" required></label>
             <div class="acts"><a class="button" href="\(self.link(.companies, query: [("download", "template")]))" download>\
             \(self.say("Download a template", "Descargar una plantilla"))</a>
-            <button class="button" type="button" commandfor="import" command="close">\(self.say("Cancel", "Cancelar"))</button>
+            \(self.cancelButton(dialog: "import"))
             <button class="button go">\(self.say("Preview…", "Vista previa…"))</button></div></form></dialog>
             """
     }

@@ -96,6 +96,9 @@ struct ReaderFormat: Sendable {
         moment.map { String(self.zone.rfc3339($0).prefix(16)) } ?? ""
     }
 
+    /// `2026-12-18`, the value of a `date` input.
+    func date(_ moment: Timestamp) -> String { String(self.input(moment).prefix(10)) }
+
     /// `14:32`.
     func clock(_ moment: Timestamp) -> String { String(self.input(moment).suffix(5)) }
 

@@ -8,14 +8,13 @@ struct FlagsPage: PanelPage {
     let context: PanelContext
     private let found: FlagFilter
     private let pagination: Pagination
-    /// `nil` while usage cannot be read: the switches must work without it.
-    private let sparklines: FlagSparklines?
+    private let sparklines: FlagSparklines
 
     init(_ context: PanelContext) async {
         self.context = context
         self.found = FlagFilter(context)
         self.pagination = Pagination(context, total: self.found.keys.count)
-        self.sparklines = try? await FlagSparklines(
+        self.sparklines = await FlagSparklines(
             context,
             keys: Array(self.found.keys[self.pagination.range])
         )
@@ -134,7 +133,7 @@ struct FlagsPage: PanelPage {
             <th scope="row" class="what">\(words.anchor(flag.key))<small>\(flag.name)</small></th>\
             <td class="st">\(words.state(flag))<small>\(note)</small></td>\
             <td class="ro">\(HTML.bar(flag.rollout.share, class: flag.isOn ? "" : "off"))<span class="num">\(words.percent(flag.rollout))</span></td>\
-            <td class="who">\(whom)</td><td class="ev r">\(self.sparklines?.cell(flag.key) ?? "")</td>\
+            <td class="who">\(whom)</td><td class="ev r">\(self.sparklines.cell(flag.key))</td>\
             <td class="by">\(flag.labels.owner)</td><td class="ch r num">\(self.format.age(flag.updatedAt))</td>\
             <td class="sw r">\(self.flagSwitch(flag, needs))</td></tr>
             """

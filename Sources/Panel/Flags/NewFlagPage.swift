@@ -37,9 +37,7 @@ struct NewFlagPage: PanelPage {
             "Anybody who uses the app can read the key and the value.",
             "Quien use la app puede leer la clave y el valor."
         )
-        let end = String(
-            self.format.input(self.context.now.advanced(by: 90 * 86_400_000)).prefix(10)
-        )
+        let end = self.format.date(self.context.now.advanced(by: 90 * 86_400_000))
         let until: HTML =
             "<label data-if=\"temporary\">\(self.say("until", "hasta")) <input type=\"date\" name=\"until\" value=\"\(end)\"></label>"
         let next: HTML = """

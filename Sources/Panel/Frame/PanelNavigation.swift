@@ -7,7 +7,7 @@ internal import Service
 /// The side bar: sections, preferences, and the person who has signed in.
 struct PanelNavigation: PanelView {
     let context: PanelContext
-    private var hasUnhealthyNode = false
+    private var isClusterUnhealthy = false
 
     /// The key that opens a section after `G`.
     private static let keys: [PanelSection: String] = [
@@ -17,12 +17,12 @@ struct PanelNavigation: PanelView {
 
     init(_ context: PanelContext) { self.context = context }
 
-    /// Also asks for the health of the nodes.
+    /// Also asks for the cluster's health, to mark its entry while that is not good.
     init(asking context: PanelContext) async {
         self.context = context
         guard context.may(open: .cluster), let status = try? await context.ask(StatusRequest())
         else { return }
-        self.hasUnhealthyNode =
+        self.isClusterUnhealthy =
             ClusterHealth(status: status, language: context.format.language).level != .good
     }
 
@@ -63,7 +63,7 @@ struct PanelNavigation: PanelView {
             <li><a href="\(self.link(section))" data-go="\(Self.keys[section] ?? "")"\(if: isHere, " aria-current=\"page\"")>\
             \(icon: icon)<span>\(name)</span>\
             \(if: number > 0, "<span class=\"count\">\(self.format.whole(number))</span>")\
-            \(if: section == .cluster && self.hasUnhealthyNode, warning)</a></li>
+            \(if: section == .cluster && self.isClusterUnhealthy, warning)</a></li>
             """
     }
 
@@ -74,10 +74,7 @@ struct PanelNavigation: PanelView {
         case .releases:
             (store.releases(in: id, includeFinished: false)?.count ?? 0)
                 + (store.proposals(in: id, includeFinished: false)?.count ?? 0)
-        case .alerts:
-            store.alerts(of: id.organization, includeAcknowledged: false).count {
-                $0.environment == id
-            }
+        case .alerts: self.alerts(includeAcknowledged: false).count
         default: nil
         }
     }

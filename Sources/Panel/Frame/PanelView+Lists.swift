@@ -1,7 +1,7 @@
 internal import Flags
 internal import Markup
 
-/// Parts of the pages that list and edit the objects of an organization.
+/// Parts of the pages that show a list.
 extension PanelView {
     /// The tabs of a `form[data-filter]`, by value and label.
     func filterTabs(_ name: String, legend: String, _ tabs: [(String, HTML)]) -> HTML {

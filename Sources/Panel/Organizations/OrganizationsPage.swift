@@ -118,7 +118,7 @@ struct OrganizationsPage: PanelPage {
             \(environment.name.isEmpty ? id.environment : environment.name)</a><small>\(id.description)</small></th>
             <td class="r num" data-l="Flags">\(self.format.whole(self.flagCount(environment)))</td>
             <td class="r num" data-l="\(self.say("Approvals", "Aprobaciones"))">\(self.format.whole(environment.approvals ?? 0))</td>
-            <td class="clip any">\(FlagWords(context: self.context).some(environment.origins))</td>
+            <td class="clip any">\(self.flagWords.some(environment.origins))</td>
             <td class="r"><a class="button" href="\(PanelAddress(id, .organizations, ["environment"]).link)">\
             \(self.say("Edit", "Editar"))<span class="sr"> \(id.environment)</span></a></td></tr>
             """

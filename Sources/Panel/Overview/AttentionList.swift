@@ -5,8 +5,6 @@ internal import Markup
 
 /// The alerts, approvals, paused releases and expiring tokens that wait for a person.
 struct AttentionList: PanelView {
-    private static let expiryWarningMilliseconds = 14 * UsageResolution.day.milliseconds
-
     let context: PanelContext
     /// Not acknowledged.
     let alerts: [Alert]
@@ -16,9 +14,7 @@ struct AttentionList: PanelView {
     init(_ context: PanelContext) {
         let id = context.environment
         self.context = context
-        self.alerts = context.store.alerts(of: id.organization, includeAcknowledged: false).filter {
-            $0.environment == id
-        }
+        self.alerts = context.alerts(includeAcknowledged: false)
         self.releases = context.store.releases(in: id, includeFinished: false) ?? []
     }
 
@@ -56,7 +52,7 @@ struct AttentionList: PanelView {
                 $0.revokedAt == nil && ["", self.environment.environment].contains($0.environment)
             }
             .map { (id: $0.id, left: $0.expiresAt?.milliseconds(since: self.context.now) ?? 0) }
-            .filter { (1...Self.expiryWarningMilliseconds).contains($0.left) }
+            .filter { (1...TokenList.warningMilliseconds).contains($0.left) }
             .sorted { $0.left < $1.left }
     }
 

@@ -7,7 +7,7 @@ internal import OpenID
 internal import Service
 
 /// Adds members with one role.
-struct AddMembers: PanelAction {
+struct AddMembersAction: PanelAction {
     static let name = "add-members"
     static let right = AccessAction.manageAccess
     let context: PanelContext
@@ -69,7 +69,7 @@ struct AddMembers: PanelAction {
 }
 
 /// Saves the table of roles.
-struct ChangeRoles: PanelAction {
+struct ChangeRolesAction: PanelAction {
     static let name = "change-roles"
     static let right = AccessAction.manageAccess
     let context: PanelContext
@@ -114,7 +114,7 @@ struct ChangeRoles: PanelAction {
 }
 
 /// Removes a member, with their tokens and sessions.
-struct RemoveMember: PanelAction {
+struct RemoveMemberAction: PanelAction {
     static let name = "remove-member"
     static let right = AccessAction.manageAccess
     let context: PanelContext

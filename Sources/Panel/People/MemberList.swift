@@ -61,10 +61,10 @@ struct MemberList: PanelView {
             <tbody>\(shown.map(self.row))</tbody></table>
             """
         return """
-            <form id="member-roles" method="post" action="\(self.link(to: ChangeRoles.self))" data-edit>
+            <form id="member-roles" method="post" action="\(self.link(to: ChangeRolesAction.self))" data-edit>
             \(PanelForm.base(RoleCells(shown)))\(HTML.scrolling(self.say("Members", "Miembros"), table))
             \(pages.footer(csv: "members"))\(self.saveBar(needs: .manageAccess))</form>
-            <form id="remove-member" method="post" action="\(self.link(to: RemoveMember.self))"></form>
+            <form id="remove-member" method="post" action="\(self.link(to: RemoveMemberAction.self))"></form>
             """
     }
 

@@ -25,17 +25,17 @@ struct PeoplePage: PanelPage {
         let all = self.say("Also revoked and expired", "También revocados y vencidos")
         return """
             <div class="head"><h1>\(self.title)</h1>\
-            \(self.opener(add, dialog: AddMembers.name, needs: .manageAccess, class: "button go"))</div>
+            \(self.opener(add, dialog: AddMembersAction.name, needs: .manageAccess, class: "button go"))</div>
             <form class="filters" id="filters" role="search" aria-label="\(self.title)" data-filter>
             \(self.searchField(self.say("Search members and tokens", "Buscar miembros y tokens"), placeholder: self.say("Name or role", "Nombre o rol")))
             \(self.filter("tokens", any: self.say("Valid tokens", "Tokens vigentes"), [("all", all)]))\(self.filterButton)</form>
             <div id="members">\(self.members.html)</div>
             <section aria-labelledby="roles"><h2 id="roles">Roles</h2>\(RoleGuide(context: self.context).html)</section>
             <section aria-labelledby="tokens"><div class="head"><h2 id="tokens">Tokens</h2>\
-            \(self.opener(create, dialog: CreateToken.name, needs: .manageAccess))</div>
+            \(self.opener(create, dialog: CreateTokenAction.name, needs: .manageAccess))</div>
             \(self.tokens.html)</section>
-            \(AddMembers(context: self.context).html)
-            \(CreateToken(context: self.context).html(members: self.members.found))
+            \(AddMembersAction(context: self.context).html)
+            \(CreateTokenAction(context: self.context).html(members: self.members.found))
             """
     }
 

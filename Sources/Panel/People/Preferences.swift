@@ -33,10 +33,8 @@ struct Preferences: PanelView {
             "list=\"zones\" maxlength=\"\(PanelLimits.timeZoneBytesMax)\" placeholder=\"\(automatic.1)\""
         return """
             <form id="preferences" method="post" action="\(self.link(.settings))">
-            <label class="field">\(self.say("Language", "Idioma"))\
-            <select name="language">\(HTML.options(languages, chosen: visit[.language]))</select></label>
-            <label class="field">\(self.say("Theme", "Tema"))\
-            <select name="appearance">\(HTML.options(themes, chosen: visit.theme))</select></label>
+            \(HTML.choice(self.say("Language", "Idioma"), "language", languages, chosen: visit[.language]))
+            \(HTML.choice(self.say("Theme", "Tema"), "appearance", themes, chosen: visit.theme))
             \(HTML.field(self.say("Time zone", "Zona horaria"), "zone", rejected.isEmpty ? visit[.timeZone] : rejected, attributes, hint: hint))
             \(HTML.datalist("zones", Self.zones))\(if: !rejected.isEmpty, .notice(.bad, "\(problem)"))
             <button class="button go">\(self.say("Save in this browser", "Guardar en este navegador"))</button></form>

@@ -75,10 +75,12 @@ struct RoleGuide: PanelView {
 
     /// A labelled `select` with the name `role`.
     func field(_ roles: [Role], after others: [(String, String)] = []) -> HTML {
-        """
-        <label class="field">\(self.say("Role", "Rol"))<select name="role">\
-        \(HTML.options(others + roles.map { ($0.rawValue, $0.rawValue) }, chosen: ""))</select></label>
-        """
+        .choice(
+            self.say("Role", "Rol"),
+            "role",
+            others + roles.map { ($0.rawValue, $0.rawValue) },
+            chosen: ""
+        )
     }
 
     /// The role that a form names.

@@ -7,7 +7,7 @@ internal import Service
 internal import TimeZones
 
 /// Creates a token, and shows its secret once.
-struct CreateToken: PanelAction {
+struct CreateTokenAction: PanelAction {
     static let name = "create-token"
     static let right = AccessAction.manageAccess
     /// The lifetime that the form proposes.
@@ -19,9 +19,7 @@ struct CreateToken: PanelAction {
         let environments = self.store.environments(of: self.environment.organization).map {
             ($0.id.environment, $0.id.environment)
         }
-        let day = String(
-            self.format.input(self.context.now.advanced(by: Self.usualMilliseconds)).prefix(10)
-        )
+        let day = self.format.date(self.context.now.advanced(by: Self.usualMilliseconds))
         let owner = self.say(
             "The person who signs in with it. Leave it empty for a program.",
             "La persona que entra con él. Déjalo vacío para un programa."
@@ -32,8 +30,7 @@ struct CreateToken: PanelAction {
             \(HTML.field(self.say("Member", "Miembro"), "member", "", "maxlength=\"128\" list=\"member-names\"", hint: owner))
             \(HTML.datalist("member-names", members.lazy.map(\.name)))
             <div class="row">\(RoleGuide(context: self.context).field(RoleGuide.tokenRoles, after: [inherited]))
-            <label class="field">\(self.say("Environment", "Entorno"))<select name="environment">\
-            \(HTML.options([("", self.say("All", "Todos"))] + environments, chosen: ""))</select></label>
+            \(HTML.choice(self.say("Environment", "Entorno"), "environment", [("", self.say("All", "Todos"))] + environments, chosen: ""))
             \(HTML.field(self.say("Expires (empty: never)", "Vence (vacío: nunca)"), "expires", day, "type=\"date\""))</div>
             """
         return self.dialog(
@@ -127,7 +124,7 @@ struct CreateToken: PanelAction {
 }
 
 /// Revokes a token.
-struct RevokeToken: PanelAction {
+struct RevokeTokenAction: PanelAction {
     static let name = "revoke-token"
     static let right = AccessAction.manageAccess
     let context: PanelContext

@@ -5,7 +5,7 @@ internal import Markup
 /// The table of an organization's tokens.
 struct TokenList: PanelView {
     /// A token that expires sooner gets a warning.
-    private static let warningMilliseconds: Int64 = 14 * 86_400_000
+    static let warningMilliseconds: Int64 = 14 * 86_400_000
 
     let context: PanelContext
     private let found: [AccessToken]
@@ -82,7 +82,7 @@ struct TokenList: PanelView {
             <tr id="token:\(token.id)"><th scope="row">\(token.id)\
             <small>\(token.member.isEmpty ? self.say("Program", "Programa") : token.member)</small></th>
             \(each: zip(self.labels, cells), { "<td data-l=\"\($0.0)\">\($0.1)</td>" })
-            <td class="r">\(if: token.revokedAt == nil, self.button(revoke, RevokeToken.self, [("token", token.id)]))</td></tr>
+            <td class="r">\(if: token.revokedAt == nil, self.button(revoke, RevokeTokenAction.self, [("token", token.id)]))</td></tr>
             """
     }
 

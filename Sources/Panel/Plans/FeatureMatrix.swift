@@ -135,7 +135,7 @@ struct FeatureMatrix: PanelView {
         }
         return """
             <tr id="feature-\(key)"><th scope="row"><label class="scripted"><input type="checkbox" data-select="row" \
-            aria-label="\(self.say("Select", "Seleccionar")) \(key)"></label>\(FlagWords(context: self.context).anchor(stored.flag.key))</th>\(cells)</tr>
+            aria-label="\(self.say("Select", "Seleccionar")) \(key)"></label>\(self.flagWords.anchor(stored.flag.key))</th>\(cells)</tr>
             """
     }
 

@@ -14,7 +14,7 @@ struct ReachWords: PanelView {
         case .overridden(let override): self.name(override)
         case .nobody: self.say("off", "apagado")
         case .everybody: self.format.percent(1)
-        case .share(let rollout, _): FlagWords(context: self.context).percent(rollout)
+        case .share(let rollout, _): self.flagWords.percent(rollout)
         case .dependsOnUser: self.say("by rules", "según reglas")
         }
     }
@@ -29,7 +29,7 @@ struct ReachWords: PanelView {
         }
         return switch self.reach {
         case .overridden(let override) where override != self.own:
-            FlagWords(context: self.context).name(override.level).lowercased()
+            self.flagWords.name(override.level).lowercased()
         case .share(_, isRestricted: true): self.say("of the audience", "de la audiencia")
         default: ""
         }

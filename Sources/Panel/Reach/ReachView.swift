@@ -30,7 +30,7 @@ struct ReachView: PanelView {
             : self.format.percent(part.users, digits: part.users < 0.01 ? 2 : 0)
                 + self.say(" of users", " de los usuarios")
         let firms: HTML =
-            " \(self.say("in", "en")) <b>\(self.count(companies, ("company", "companies"), ("empresa", "empresas")))</b>"
+            " \(self.say("in", "en")) <b>\(self.companyCount(companies))</b>"
         return "\(self.say("about", "aprox.")) <b>\(who)</b>\(if: companies > 0, firms)"
     }
 

@@ -58,7 +58,7 @@ struct ReportLists: PanelView {
             let rollout =
                 self.store.flag(self.environment, release.flag)?.flag.rollout
                 ?? RolloutPercentage.none
-            let share = FlagWords(context: self.context).percent(rollout)
+            let share = self.flagWords.percent(rollout)
             let position = ReleaseWords(context: self.context).position(release)
             return """
                 <b>\(self.feature(release.flag))</b> \(release.state == .paused ? self.say("paused", "en pausa") : "") \

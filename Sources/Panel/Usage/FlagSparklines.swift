@@ -10,7 +10,7 @@ struct FlagSparklines: PanelView {
     private let evaluations: [FlagKey: [Timestamp: UInt64]]?
 
     /// The list stays usable when the usage cannot be read: its cells are dashes then.
-    init(_ context: PanelContext, keys: [FlagKey]) async throws {
+    init(_ context: PanelContext, keys: [FlagKey]) async {
         let window = UsageSpan.day.window(at: context.now)
         let used = keys.filter { context.store.totals(context.environment, $0) != nil }
         self.context = context
