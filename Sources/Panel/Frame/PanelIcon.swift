@@ -3,9 +3,9 @@ internal import Markup
 /// The icons of `icons.svg`.
 enum PanelIcon: String, CaseIterable {
     case home, flag, steps, split, chart, grid, nodes, page, search, menu, down, right, updown
-    case check, x, plus, minus, sun, moon, undo, play, pause, skip, stop, clock, person, people
+    case check, x, plus, sun, moon, undo, play, pause, skip, stop, clock, person, people
     case lock, copy, edit, up, fall, level, print, key, globe, bolt, drill, firm, sets, drop, log
-    case out, active, paused, good, warn, bad, grip, dots, release, draft, completed, archived
+    case out, active, paused, good, warn, bad, grip, release, draft, completed, archived
     case auto, info, mark
     case rolledBack = "rolled_back"
 
