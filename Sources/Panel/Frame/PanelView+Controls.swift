@@ -8,9 +8,16 @@ extension PanelView {
     /// Who has a right that the caller lacks; `nil` if the caller has it.
     func whoMay(_ right: AccessAction) -> String? {
         guard !self.context.may(right) else { return nil }
+        let (authority, question) = (self.context.caller.authority, self.context.question(right))
+        guard !authority.role(in: question.environment).permits(right) else {
+            return self.say(
+                "Your token is limited to one environment.",
+                "Tu token está limitado a un entorno."
+            )
+        }
         let role = right.leastRole.rawValue
         let needed = self.say("Requires the role \(role).", "Requiere el rol \(role).")
-        let names = self.store.members(who: self.context.question(right)).joined(separator: ", ")
+        let names = self.store.members(who: question).joined(separator: ", ")
         return names.isEmpty ? needed : needed + self.say(" Ask \(names).", " Pídeselo a \(names).")
     }
 
