@@ -144,9 +144,7 @@ struct FeatureMatrix: PanelView {
             context: self.context,
             flag: stored.flag,
             reach: FlagReach(stored, for: column.known, in: self.view, now: self.context.now),
-            own: stored.flag.targeting.overrides.first {
-                $0.level == self.level && $0.subject == column.id
-            }
+            own: stored.flag.override(at: self.level, subject: column.id)
         )
     }
 }

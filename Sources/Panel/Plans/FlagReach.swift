@@ -66,14 +66,11 @@ enum FlagReach: Equatable {
 
     /// The highest locked override that applies, or else the nearest.
     private static func override(of flag: Flag, for context: EvaluationContext) -> Override? {
-        let applying = flag.targeting.overrides.filter { override in
-            switch override.level {
-            case .platform, .organization: true
-            case .plan: override.subject == context.plan
-            case .company: override.subject == context.company
-            case .user: false
-            }
-        }
+        let places: [(OverrideLevel, String)] = [
+            (.platform, ""), (.organization, ""), (.plan, context.plan),
+            (.company, context.company),
+        ]
+        let applying = places.compactMap { flag.override(at: $0, subject: $1) }
         return applying.first(where: \.isLocked) ?? applying.last
     }
 
@@ -84,5 +81,19 @@ enum FlagReach: Equatable {
         } else {
             self != .nobody
         }
+    }
+}
+
+extension Flag {
+    /// The override of one subject, by binary search: a flag keeps its overrides sorted.
+    func override(at level: OverrideLevel, subject: String) -> Override? {
+        var rest = self.targeting.overrides[...]
+        while !rest.isEmpty {
+            let middle = rest.startIndex + rest.count / 2
+            let place = (rest[middle].level, rest[middle].subject)
+            if place == (level, subject) { return rest[middle] }
+            rest = place < (level, subject) ? rest[(middle + 1)...] : rest[..<middle]
+        }
+        return nil
     }
 }

@@ -54,7 +54,7 @@ struct GrantFeaturesAction: PanelAction {
         _ level: OverrideLevel,
         subject: String
     ) -> Command? {
-        let current = flag.targeting.overrides.first { $0.level == level && $0.subject == subject }
+        let current = flag.override(at: level, subject: subject)
         guard grant != .inherit else {
             return current == nil
                 ? nil : .removeOverride(self.environment, flag.key, level, subject: subject)
