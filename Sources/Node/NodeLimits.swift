@@ -91,9 +91,9 @@ enum NodeLimits {
     static let recordReadsMax = 256
     static let recordReadsPerOrganizationMax = 16
     static let recordReadRetryMilliseconds: UInt32 = 500
-    /// Reads for the charts of one organization that run at once: a reader stays free for others.
+    /// Reads for charts, and updates of open pages, that one organization runs at once: a reader
+    /// stays free for others.
     static let pageReadsPerOrganizationMax = max(1, Self.recordReaders - 1)
-    static let pageReadRetry = Duration.milliseconds(5)
     /// Lists of one organization that wait or are put together: each takes some milliseconds.
     static let answersPerOrganizationMax = 64
     /// How long a comparison of nodes may hold this node's recording.

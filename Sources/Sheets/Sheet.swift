@@ -25,6 +25,7 @@ package struct Sheet: Sendable {
         var reader = SheetRowReader(text, separator: separator, from: start)
         var headings: [Heading]?
         var rows: [SheetRow] = []
+        var omitted = 0
         while let row = try reader.next() {
             guard let found = headings else {
                 guard row.number <= SheetLimits.headerRowsMax else { break }
@@ -36,6 +37,14 @@ package struct Sheet: Sendable {
                 throw SheetProblem(
                     "the file has more than \(SheetLimits.rowsMax) rows: split it",
                     spanish: "el archivo tiene más de \(SheetLimits.rowsMax) filas: divídelo"
+                )
+            }
+            omitted += max(0, found.count - row.cells.count)
+            guard omitted <= SheetLimits.omittedCellsMax else {
+                throw SheetProblem(
+                    "the rows lack more than \(SheetLimits.omittedCellsMax) cells: remove unused columns",
+                    spanish:
+                        "a las filas les faltan más de \(SheetLimits.omittedCellsMax) celdas: quita las columnas sin uso"
                 )
             }
             rows.append(try Self.fitted(row, to: found))

@@ -105,4 +105,5 @@ def test_a_forbidden_button_says_who_may(tenant, reader):
     expect(eva.page.locator("#said")).to_have_text("Requires the role release_manager. Ask ana.")
     for action in ["emergency-rollback", "flag-edit"]:
         assert eva.page.request.post(f"{eva.root}/do/{action}", form={"key": "search", "rollout": "0"}).status == 403
+    expect(reader(tenant.name).open("audit?show=rejected").main.locator("table, .entries")).to_contain_text("eva")
     assert tenant.flag("search")["rollout_percentage"] == 100

@@ -253,7 +253,9 @@ import Testing
         let wide = "id" + String(repeating: ",x", count: SheetLimits.columnsMax)
         let long = "id\n" + String(repeating: "a", count: SheetLimits.cellBytesMax + 1)
         let many = "id\n" + String(repeating: "a\n", count: SheetLimits.rowsMax + 1)
-        for text in [wide, long, many] {
+        let sparse =
+            "id" + (1...250).map { ",c\($0)" }.joined() + String(repeating: "\na", count: 9_000)
+        for text in [wide, long, many, sparse] {
             #expect(throws: SheetProblem.self) { try self.sheet(text) }
         }
     }

@@ -53,10 +53,4 @@ extension ClientLoop {
             live.changes.yield()
         }
     }
-
-    func endPanelJob(of call: WebCall) {
-        guard let job = self.panelJobs.removeValue(forKey: ObjectIdentifier(call)) else { return }
-        job.task.cancel()
-        self.updateWatching()
-    }
 }

@@ -131,7 +131,8 @@ extension ClientLoop: GatewayService {
 
     func cancelled(_ call: WebCall) {
         self.stopFollowing(call)
-        self.endPanelJob(of: call)
+        // The job counts against its limits until its task has ended.
+        self.panelJobs[ObjectIdentifier(call)]?.task.cancel()
         self.abandon(call)
     }
 

@@ -32,7 +32,8 @@ final class ClientLoop: TransportService {
         let startedAt: NIODeadline
         let drills: DrillFaults?
         let drillReports: DrillFolder?
-        let pageReads = WaitingCalls(perOrganizationMax: NodeLimits.pageReadsPerOrganizationMax)
+        let pageReads = TenantTurns(atOnce: NodeLimits.pageReadsPerOrganizationMax)
+        let pageUpdates = TenantTurns(atOnce: NodeLimits.pageReadsPerOrganizationMax)
         /// Hands requests to the consensus loop.
         let ask: @Sendable ([ConsensusRequest]) -> Void
         let logger: Logger

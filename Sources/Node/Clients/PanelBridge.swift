@@ -53,20 +53,31 @@ struct PanelBridge: PanelBackend {
     }
 
     func authorize(_ call: MethodCall, by caller: Caller, in store: FlagStore) throws(Status) {
-        let (usage, format) = (self.surroundings.usage, store.cluster.format)
         do {
             try self.access.check(caller, makes: call, in: store)
         } catch {
-            usage.denied(
-                caller.counted(
-                    type(of: call.request).method.rawValue,
-                    of: call.namedOrganization,
-                    at: format
-                )
+            self.countDenied(
+                type(of: call.request).method,
+                of: call.namedOrganization,
+                to: caller,
+                in: store
             )
             throw error
         }
-        if let read = caller.read(by: call, at: format) { usage.read(read) }
+        if let read = caller.read(by: call, at: store.cluster.format) {
+            self.surroundings.usage.read(read)
+        }
+    }
+
+    func countDenied(
+        _ method: ClientMethod,
+        of organization: String,
+        to caller: Caller,
+        in store: FlagStore
+    ) {
+        self.surroundings.usage.denied(
+            caller.counted(method.rawValue, of: organization, at: store.cluster.format)
+        )
     }
 
     func call(
@@ -97,13 +108,14 @@ struct PanelBridge: PanelBackend {
         _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
     ) async throws(Status) -> Found {
         // Open pages all read after the same commit, so they wait for their turn instead of failing.
-        let turns = self.surroundings.pageReads
-        while !turns.begin(organization) {
-            try? await Task.sleep(for: NodeLimits.pageReadRetry)
-            guard !Task.isCancelled else { throw Status(code: .cancelled) }
-        }
-        defer { turns.end(organization) }
-        let found: Result<Found, Status> = await withCheckedContinuation { continuation in
+        try await self.surroundings.pageReads.take(of: organization) { await self.read(read) }.get()
+    }
+
+    private func read<Found: Sendable>(
+        _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
+    ) async -> Result<Found, Status> {
+        guard !Task.isCancelled else { return .failure(Status(code: .cancelled)) }
+        return await withCheckedContinuation { continuation in
             // Waits for no revision, so that pages are shown while the recording is stopped.
             let job = LedgerThread.Read(atLeast: .zero) { ledger in
                 let result = Result { () throws(Status) -> Found in
@@ -114,7 +126,13 @@ struct PanelBridge: PanelBackend {
             }
             if !self.surroundings.ledger.submit(.read(job)) { job.perform(nil) }
         }
-        return try found.get()
+    }
+
+    func inTurn<Found>(
+        of organization: String,
+        _ render: () async throws -> Found
+    ) async throws -> Found {
+        try await self.surroundings.pageUpdates.take(of: organization, render)
     }
 
     func drills(named name: String?) async -> [SavedDrill]? {
@@ -154,7 +172,8 @@ struct PanelBridge: PanelBackend {
     /// Sends the response; a stream gets it as the event `end`.
     func finish(with response: WebResponse) async {
         await self.onLoop { loop, web in
-            loop.endPanelJob(of: web)
+            loop.panelJobs[ObjectIdentifier(web)] = nil
+            loop.updateWatching()
             guard web.isWatching else { return web.respond(response) }
             let html = String(decoding: response.body, as: UTF8.self)
             web.send(

@@ -22,6 +22,14 @@ struct ChangeFlow: PanelView {
         } catch {
             step = ChangeOutcome(context: self.context).failure(error)
         }
+        if step.status == 403 {
+            self.context.backend.countDenied(
+                .write,
+                of: self.environment.organization,
+                to: self.context.caller,
+                in: self.store
+            )
+        }
         return PanelFrame(context: self.context).response(
             title: step.title,
             step.html(in: self.context),
@@ -68,7 +76,10 @@ struct ChangeFlow: PanelView {
     ) async -> ChangeStep {
         let outcome = ChangeOutcome(context: self.context)
         let commit = ChangeCommit(context: self.context, reason: form["_reason"])
-        let result = await commit.send(writes, together: change.isUnordered)
+        // A task of its own, so that a confirmed change is completed even if the browser leaves.
+        let result = await Task { [together = change.isUnordered] in
+            await commit.send(writes, together: together)
+        }.value
         if let failure = result.failure {
             return outcome.failure(failure, saved: result.count, of: writes.count)
         }

@@ -19,13 +19,10 @@ struct LivePage {
         for await _ in await backend.changes(of: address.environment.organization) {
             let start = ContinuousClock.now
             do {
-                let context = try await PanelContext(self.first.request, at: address, backend)
-                try backend.access.check(
-                    context.caller,
-                    makes: address.section.method(in: address.environment)
+                let (context, html) = try await backend.inTurn(
+                    of: address.environment.organization,
+                    self.render
                 )
-                let page = try await self.type.init(context)
-                let html = await PanelFrame(context: context).liveParts(of: page).text
                 let update = Value.document([
                     "revision": .string(context.format.revision(context.store.applied)),
                     "html": html.isSame(as: shown) ? .null : .string(html),
@@ -42,5 +39,17 @@ struct LivePage {
             )
         }
         return WebResponse(status: 503)
+    }
+
+    private func render() async throws -> (PanelContext, String) {
+        try Task.checkCancellation()
+        let (backend, address) = (self.first.backend, self.first.address)
+        let context = try await PanelContext(self.first.request, at: address, backend)
+        try backend.access.check(
+            context.caller,
+            makes: address.section.method(in: address.environment)
+        )
+        let page = try await self.type.init(context)
+        return (context, await PanelFrame(context: context).liveParts(of: page).text)
     }
 }

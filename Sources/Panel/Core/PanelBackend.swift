@@ -36,6 +36,20 @@ package protocol PanelBackend: SignInBackend {
     /// The latest drill reports, or the one with a name; `nil` if the node has no folder for them.
     func drills(named name: String?) async -> [SavedDrill]?
 
+    /// Counts a refusal for the audit log.
+    func countDenied(
+        _ method: ClientMethod,
+        of organization: String,
+        to caller: Caller,
+        in store: FlagStore
+    )
+
+    /// Updates a page in its turn, so that one organization's open pages cannot occupy the node.
+    func inTurn<Found>(
+        of organization: String,
+        _ render: () async throws -> Found
+    ) async throws -> Found
+
     /// Has an element after each change of an organization, and every few seconds.
     func changes(of organization: String) async -> AsyncStream<Void>
 
