@@ -19,7 +19,7 @@ struct InputError: Error {
 struct PanelFailure {
     let status: Status
     private let language: Language
-    /// Messages of the service layer are in English.
+    /// Other messages arrive in English and go through ``MessageCatalogue``.
     private let isTranslated: Bool
 
     init(_ error: any Error, language: Language) {
@@ -57,7 +57,7 @@ struct PanelFailure {
         let message = self.status.message
         return self.isTranslated
             ? "\(message)"
-            : "<span lang=\"en\">\(message.prefix(1).uppercased() + message.dropFirst())</span>"
+            : .message(message, in: self.language)
     }
 
     /// What stands in place of a page.
