@@ -269,7 +269,7 @@ let package = Package(
             name: "bandera",
             dependencies: [
                 "BanderaClient", "BanderaChecksum", "DrillRunner", "Drills", "LocalCluster",
-                "Markup", "Node",
+                "FlagStore", "Markup", "Node",
                 "BanderaReleases",
                 "Sheets", "BanderaTLS",
                 "TimeZones", "BanderaUsage", arguments, lifecycle, unixSignals, logging, yaml,
@@ -443,7 +443,7 @@ let package = Package(
             name: "PanelTests",
             dependencies: [
                 "BanderaClientProtocol", "FlagStore", "Flags", "Gateway", "Markup", "Panel",
-                "WireTestKit",
+                "BanderaTLS", "OpenID", "WebClient", "WireTestKit",
             ],
             swiftSettings: strict
         ),

@@ -55,14 +55,26 @@ extension FlagStore {
 
     /// Ends expired sign-ins; at a limit, also those that expire first.
     private mutating func makeRoom(for new: SignIn, at time: Timestamp) -> [Effect] {
-        let all = self.signIns.all(of: new.organization)
-        let valid = all.drop { $0.expiresAt <= time }
-        let own = valid.filter { $0.actor == new.actor }
-        var ended = Array(all[..<valid.startIndex])
-        if own.count >= self.limits.signInsPerActorMax {
-            ended += own.prefix(1)
-        } else if valid.count >= self.limits.signInsPerOrganizationMax {
-            ended += valid.prefix(1)
+        var ended: [SignIn] = []
+        var valid: (count: Int, first: SignIn?) = (0, nil)
+        var own = valid
+        for signIn in self.signIns.unsorted(of: new.organization) {
+            guard time < signIn.expiresAt else {
+                ended.append(signIn)
+                continue
+            }
+            valid.count += 1
+            if signIn.expires(before: valid.first) { valid.first = signIn }
+            guard signIn.actor == new.actor else { continue }
+            own.count += 1
+            if signIn.expires(before: own.first) { own.first = signIn }
+        }
+        // All nodes must produce the effects in the same order.
+        ended.sort { $0.expires(before: $1) }
+        if own.count >= self.limits.signInsPerActorMax, let first = own.first {
+            ended.append(first)
+        } else if valid.count >= self.limits.signInsPerOrganizationMax, let first = valid.first {
+            ended.append(first)
         }
         return self.end(ended)
     }

@@ -13,6 +13,8 @@ extension FlagStore {
         let before = self.tenants[id]?.organization
         try Self.checkBase(stamp, "organization \(id)", changedAt: before?.revision)
         var after = organization
+        // Release 591e845 stores a placeholder like any other URL.
+        if self.cluster.format >= FormatLevel.epochs { try after.resolveLogo(from: before) }
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
         if before == nil, self.tenants.count >= FlagsLimits.organizationsMax {

@@ -6,8 +6,10 @@ internal import WebClient
 package struct ProviderIdentity: Equatable, Sendable {
     /// The value of the configured claim, in ASCII.
     package let name: String
-    /// When the person last presented a credential to the provider.
-    package let authenticatedAt: Timestamp
+    /// When the person last presented a credential to the provider; `nil` if unknown.
+    package let authenticatedAt: Timestamp?
+    /// The fingerprint of the provider.
+    package let provider: String
 }
 
 /// An ID token, validated as in OpenID Connect Core 1.0, section 3.1.3.7.
@@ -78,7 +80,9 @@ struct IDToken {
         try require("email_verified", isVerified || !isEmail)
         return ProviderIdentity(
             name: isEmail ? name.lowercased() : name,
-            authenticatedAt: min(now, claims.moment("auth_time") ?? now)
+            authenticatedAt: claims.moment("auth_time").map { min(now, $0) }
+                ?? (settings.assumesRecentSignIn ? now : nil),
+            provider: settings.fingerprint
         )
     }
 }

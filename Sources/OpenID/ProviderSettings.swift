@@ -1,3 +1,5 @@
+internal import BanderaTLS
+internal import Flags
 package import WebClient
 
 /// The identity provider of one organization, as the node's configuration names it.
@@ -11,11 +13,18 @@ package struct ProviderSettings: Hashable, Sendable {
     package var claim = "email"
     /// A PEM file with the provider's certificate authority; `nil` uses the system's.
     package var authorityPath: String?
+    /// Whether an ID token without `auth_time` counts as a new authentication.
+    package var assumesRecentSignIn = false
 
     package init(organization: String, issuer: RemoteURL, clientID: String) {
         self.organization = organization
         self.issuer = issuer
         self.clientID = clientID
+    }
+
+    /// Binds a session to the issuer and the client ID.
+    package var fingerprint: String {
+        SignIn.providerPrefix + SHA256.hex(Array("\(self.issuer.text)\n\(self.clientID)".utf8))
     }
 }
 
@@ -23,5 +32,5 @@ package struct ProviderSettings: Hashable, Sendable {
 package struct OpenIDError: Error, Equatable {
     package let message: String
 
-    init(_ message: String) { self.message = message }
+    package init(_ message: String) { self.message = message }
 }

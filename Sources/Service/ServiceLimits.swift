@@ -7,6 +7,9 @@ package enum ServiceLimits {
     static let metricsPerAnswerMax = 500
     /// Flags that are evaluated for one call on the loop that serves it.
     static let evaluationsAtOnceMax = 200
+    /// New sessions and links of one actor, on one node, in one window.
+    package static let signInsPerWindowMax = 400
+    package static let signInWindowMilliseconds: Int64 = 10_000
     static let historyRowsMax = 1_000
     /// A node that has applied this many entries less than it should is reported as lagging: more
     /// than a busy cluster commits between two reports.

@@ -57,8 +57,10 @@ extension TenancyRequest: ServedRequest {
         let managesAccess = caller.authority.permits(.readAccess, organization: only ?? "")
         return TenancyResponse(
             revision: store.applied,
-            organizations: only.map { store.organization($0).map { [$0] } ?? [] }
-                ?? store.organizations.map(Self.withoutEmbeddedLogo),
+            organizations: only.map {
+                store.organization($0).map { [$0.withLogoPlaceholder] } ?? []
+            }
+                ?? store.organizations.map(\.withLogoPlaceholder),
             environments: store.environments(of: only),
             plans: store.plans(of: only),
             companies: page.elements,
@@ -66,13 +68,6 @@ extension TenancyRequest: ServedRequest {
             tokens: managesAccess ? store.tokens(of: only) : [],
             hasMoreCompanies: page.hasMore
         )
-    }
-
-    /// The logos of all organizations together could exceed the size limit of an answer.
-    private static func withoutEmbeddedLogo(_ organization: Organization) -> Organization {
-        var listed = organization
-        if EmbeddedLogo(url: listed.branding.logo) != nil { listed.branding.logo = "" }
-        return listed
     }
 
     /// One company more than an answer may have, if there are so many.

@@ -105,7 +105,7 @@ enum TargetTable {
             [
                 "BanderaChecksum", "BanderaClientProtocol", "BanderaReleases", "BanderaTLS",
                 "BanderaUsage", "BanderaWire", "Flags", "FlagStore", "Ledger", "PeerProtocol",
-                "Raft", "Replica",
+                "Raft", "Replica", "Synchronization",
             ]
         ),
         TargetRow(4, "CCurl", []),
@@ -173,6 +173,7 @@ enum TargetTable {
                 "ArgumentParser", "BanderaChecksum", "BanderaPatterns", "BanderaReleases",
                 "BanderaTLS", "BanderaUsage", "DrillRunner", "Drills", "LocalCluster", "Logging",
                 "Markup", "Node", "ServiceLifecycle", "Sheets", "TimeZones", "UnixSignals", "Yams",
+                "FlagStore",
             ])
         ),
         TargetRow(5, "bandera-sim", ["ArgumentParser", "Glibc", "Linearizability", "Simulation"]),

@@ -18,6 +18,13 @@ import Testing
         return ApplyWarnings.all(about: steps, from: current)
     }
 
+    @Test func aLogoThatTheClusterLacksIsReported() throws {
+        let text =
+            "organizations: [{id: acme, name: A, branding: {logo: 'https://uploaded-logo.invalid/1'}}]"
+        #expect(try Self.warnings(text).first?.contains("uploaded logo of acme") == true)
+        #expect(try Self.warnings(text, over: text).isEmpty)
+    }
+
     @Test("A file that changes the type of a flag says so before it does")
     func typeChanges() throws {
         let present = "flags: [{key: a}]"

@@ -84,6 +84,12 @@ def test_id_token_is_validated(provider, claims, status):
     assert ("bandera_session" in client.cookies) == (status == 200)
 
 
+def test_session_without_auth_time_is_not_recent(provider):
+    provider.claims = {"auth_time": None}
+    client, callback = authorize()
+    assert "after a new sign-in" in client.get(callback).text
+
+
 def test_signature_of_another_key_is_refused(provider):
     provider.claims, provider.signer = {}, jwk.ECKey.generate_key("P-256")
     client, callback = authorize()

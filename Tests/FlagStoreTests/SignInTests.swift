@@ -82,4 +82,13 @@ struct SignInTests {
         }
         #expect(refusals == [nil, .permissionDenied, .permissionDenied])
     }
+
+    @Test mutating func theHashDecidesBetweenEqualExpiryTimes() {
+        let time = self.log.time
+        for hash in ["b", "a", "c"] {
+            self.log.time = time
+            self.begin(hash)
+        }
+        #expect(self.hashes == ["b", "c"])
+    }
 }

@@ -35,4 +35,19 @@ struct SignInAccessTests {
         #expect(SignInSecret(secret.text)?.sha256 == secret.sha256)
         #expect(SignInSecret("0." + secret.sha256)?.sha256 != secret.sha256)
     }
+
+    @Test func theRateLimitIsPerActorAndSparesSignOuts() throws {
+        func change(_ actor: String) -> SignInChange {
+            let caller = Caller(actor: actor, authority: .platform)
+            return SignInChange(
+                begins: SignIn(SignInSecret(), of: caller, tokenHash: "", now: Self.start)
+            )
+        }
+        let (limit, ana) = (SignInRateLimit(), change("operator/ana"))
+        for _ in 0..<ServiceLimits.signInsPerWindowMax { try limit.admit(ana, now: Self.start) }
+        #expect(throws: (any Error).self) { try limit.admit(ana, now: Self.start) }
+        try limit.admit(SignInChange(ends: "a"), now: Self.start)
+        try limit.admit(change("operator/luis"), now: Self.start)
+        try limit.admit(ana, now: Self.start.advanced(by: ServiceLimits.signInWindowMilliseconds))
+    }
 }

@@ -15,8 +15,12 @@ struct SignInTable: Sendable {
 
     /// Those of one organization, in the order in which they expire.
     func all(of organization: String) -> [SignIn] {
-        (self.hashes[organization] ?? []).compactMap { self.byHash[$0] }
-            .sorted { ($0.expiresAt, $0.sha256) < ($1.expiresAt, $1.sha256) }
+        self.unsorted(of: organization).sorted { $0.expires(before: $1) }
+    }
+
+    /// Those of one organization, in an order that differs between nodes.
+    func unsorted(of organization: String) -> some Sequence<SignIn> {
+        (self.hashes[organization] ?? []).lazy.compactMap { self.byHash[$0] }
     }
 
     mutating func insert(_ signIn: SignIn) {
@@ -30,5 +34,12 @@ struct SignInTable: Sendable {
         if self.hashes[signIn.organization]?.isEmpty == true {
             self.hashes[signIn.organization] = nil
         }
+    }
+}
+
+extension SignIn {
+    /// A total order, so that all nodes end the same sign-ins; `nil` comes last.
+    func expires(before other: SignIn?) -> Bool {
+        other.map { (self.expiresAt, self.sha256) < ($0.expiresAt, $0.sha256) } ?? true
     }
 }

@@ -1,12 +1,14 @@
 /// A session of the panel, or a one-time link that opens one.
 ///
 /// It has no permissions of its own. It names the credential that the person presented: a token, a
-/// certificate, or neither for an identity provider. Nodes check that credential at each request.
+/// certificate, or an identity provider. Nodes check that credential at each request.
 package struct SignIn: Hashable, Sendable {
     /// What the history names as the token of a member who signed in through an identity provider.
     ///
     /// No token can have this id.
     package static let providerToken = "@sso"
+    /// Precedes the hash of an identity provider in `tokenHash`.
+    package static let providerPrefix = "sso-"
 
     /// SHA-256 of the secret in the cookie or link, in lower-case hexadecimal.
     package var sha256: String
@@ -14,13 +16,13 @@ package struct SignIn: Hashable, Sendable {
     package var organization: String
     /// The person, as the history names them.
     package var actor: String
-    /// SHA-256 of the token that was presented; empty without one.
+    /// SHA-256 of the token that was presented, or the provider's fingerprint; empty for a certificate.
     package var tokenHash: String
     /// The certificate that was presented.
     package var certificate: SignInCertificate?
     /// Whether it is a link that nobody has used yet.
     package var isLink: Bool
-    /// When the person presented the credential.
+    /// When the person presented the credential; zero if the provider did not say.
     package var authenticatedAt: Timestamp
     package var expiresAt: Timestamp
 
@@ -45,7 +47,7 @@ package struct SignIn: Hashable, Sendable {
     }
 
     /// Whether an identity provider authenticated the person.
-    package var isByProvider: Bool { self.tokenHash.isEmpty && self.certificate == nil }
+    package var isByProvider: Bool { self.tokenHash.hasPrefix(Self.providerPrefix) }
 }
 
 /// What nodes need to end a session together with an operator's certificate.

@@ -47,6 +47,7 @@ extension ClientLoop {
         let write = WriteRequest(command: .cluster(ClusterCommand(.signIn(change))))
         do throws(Status) {
             try write.checkFormat(self.store.cluster.format)
+            try self.surroundings.signInRate.admit(change, now: self.now)
             self.submitOwn(write, .signIn(call, proceed))
         } catch {
             call.refuse(error)

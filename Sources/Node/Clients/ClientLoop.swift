@@ -23,6 +23,7 @@ final class ClientLoop: TransportService {
         let access: AccessPolicy
         let web: NodeConfiguration.Web?
         let signIn: SignInSettings
+        let signInRate = SignInRateLimit()
         let certificates: NodeCertificates
         let ledger: LedgerThread
         let answers: AnswerThread

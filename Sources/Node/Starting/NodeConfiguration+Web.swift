@@ -25,7 +25,10 @@ extension NodeConfiguration.Web {
             self.url.map { RemoteURL($0)?.isOrigin == true } ?? true,
             "\"web.url\" must be an HTTPS URL without a path, such as https://flags.example.com"
         )
-        let names = ["organization", "issuer", "client_id", "client_secret_file", "claim", "ca"]
+        let names = [
+            "organization", "issuer", "client_id", "client_secret_file", "claim", "ca",
+            "assume_recent_sign_in",
+        ]
         for part in try web.parts("identity_providers", names) {
             let provider = try ProviderSettings(part, resolve: resolve)
             try NodeConfiguration.require(
@@ -49,6 +52,7 @@ extension ProviderSettings {
             clientID: try reader.text("client_id")
         )
         self.claim = try reader.text("claim", default: self.claim)
+        self.assumesRecentSignIn = try reader.bool("assume_recent_sign_in", default: false)
         self.authorityPath = try reader.textIfAny("ca").map(resolve)
         guard let path = try reader.textIfAny("client_secret_file").map(resolve) else { return }
         guard let contents = try? Data(contentsOf: URL(filePath: path)),

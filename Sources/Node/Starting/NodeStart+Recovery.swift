@@ -8,6 +8,7 @@ internal import Ledger
 internal import Logging
 internal import NIOCore
 internal import NIOPosix
+internal import OpenID
 internal import PeerProtocol
 internal import Raft
 internal import RaftStorage
@@ -263,7 +264,8 @@ extension NodeStart {
         do throws(TLSError) {
             return try AccessPolicy(
                 cluster: self.configuration.cluster,
-                tokens: self.configuration.tokens
+                tokens: self.configuration.tokens,
+                providers: self.configuration.web?.providers.mapValues(\.fingerprint) ?? [:]
             )
         } catch {
             throw NodeError(.configuration, "configuration: \(error.message)")

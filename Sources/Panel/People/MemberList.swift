@@ -32,7 +32,7 @@ struct MemberList: PanelView {
         where !session.isLink
             && context.backend.access.caller(of: session, in: store, now: now) != nil
         {
-            self.signedIn[session.actor] = session.authenticatedAt
+            self.signedIn[session.actor] = session.openedAt
         }
     }
 

@@ -53,7 +53,7 @@ struct SettingsPage: PanelPage {
             (self.say("Credential", "Credencial"), "\(self.credential(of: session))"),
             (
                 self.say("Signed in", "Inicio de la sesión"),
-                self.format.time(session.authenticatedAt)
+                self.format.time(session.openedAt)
             ),
             (
                 self.say("Session ends", "Fin de la sesión"),

@@ -50,9 +50,14 @@ struct ProviderSignIn {
         let next = ReturnAddress(
             Base64Address.decode(cookie[1]).map { String(decoding: $0, as: UTF8.self) }
         )
+        guard next != .renewal || identity.authenticatedAt != nil else {
+            let error = OpenIDError("the ID token has no auth_time; see assume_recent_sign_in")
+            self.backend.log(error, of: organization)
+            throw SignInProblem.providerFailed
+        }
         var response = try await self.route.open(next: next) { secret in
-            var session = SignIn(secret, of: caller, tokenHash: "", now: state.now)
-            session.authenticatedAt = identity.authenticatedAt
+            var session = SignIn(secret, of: caller, tokenHash: identity.provider, now: state.now)
+            session.authenticatedAt = identity.authenticatedAt ?? Timestamp(milliseconds: 0)
             return session
         }
         response.headers += [

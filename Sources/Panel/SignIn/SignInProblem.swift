@@ -5,11 +5,12 @@ enum SignInProblem: Error {
     case wrongToken, applicationToken, deadLink
     case noProvider, providerFailed, staleAttempt, declined
     case noMember(String)
-    case unavailable, upgrading, notSignedOut
+    case unavailable, upgrading, notSignedOut, tooFrequent
 
     var status: Int {
         switch self {
         case .noProvider: 404
+        case .tooFrequent: 429
         case .providerFailed: 502
         case .unavailable, .upgrading, .notSignedOut: 503
         default: 401
@@ -67,6 +68,11 @@ enum SignInProblem: Error {
             (
                 "The cluster did not answer. Signing in needs a majority of the nodes; try again.",
                 "El clúster no respondió. Para entrar se necesita la mayoría de los nodos; reintenta."
+            )
+        case .tooFrequent:
+            (
+                "Too many sign-ins. Try again in a few seconds.",
+                "Demasiados inicios de sesión. Reintenta en unos segundos."
             )
         case .upgrading:
             (

@@ -33,6 +33,8 @@ struct SignInRoute {
             return try await self.step(at: path, form)
         } catch let problem as SignInProblem {
             return await self.page().form(problem)
+        } catch let status as Status where status.code == .resourceExhausted {
+            return await self.page().form(.tooFrequent)
         } catch let status as Status {
             return await self.page().form(
                 status.detail?.reason == "FORMAT_LEVEL" ? .upgrading : .unavailable

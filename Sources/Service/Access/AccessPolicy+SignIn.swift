@@ -4,13 +4,16 @@ package import Flags
 extension AccessPolicy {
     /// The person behind a session or link, with their current permissions.
     ///
-    /// - Returns: `nil` if it has expired, or if its token, certificate or member is no longer valid.
+    /// - Returns: `nil` if it has expired, or if its credential, provider or member is no longer valid.
     package func caller(of signIn: SignIn, in store: FlagStore, now: Timestamp) -> Caller? {
         // One that was opened while the cluster's clock was ahead must not last until that time.
         guard now < signIn.expiresAt,
             signIn.authenticatedAt <= now.advanced(by: SignIn.linkMilliseconds)
         else { return nil }
-        if signIn.isByProvider { return Caller(providerMember: signIn.actor, in: store) }
+        if signIn.isByProvider {
+            guard self.providers[signIn.organization] == signIn.tokenHash else { return nil }
+            return Caller(providerMember: signIn.actor, in: store)
+        }
         if let certificate = signIn.certificate {
             let revocation = RevocationTable(store.cluster.revocations).revocation(
                 ofSerial: certificate.serial,

@@ -11,6 +11,8 @@ package struct AccessPolicy: Sendable {
     private let cluster: String
     /// Of the configuration file, by lower-case hexadecimal SHA-256.
     private let tokens: [String: Caller]
+    /// The fingerprints of the configured identity providers, by organization.
+    let providers: [String: String]
 
     /// A bearer token that is accepted in place of a certificate.
     package struct Token: Sendable, Equatable {
@@ -26,7 +28,12 @@ package struct AccessPolicy: Sendable {
     }
 
     /// - Throws: when a token stands for a name that is malformed or of another cluster.
-    package init(cluster: String, tokens: [Token]) throws(TLSError) {
+    package init(
+        cluster: String,
+        tokens: [Token],
+        providers: [String: String] = [:]
+    ) throws(TLSError) {
+        self.providers = providers
         self.cluster = cluster
         var callers: [String: Caller] = [:]
         for token in tokens {

@@ -54,6 +54,9 @@ extension SignIn {
         return session
     }
 
+    /// When the session began.
+    package var openedAt: Timestamp { self.expiresAt.advanced(by: -Self.sessionMilliseconds) }
+
     /// Until when the person may make sensitive changes.
     package var recentUntil: Timestamp {
         self.authenticatedAt.advanced(by: Self.recentMilliseconds)

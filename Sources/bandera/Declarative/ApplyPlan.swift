@@ -1,3 +1,4 @@
+internal import FlagStore
 internal import Flags
 
 /// The steps that apply a file to a cluster, dependencies first.
@@ -61,6 +62,9 @@ enum ApplyPlan {
         for var item in desired.organizations {
             let known = current.organizations[item.id]
             item.revision = known?.revision ?? .zero
+            // The cluster shows an uploaded logo as a placeholder.
+            let shown = item.withLogoPlaceholder
+            if shown.branding.logo == known?.branding.logo { item = shown }
             let command = Command.putOrganization(item)
             var step = self.step(
                 "organization",

@@ -1,3 +1,4 @@
+internal import FlagStore
 internal import Flags
 
 /// What the author of a file may not have meant, though it is valid.
@@ -6,6 +7,7 @@ enum ApplyWarnings {
     static func all(about steps: [ApplyStep], from current: CurrentState) -> [String] {
         steps.flatMap { step in
             self.typeChange(in: step) + step.commands.flatMap(ClauseWarnings.all)
+                + step.commands.compactMap { self.missingLogo(in: $0, from: current) }
         }
             + self.spellings(in: steps, from: current)
     }
@@ -28,6 +30,15 @@ enum ApplyWarnings {
     private static let released: [Flag.Field] = [
         .rollout, .plans, .roles, .companies, .regions, .weights,
     ]
+
+    /// An export contains only the placeholder of an uploaded logo.
+    private static func missingLogo(in command: Command, from current: CurrentState) -> String? {
+        guard case .putOrganization(let item) = command, item.hasLogoPlaceholder,
+            item.branding.logo != current.organizations[item.id]?.branding.logo
+        else { return nil }
+        return "the uploaded logo of \(item.id) is not in the file or in this cluster: "
+            + "remove branding.logo, and upload the image in the panel"
+    }
 
     /// Says that the values of a flag become those of another type.
     private static func typeChange(in step: ApplyStep) -> [String] {

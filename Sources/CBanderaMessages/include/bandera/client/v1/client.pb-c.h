@@ -569,7 +569,7 @@ struct  Bandera__V1__SignIn
    */
   ProtobufCBinaryData actor;
   /*
-   * The credential that was presented. Neither = an identity provider.
+   * The credential that was presented. sso-HASH = an identity provider.
    */
   ProtobufCBinaryData token_hash;
   Bandera__V1__SignInCertificate *certificate;
