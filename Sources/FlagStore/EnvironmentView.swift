@@ -14,6 +14,7 @@ package struct EnvironmentView: Sendable, EvaluationScope {
     init(_ state: FlagStore.EnvironmentState) {
         self.stored = state.flags
         self.keys = state.keys
+        self.unarchivedCount = state.unarchivedCount
         self.segmentKeys = state.segmentKeys
         self.storedSegments = state.segments
     }
@@ -22,7 +23,7 @@ package struct EnvironmentView: Sendable, EvaluationScope {
     package var flagCount: Int { self.stored.count }
 
     /// How many flags are not archived.
-    package var unarchivedCount: Int { self.stored.values.count { !$0.compiled.flag.isArchived } }
+    package let unarchivedCount: Int
 
     /// All flags, archived ones too, in no order: quicker than `flags` for a search.
     package var unsortedFlags: some Sequence<FlagStore.StoredFlag> { self.stored.values }

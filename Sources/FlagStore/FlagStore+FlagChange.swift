@@ -53,7 +53,10 @@ extension FlagStore {
             self.tenants[organization]?.servingCount += isServing ? 1 : -1
         }
         let (wasThere, isThere) = (before?.isArchived == false, !after.isArchived)
-        if wasThere != isThere { self.tenants[organization]?.flagCount += isThere ? 1 : -1 }
+        if wasThere != isThere {
+            self.tenants[organization]?.flagCount += isThere ? 1 : -1
+            self.states[environment]?.unarchivedCount += isThere ? 1 : -1
+        }
     }
 }
 

@@ -30,6 +30,8 @@ package struct FlagStore: Sendable {
         var flags: TreeDictionary<FlagKey, StoredFlag> = [:]
         /// The keys of all flags, archived ones too: whoever lists a part need not sort all.
         var keys = SortedChunks<FlagKey>()
+        /// Flags that are not archived.
+        var unarchivedCount = 0
         private(set) var segments: TreeDictionary<String, StoredSegment> = [:]
         private(set) var segmentKeys = SortedChunks<String>()
         /// Of flags that were ever used.

@@ -156,6 +156,10 @@ def test_selected_flags_change_together_and_rows_stay_in_place(tenant, reader):
     ana.press("Apply")
     ana.confirm()
     expect(ana.main.locator("td.ro")).to_have_text(["100 %", "12.5 %", "12.5 %"])
+    ana.main.get_by_label("Select c", exact=True).check()
+    ana.press("Archive")
+    ana.confirm()
+    expect(ana.page.locator("[data-go=f] .count")).to_have_text("2")
 
 
 def test_a_segment_and_an_override_show_in_the_playground(tenant, reader):

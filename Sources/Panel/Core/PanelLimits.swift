@@ -63,5 +63,5 @@ enum PanelLimits {
     static let writeAttemptsMax = 100
 
     /// After an update, a live page rests this many times as long as the update took.
-    static let liveRestFactor = 3
+    static let liveRestFactor = 2
 }

@@ -22,14 +22,15 @@ struct FlagFilter {
         var found: [(revision: UInt64, key: FlagKey)] = []
         for stored in view.unsortedFlags {
             let flag = stored.flag
-            self.plans.formUnion(flag.audience.plans)
-            self.regions.formUnion(flag.audience.regions)
-            if !flag.labels.owner.isEmpty { self.owners.insert(flag.labels.owner) }
-            guard Self.admits(flag.audience.plans, plan),
-                Self.admits(flag.audience.regions, region),
-                owner.isEmpty || flag.labels.owner == owner,
+            let (audience, labels) = (flag.audience, flag.labels)
+            self.plans.formUnion(audience.plans)
+            self.regions.formUnion(audience.regions)
+            if !labels.owner.isEmpty { self.owners.insert(labels.owner) }
+            guard Self.admits(audience.plans, plan),
+                Self.admits(audience.regions, region),
+                owner.isEmpty || labels.owner == owner,
                 search.matches(
-                    [flag.key.rawValue, flag.name, flag.labels.owner] + flag.labels.tags
+                    [flag.key.rawValue, flag.name, labels.owner] + labels.tags
                 )
             else { continue }
             let state = flag.isArchived ? Self.archived : flag.status.rawValue
