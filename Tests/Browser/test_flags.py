@@ -228,3 +228,30 @@ def test_without_javascript(tenant, reader):
     ana.press("Review and save")
     ana.confirm()
     assert tenant.flag("search")["rollout_percentage"] == 20
+
+
+def test_estimates_follow_prerequisites_and_plans_with_any_token(tenant, reader):
+    tenant.operator.change("PUT", f"{tenant.path}/plans/PRO", {})
+    tenant.operator.change("PUT", f"{tenant.path}/companies/globex", {"plan": "PRO"})
+    tenant.create_flag("base", target_roles=["ADMIN"])
+    tenant.create_flag(
+        "search", rollout_percentage=0, prerequisites=[{"flag": "base", "variations": ["on"]}],
+        overrides=[{"level": "plan", "subject": "PRO", "variation": "on"}],
+    )
+    ana = reader(tenant.name, tenant.client("release_manager").token).open("flags/search")
+    ana.main.get_by_role("switch").click()
+    expect(ana.review).to_contain_text("Will lose it: about 50 % of users.")
+    expect(ana.review).not_to_contain_text("globex")
+
+
+def test_numbers_are_never_changed_silently(tenant, reader):
+    tenant.create_flag("search")
+    ana = reader(tenant.name).open("flags/search/edit")
+    ana.main.get_by_role("button", name="Rule", exact=True).click()
+    ana.main.get_by_label("Operator").select_option("number_greater")
+    ana.main.locator(".clauses .chips input").fill("1,500")
+    ana.page.keyboard.press("Enter")
+    expect(ana.main.locator("#effect")).to_contain_text("“1,500” is not a number")
+    for kind, on, off in [("number", "9007199254740993", "0"), ("json", "[9007199254740993]", "[]")]:
+        form = {"key": "big", "type": kind, "on": on, "off": off}
+        assert ana.page.request.post(f"{ana.root}/do/flag-create", form=form).status == 400

@@ -85,7 +85,7 @@ def test_a_rolled_back_flag_is_restored(tenant, reader):
     ana.main.get_by_label("Type the key").fill("serch")
     ana.main.get_by_label("Reason").fill("typo")
     ana.press("Turn off everywhere now")
-    expect(ana.review).to_contain_text("There is no flag “serch”")
+    expect(ana.review).to_contain_text("Did you mean search?")
     ana.press("Back")
     ana.main.get_by_label("Type the key").fill("search")
     ana.press("Turn off everywhere now")
@@ -107,3 +107,32 @@ def test_a_forbidden_button_says_who_may(tenant, reader):
         assert eva.page.request.post(f"{eva.root}/do/{action}", form={"key": "search", "rollout": "0"}).status == 403
     expect(reader(tenant.name).open("audit?show=rejected").main.locator("table, .entries")).to_contain_text("eva")
     assert tenant.flag("search")["rollout_percentage"] == 100
+
+
+def test_a_release_by_region_begins_in_one_region(tenant, reader):
+    tenant.create_flag("search", rollout_percentage=10, target_regions=["AR", "CO", "MX"])
+    ana = reader(tenant.name).open("releases/new?flag=search")
+    ana.main.get_by_label("By region").check()
+    ana.main.get_by_label("Regions, in order").fill("CO, MX")
+    for button, regions in [("Review and start", ["CO"]), ("Advance", ["CO", "MX"])]:
+        ana.press(button)
+        ana.confirm()
+        assert tenant.flag("search")["target_regions"] == regions
+
+
+def test_turning_a_flag_off_warns_of_its_release(reader):
+    ana = reader().open("flags/new_search")
+    ana.main.get_by_role("switch").click()
+    expect(ana.review).to_contain_text("The release of new_search will be paused")
+
+
+def test_a_stalled_rollback_says_so_and_can_be_repeated(tenant, reader):
+    tenant.create_flag("search")
+    ana = reader(tenant.name).open("emergency")
+    ana.page.evaluate("() => { const real = fetch; window.fetch = () => new Promise(() => { window.fetch = real }) }")
+    ana.main.get_by_label("Type the key").fill("search")
+    ana.main.get_by_label("Reason").fill("down")
+    ana.press("Turn off everywhere now")
+    expect(ana.page.locator("#said")).to_contain_text("Not confirmed yet")
+    ana.press("Turn off everywhere now")
+    expect(ana.main).to_contain_text("Confirmed everywhere")

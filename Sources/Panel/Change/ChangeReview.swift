@@ -74,6 +74,7 @@ struct ChangeReview: PanelView {
                 <div data-effect>\(self.difference)
                 \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")
                 \(ReachView(context: self.context).effect(of: self.run))\(self.sentences)
+                \(each: FlagCautions(context: self.context, run: self.run).all, { .notice(.warn, "\($0)") })
                 \(each: self.run.warnings, { .notice(.warn, .message($0, in: self.format.language)) })</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
                 \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))

@@ -40,7 +40,14 @@ struct DifferenceView: PanelView {
             if name == "branding" || name == "quotas" { return self.rows(was, now) }
             let (removed, added) = words.difference(name, was, now)
             return removed.isEmpty && added.isEmpty
-                ? [] : [Row(label: words.label(name), removed: removed, added: added)]
+                ? []
+                : [
+                    Row(
+                        label: words.label(name),
+                        removed: before == .null ? [] : removed,
+                        added: after == .null ? [] : added
+                    )
+                ]
         }
     }
 

@@ -1,4 +1,6 @@
 internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Sheets
@@ -49,6 +51,7 @@ struct ImportCompaniesAction: PanelAction {
             into: self.environment.organization,
             of: self.store
         )
+        try self.checkQuota(adding: found.items.count { $0.before == nil })
         let preview = ImportPreview(context: self.context, found: found, decimalSign: sign)
         let companies = self.companyCount(found.items.count)
         return PanelChange(
@@ -61,6 +64,21 @@ struct ImportCompaniesAction: PanelAction {
             destination: { _ in self.link(.companies) },
             result: preview.totals,
             isUnordered: true
+        )
+    }
+
+    /// The dry run would refuse it too, but with the count of the row at which it stops.
+    private func checkQuota(adding new: Int) throws {
+        let quota = Int(self.context.organization?.quotas.companies ?? 0)
+        let room = max(0, quota - self.store.overview(of: self.environment.organization).companies)
+        guard quota > 0, new > room else { return }
+        let (added, left) = (self.companyCount(new), self.format.whole(room))
+        throw InputError(
+            self.say(
+                "The file adds \(added), but the quota has room for \(left).",
+                "El archivo agrega \(added), pero la cuota solo admite \(left) más."
+            ),
+            code: .resourceExhausted
         )
     }
 }

@@ -43,7 +43,7 @@ struct FlagEditAction: PanelAction {
             let value =
                 isText
                 ? .string(ValueText.string(row["value"]))
-                : try JSONReader.value(Array(row["value"].utf8))
+                : try ValueText.json(row["value"])
             return Variation(name: row.exact("variation"), value: value)
         }
     }

@@ -77,7 +77,10 @@ struct FlagFields: PanelView {
             "\(HTML.field(self.label("name"), "variation", name, "required"))\(HTML.field(self.say("Value", "Valor"), "value", value, "class=\"code\""))"
         }
         return """
-            \(list)<p class="any">\(self.say("Save a new variation before you serve it.", "Guarda una variación nueva antes de usarla."))</p>
+            \(list)<p class="any">\(self.say(
+                "Save a new variation before you serve it. A variation that is served cannot be renamed or removed.",
+                "Guarda una variación nueva antes de usarla. Una variación en uso no se puede renombrar ni quitar."
+            ))</p>
             \(self.variation(self.label("off_variation"), "off_variation", self.flag.offVariation))
             """
     }

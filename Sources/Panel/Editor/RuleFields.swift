@@ -104,6 +104,11 @@ struct RuleFields: PanelView {
             clause.values =
                 Self.takesTexts(clause) && !form.has("typed")
                 ? form.texts("values").map(Value.string) : form.lines("values").map(ValueText.value)
+            if comparison.rawValue.hasPrefix("number_"),
+                case .string(let text) = clause.values.first(where: { $0.kind == .string })
+            {
+                throw self.notANumber(text)
+            }
             guard !clause.values.isEmpty else {
                 let sentence = self.flagWords.clause(clause)
                 throw InputError(

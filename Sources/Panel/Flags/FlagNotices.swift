@@ -14,9 +14,10 @@ struct FlagNotices: PanelView {
         let isProposed = proposals.contains {
             $0.subject == self.flag.key.rawValue && $0.segment == nil && $0.setting == nil
         }
+        let isPaused = self.store.hasPausedRelease(self.flag, in: self.environment)
         let owned = self.tell(
-            "<p>A <a href=\"\(releases)\">release</a> controls the percentage and the audience. Abort it to change them by hand.</p>",
-            "<p>Un <a href=\"\(releases)\">lanzamiento</a> controla el porcentaje y la audiencia. Abórtalo para cambiarlos a mano.</p>"
+            "<p>A <a href=\"\(releases)\">\(if: isPaused, "paused ")release</a> controls the percentage and the audience. Abort it to change them by hand.</p>",
+            "<p>Un <a href=\"\(releases)\">lanzamiento\(if: isPaused, " en pausa")</a> controla el porcentaje y la audiencia. Abórtalo para cambiarlos a mano.</p>"
         )
         let proposed = self.tell(
             "<p>A change of this flag <a href=\"\(releases)\">waits for approval</a>.</p>",

@@ -59,11 +59,20 @@ struct FlagPage: PanelPage {
         let isServed =
             flag.isOn && self.context.now >= flag.start ?? self.context.now
             && flag.end.map { self.context.now < $0 } ?? true
-        var sentence: HTML =
-            "\(FlagSteps(context: self.context, flag: flag.definition).summary(.schedule)). "
+        let steps = FlagSteps(context: self.context, flag: flag.definition)
+        var sentence: HTML = "\(steps.summary(.schedule)). "
         sentence =
             "\(sentence)\(self.say("Everybody gets", "Todos reciben")) <b>\(flag.offVariation)</b>."
         if isServed {
+            let others = [.prerequisites, .overrides, .targets, .rules].filter {
+                !steps.lines($0, namesMax: 1).isEmpty
+            }
+            let whom =
+                whom
+                + (others.isEmpty
+                    ? ""
+                    : self.say(", after ", ", después de ")
+                        + others.map(steps.name).joined(separator: ", ").lowercased())
             sentence = self.tell(
                 "On for <b>\(share)</b> of \(whom): \(estimate).",
                 "Encendido para el <b>\(share)</b> de \(whom): \(estimate)."

@@ -95,7 +95,7 @@ struct FlagCreateAction: PanelAction {
         }
         if form["type"] != "boolean" {
             definition.variations = try ["on", "off"].map {
-                Variation(name: $0, value: try self.value(form[$0], type: form["type"]))
+                Variation(name: $0, value: try self.value(form.exact($0), type: form["type"]))
             }
         }
         return PanelChange(
@@ -112,17 +112,12 @@ struct FlagCreateAction: PanelAction {
     }
 
     private func value(_ text: String, type: String) throws -> Value {
-        let value = ValueText.value(text)
+        let value = type == "json" ? try ValueText.json(text) : ValueText.value(text)
         switch (type, value) {
         case ("string", _): return .string(text)
         case ("number", .number), ("json", .object), ("json", .array): return value
         case ("number", _):
-            throw InputError(
-                self.say(
-                    "“\(text)” is not a number such as 12 or 0.5.",
-                    "«\(text)» no es un número como 12 o 0.5."
-                )
-            )
+            throw self.notANumber(text)
         default:
             throw InputError(
                 self.say(

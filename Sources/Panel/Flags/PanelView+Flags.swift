@@ -11,11 +11,18 @@ extension PanelView {
     /// The flag with a key, archived or not.
     func flag(named key: String) throws -> Flag {
         guard let flag = self.store.flag(self.environment, FlagKey(key))?.flag else {
+            var nearest = NearestName(to: key)
+            for stored in self.store.flags(in: self.environment) ?? [] {
+                nearest.consider(stored.flag.key.rawValue)
+            }
+            let hint =
+                nearest.found.map { self.say(" Did you mean \($0)?", " ¿Quisiste decir \($0)?") }
+                ?? ""
             throw InputError(
                 self.say(
                     "There is no flag “\(key)” in \(self.environment).",
                     "No existe el flag «\(key)» en \(self.environment)."
-                ),
+                ) + hint,
                 code: .notFound
             )
         }
@@ -93,6 +100,15 @@ extension PanelView {
     /// The keys of the flags that changed last, as the suggestions `flag-keys`.
     var flagSuggestions: HTML {
         .datalist("flag-keys", FlagFilter(self.context).keys.lazy.map(\.rawValue))
+    }
+
+    func notANumber(_ text: String) -> InputError {
+        InputError(
+            self.say(
+                "“\(text)” is not a number such as 1500 or 0.5, of up to 15 digits.",
+                "«\(text)» no es un número como 1500 o 0.5, de hasta 15 dígitos."
+            )
+        )
     }
 
     /// Reads a percentage: `25`, `12,5 %`.

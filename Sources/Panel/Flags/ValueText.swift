@@ -2,9 +2,11 @@ internal import Flags
 
 /// Values as people type them on one line: `MX`, `5`, `true`, and `"5"` for a text that looks like JSON.
 enum ValueText {
-    static func value(_ text: String) -> Value {
-        (try? JSONReader.value(Array(text.utf8))) ?? .string(text)
-    }
+    /// A number that would lose digits, such as a long ID, stays a text.
+    static func value(_ text: String) -> Value { (try? self.json(text)) ?? .string(text) }
+
+    /// Reads JSON, and refuses numbers that would lose digits.
+    static func json(_ text: String) throws -> Value { try JSONReader.typed(Array(text.utf8)) }
 
     /// The text that `value` reads back.
     static func text(_ value: Value) -> String {

@@ -13,10 +13,14 @@ struct PanelDialogs: PanelView {
             "Your session has ended. Sign in again in another tab to keep your input.",
             "Tu sesión terminó. Vuelve a entrar en otra pestaña para conservar tus datos."
         )
+        let slow = self.say(
+            "Not confirmed yet: waiting for the node to answer.",
+            "Aún sin confirmar: esperando la respuesta del nodo."
+        )
         let tooLarge = self.say("The form is larger than 3 MB.", "El formulario supera los 3 MB.")
         return """
             <div class="said" role="status" id="said" data-unanswered="\(unanswered)" \
-            data-signed-out="\(signedOut)" data-too-large="\(tooLarge)"></div>
+            data-signed-out="\(signedOut)" data-slow="\(slow)" data-too-large="\(tooLarge)"></div>
             <dialog id="review" class="broad" aria-labelledby="review-title"></dialog>
             \(self.palette)
             \(self.keys)

@@ -19,7 +19,7 @@ struct AddMembersAction: PanelAction {
         let fields: HTML = """
             <label class="field">\(self.say("Names or email addresses", "Nombres o correos"))\
             <textarea name="names" rows="3" required placeholder="camila@acme.example"></textarea>\
-            <small>\(self.say("One per line: letters without accents, digits and . _ - @", "Uno por línea: letras sin acentos, dígitos y . _ - @"))</small></label>
+            <small>\(self.say("Up to \(PanelLimits.differencesMax), one per line: letters without accents, digits and . _ - @", "Hasta \(PanelLimits.differencesMax), uno por línea: letras sin acentos, dígitos y . _ - @"))</small></label>
             \(RoleGuide(context: self.context).field(RoleGuide.memberRoles))
             """
         return self.dialog(Self.name, title: self.title, Self.self, fields)
@@ -34,7 +34,11 @@ struct AddMembersAction: PanelAction {
                 self.say("Enter 1 to \(limit) names.", "Escribe de 1 a \(limit) nombres.")
             )
         }
-        if let name = names.first(where: { self.store.member($0, of: organization) != nil }) {
+        // A twin in another letter case would be overlooked when the person leaves.
+        let folded = Set(names.map { $0.lowercased() })
+        if let name = self.store.members(of: organization).map(\.name).first(where: {
+            folded.contains($0.lowercased())
+        }) {
             throw InputError(
                 self.say(
                     "\(name) is already a member. Change the role in the table.",

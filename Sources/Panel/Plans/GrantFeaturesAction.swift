@@ -71,6 +71,17 @@ struct GrantFeaturesAction: PanelAction {
     private func effect(on plans: Set<String>) -> String {
         let counts = self.companiesByPlan
         let companies = self.companyCount(plans.reduce(0) { $0 + counts[$1, default: 0] })
+        let others = self.flagWords.some(
+            self.store.plans(of: self.environment.organization).map(\.id).filter {
+                !plans.contains($0)
+            }
+        )
         return self.say("This applies to \(companies).", "Se aplica a \(companies).")
+            + (others.isEmpty
+                ? ""
+                : self.say(
+                    " Plans that do not change: \(others).",
+                    " Planes que no cambian: \(others)."
+                ))
     }
 }

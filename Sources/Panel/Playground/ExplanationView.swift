@@ -104,7 +104,15 @@ struct ExplanationView: PanelView {
             <p><b>\(step.place.map(names.name) ?? self.say("Split", "Reparto"))</b>\(step.outcome)</p></li>
             """
         }
-        let changes = steps.reversed().map(\.alternative).filter { !$0.isEmpty }
+        var changes = steps.reversed().map(\.alternative).filter { !$0.isEmpty }
+        if flag.release != nil {
+            changes.append(
+                self.say(
+                    "A release controls the percentage and the audience. This answer does not include its next steps.",
+                    "Un lanzamiento controla el porcentaje y la audiencia. Esta respuesta no incluye sus próximos pasos."
+                )
+            )
+        }
         return """
             <div class="why answer">\(self.verdict)<p class="any">\(self.flagWords.anchor(flag.key)) · \
             <code>\(evaluation.value?.json ?? evaluation.errorCode?.rawValue ?? "")</code> · <code>\(evaluation.reason.rawValue)</code></p></div>

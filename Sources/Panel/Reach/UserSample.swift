@@ -22,6 +22,7 @@ struct UserSample {
 
     private static let size = 2_000
     private static let companiesMax = 500
+    private static let flagsMax = 100
     /// Flags with costly rules are evaluated for fewer users.
     private static let timeMax = Duration.milliseconds(50)
 
@@ -30,13 +31,16 @@ struct UserSample {
 
     init(_ context: PanelContext, for flags: [Flag]) {
         self.context = context
-        let organization = context.environment.organization
-        let companies =
-            context.may(.readTenancy)
-            ? context.store.companies(of: organization, after: "", limit: Self.companiesMax) : []
+        // They come in the order of a hash table, which is as good as random.
+        var companies: [Company] = []
+        context.store.visitCompanies(of: context.environment.organization) {
+            if companies.count < Self.companiesMax { companies.append($0) }
+        }
+        let flags = Self.withPrerequisites(flags, in: context)
         // The empty text stands for all values that no flag names.
-        let named = { (list: KeyPath<Audience, [String]>) in
-            Set(flags.flatMap { $0.audience[keyPath: list] } + [""]).sorted()
+        let named = { (attribute: String, list: KeyPath<Audience, [String]>) in
+            Set(flags.flatMap { $0.audience[keyPath: list] + $0.values(of: attribute) } + [""])
+                .sorted()
         }
         var kinds = companies.map {
             EvaluationContext(
@@ -48,18 +52,28 @@ struct UserSample {
             )
         }
         if kinds.isEmpty {
-            let regions = named(\.regions).prefix(20)
-            kinds = named(\.plans).prefix(20).flatMap { plan in
+            let regions = named("region", \.regions).prefix(20)
+            kinds = named("plan", \.plans).prefix(20).flatMap { plan in
                 regions.map { EvaluationContext(targetingKey: "", plan: plan, region: $0) }
             }
         }
-        let roles = named(\.roles)
+        let roles = named("role", \.roles)
         self.users = (0..<Self.size).map { index in
             var user = kinds[index % kinds.count]
             user.targetingKey = "user-\(index + 1)"
             user.role = roles[(index / kinds.count + index % kinds.count) % roles.count]
             return user
         }
+    }
+
+    private static func withPrerequisites(_ flags: [Flag], in context: PanelContext) -> [Flag] {
+        var (all, seen, next) = (flags, Set(flags.map(\.key)), 0)
+        while next < all.count, all.count < Self.flagsMax {
+            all += all[next].targeting.prerequisites.filter { seen.insert($0.flag).inserted }
+                .compactMap { context.store.flag(context.environment, $0.flag)?.flag }
+            next += 1
+        }
+        return all
     }
 
     /// What a flag gives the users, from the first on, as far as the time allows.
@@ -110,6 +124,14 @@ struct UserSample {
 }
 
 extension Flag {
+    /// The values of an attribute that its rules and overrides name.
+    fileprivate func values(of attribute: String) -> [String] {
+        self.targeting.rules.flatMap(\.clauses).filter { $0.attribute == attribute }.flatMap(
+            RuleFields.lines
+        )
+            + self.targeting.overrides.filter { $0.level.rawValue == attribute }.map(\.subject)
+    }
+
     /// Whether an evaluation gives the feature.
     func isServed(by evaluation: Evaluation) -> Bool {
         evaluation.variation.map { $0 != self.offVariation } ?? false

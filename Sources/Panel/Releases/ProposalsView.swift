@@ -49,12 +49,7 @@ struct ProposalsView: PanelView {
     func difference(_ proposal: Proposal) -> HTML {
         let (view, id) = (DifferenceView(context: self.context), self.environment)
         let text: String
-        if proposal.state == .outdated {
-            text = self.say(
-                "Outdated: its subject has changed since this proposal. Reject it, and ask again.",
-                "Desactualizada: su objeto cambió después de esta propuesta. Recházala y proponla de nuevo."
-            )
-        } else if let plan = proposal.plan {
+        if let plan = proposal.plan {
             text =
                 self.say("Start a release: ", "Iniciar un lanzamiento: ")
                 + ReleaseWords(context: self.context).plan(plan)
@@ -79,6 +74,10 @@ struct ProposalsView: PanelView {
     private func row(_ proposal: Proposal) -> HTML {
         let words = ReleaseWords(context: self.context)
         let needed = max(1, self.store.environment(self.environment)?.approvals ?? 0)
+        let outdated = self.tell(
+            "Outdated: its subject has changed since this proposal. Reject it, and ask again.",
+            "Desactualizada: su objeto cambió después de esta propuesta. Recházala y proponla de nuevo."
+        )
         let isOwn = proposal.proposedBy == self.context.caller.actor
         let approve: HTML = """
             <button class="button go" name="approve" value="1"\(words.approving(author: proposal.proposedBy, proposal.approvals))>\(self.say("Approve…", "Aprobar…"))</button>
@@ -86,7 +85,8 @@ struct ProposalsView: PanelView {
         return """
             <li id="proposal-\(proposal.id.description)">\(icon: .people)<div><p><b>\(proposal.subject)</b>\(self.person(proposal.proposedBy)), \
             \(self.format.time(proposal.proposedAt))\(if: !proposal.reason.isEmpty, ": “\(proposal.reason)”"). \
-            \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(needed)).</p>\(self.difference(proposal))</div>
+            \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(needed)).</p>\(self.difference(proposal))\
+            \(if: proposal.state == .outdated, .notice(.warn, outdated))</div>
             <form class="acts" method="post" action="\(self.link(to: ProposalDecideAction.self))">\(HTML.hidden([("proposal", proposal.id.description)]))\
             \(if: proposal.state == .open, approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\
             \(isOwn ? self.say("Withdraw…", "Retirar…") : self.say("Reject…", "Rechazar…"))</button></form></li>

@@ -77,11 +77,12 @@ struct ReleaseStartAction: PanelAction {
                     percent: 100,
                     minutes: index == regions.count - 1 ? 0 : 1_440
                 )
-                step.regions = [String(region)]
-                // A wave adds to the regions of the audience, so the first one starts without any.
+                // A wave adds to the regions of the audience, so the first step replaces them instead.
                 if index == 0, !flag.audience.regions.isEmpty {
                     step.audience = flag.audience
-                    step.audience?.regions = []
+                    step.audience?.regions = [String(region)]
+                } else {
+                    step.regions = [String(region)]
                 }
                 return step
             }

@@ -59,7 +59,7 @@ export function say(message) {
   }
   box?.replaceChildren(message)
   clearTimeout(silence)
-  silence = setTimeout(() => box?.matches(':hover, :focus-within') || box?.replaceChildren(), 10000)
+  silence = setTimeout(() => box?.matches(':hover, :focus-within, .busy *') || box?.replaceChildren(), 10000)
 }
 
 /**

@@ -70,14 +70,21 @@ function advance(step) {
 
 on('submit', 'form[method=post][action*="/do/"]', async (/** @type {HTMLFormElement} */ form, /** @type {SubmitEvent} */ event) => {
   event.preventDefault()
-  if (document.body.classList.contains('busy')) return
+  // An emergency rollback never waits for another request, and can be repeated without harm.
+  if (document.body.classList.contains('busy') && !$('.full', form)) return
   if (!form.closest('#review')) origin = form
   document.body.classList.add('busy')
+  const slow = setTimeout(() => $('progress[value]', form) || complain('slow'), 3000)
+  event.submitter?.classList.add('sending')
   try {
-    advance(await post(form, event.submitter))
+    const step = await post(form, event.submitter)
+    for (const message of $$('#said, [data-message]')) if (message.textContent === $('#said')?.dataset.slow) message.replaceChildren()
+    advance(step)
   } catch (reason) {
     complain(typeof reason === 'string' ? reason : 'unanswered')
   } finally {
+    clearTimeout(slow)
+    event.submitter?.classList.remove('sending')
     document.body.classList.remove('busy')
   }
 })

@@ -1,0 +1,45 @@
+internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+
+/// Consequences of a change of flags that its difference does not show.
+struct FlagCautions: PanelView {
+    let context: PanelContext
+    let run: DryRun
+
+    var all: [String] {
+        self.run.previews.filter { $0.kind == "flag" }.prefix(PanelLimits.differencesMax).flatMap {
+            self.cautions(FlagKey($0.subject))
+        }
+    }
+
+    private func cautions(_ key: FlagKey) -> [String] {
+        guard let before = self.store.flag(self.environment, key)?.flag,
+            let after = self.run.store.flag(self.environment, key)?.flag
+        else { return [] }
+        var cautions: [String] = []
+        if let end = after.end, end != before.end, end <= self.context.now {
+            cautions.append(
+                self.say("The end date of \(key) has passed.", "La fecha de fin de \(key) ya pasó.")
+            )
+        }
+        if before.isOn != after.isOn, self.run.store.hasPausedRelease(after, in: self.environment) {
+            cautions.append(
+                self.say(
+                    "The release of \(key) will be paused until somebody resumes it under Releases.",
+                    "El lanzamiento de \(key) quedará en pausa hasta que alguien lo reanude en Lanzamientos."
+                )
+            )
+        }
+        return cautions
+    }
+}
+
+extension FlagStore {
+    func hasPausedRelease(_ flag: Flag, in environment: EnvironmentID) -> Bool {
+        flag.release != nil
+            && self.releases(in: environment, flag: flag.key, includeFinished: false)?.first?.state
+                == .paused
+    }
+}
