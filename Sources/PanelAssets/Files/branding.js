@@ -1,9 +1,12 @@
 // Shows a colour and a logo in the previews before they are saved.
 import { $, $$, on } from './dom.js'
 
-/** The relative luminance (WCAG) of a painted colour. @type {(query: string, property: string) => number} */
+/**
+ * The relative luminance (WCAG) of a painted colour.
+ * @type {(query: string, property: string) => number}
+ */
 function luminance(query, property) {
-  const [element, canvas] = [$(query), new OffscreenCanvas(1, 1).getContext('2d')]
+  const [element, canvas] = [$(query), document.createElement('canvas').getContext('2d')]
   if (!element || !canvas) return 0
   canvas.fillStyle = getComputedStyle(element).getPropertyValue(property)
   canvas.fillRect(0, 0, 1, 1)
@@ -27,7 +30,10 @@ on('input', '.colour input', (/** @type {HTMLInputElement} */ input) => {
   })
 })
 
-/** Decodes a file as an image, in which an SVG cannot run script. @param {Blob} file */
+/**
+ * Decodes a file as an image, in which an SVG cannot run script.
+ * @param {Blob} file
+ */
 async function decode(file) {
   const image = Object.assign(new Image(), { alt: '' })
   const reader = new FileReader()
@@ -36,19 +42,35 @@ async function decode(file) {
   return image.decode().then(() => image, () => null)
 }
 
-/** The sharpest copy of an image within a size. @type {(image: HTMLImageElement, bytes: number) => Promise<File | null>} */
+/**
+ * The sharpest copy of an image within a size.
+ * @type {(image: HTMLImageElement, bytes: number) => Promise<File | null>}
+ */
 async function shrink(image, bytes) {
   for (const density of [4, 3, 2, 1]) {
     const scale = density * Math.min(24 / image.height, 160 / image.width)
-    const canvas = new OffscreenCanvas(Math.ceil(image.width * scale), Math.ceil(image.height * scale))
+    const canvas = document.createElement('canvas')
+    canvas.width = Math.ceil(image.width * scale)
+    canvas.height = Math.ceil(image.height * scale)
     const context = canvas.getContext('2d')
     if (!context) break
     context.imageSmoothingQuality = 'high'
     context.drawImage(image, 0, 0, canvas.width, canvas.height)
-    const copy = await canvas.convertToBlob({ type: 'image/webp', quality: 0.92 })
-    if (copy.size <= bytes) return new File([copy], copy.type.replace('image/', 'logo.'), { type: copy.type })
+    /** @type {Blob | null} */
+    const copy = await new Promise((resolve) => canvas.toBlob(resolve, 'image/webp', 0.92))
+    if (copy && copy.size <= bytes) return new File([copy], copy.type.replace('image/', 'logo.'), { type: copy.type })
   }
   return null
+}
+
+/**
+ * Replaces the chosen file, unless another one was chosen meanwhile.
+ * @type {(input: HTMLInputElement, file: File, copy: File) => void}
+ */
+function replace(input, file, copy) {
+  const transfer = new DataTransfer()
+  transfer.items.add(copy)
+  if (input.files?.[0] === file) input.files = transfer.files
 }
 
 // A file that cannot be decoded is sent as it is, and the server explains the problem.
@@ -57,11 +79,7 @@ on('change', '[name=logo]', async (/** @type {HTMLInputElement} */ input) => {
   const image = file && (await decode(file))
   if (!file || !image) return
   const copy = file.size > bytes && (await shrink(image, bytes).catch(() => null))
-  if (copy) {
-    const transfer = new DataTransfer()
-    transfer.items.add(copy)
-    input.files = transfer.files
-  }
+  if (copy) replace(input, file, copy)
   for (const place of $$('.preview .brand')) place.replaceChildren(image.cloneNode())
 })
 

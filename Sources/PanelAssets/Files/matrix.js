@@ -1,7 +1,10 @@
 // Selects whole rows and columns of the feature matrix.
 import { on } from './dom.js'
 
-/** The checkboxes of the row or the column of a heading's checkbox. @param {HTMLInputElement} heading */
+/**
+ * The checkboxes of the row or the column of a heading's checkbox.
+ * @param {HTMLInputElement} heading
+ */
 function cells(heading) {
   const column = (heading.closest('th')?.cellIndex ?? 0) + 1
   const [parent, query] = heading.dataset.select === 'row' ? ['tr', 'td'] : ['table', `td:nth-child(${column})`]
