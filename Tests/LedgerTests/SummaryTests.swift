@@ -5,13 +5,6 @@ import Synchronization
 import Testing
 
 @Suite struct SummaryTests {
-    private static let always = UsageSelection(
-        environment: RecordedLog.production,
-        from: Timestamp(milliseconds: .min),
-        to: Timestamp(milliseconds: .max),
-        resolution: .hour
-    )
-
     @Test(arguments: [51, 52, 53] as [UInt64])
     func activationsGiveTheNumberOfLiveFlagsAtEveryRevision(seed: UInt64) throws {
         let folder = try TemporaryFolder()
@@ -26,7 +19,7 @@ import Testing
         func activations(upTo store: FlagStore, rowsMax: Int) throws -> Activations {
             try ledger.activations(
                 in: RecordedLog.production,
-                since: Self.always.from,
+                since: Timestamp(milliseconds: .min),
                 upTo: store,
                 rowsMax: rowsMax
             )
@@ -42,26 +35,6 @@ import Testing
             #expect(sum == store.view(of: RecordedLog.production)?.servingCount)
         }
         #expect(try activations(upTo: states[250], rowsMax: 3).isCut)
-    }
-
-    @Test func allWaysToReadUsageAgree() throws {
-        let folder = try TemporaryFolder()
-        let ledger = try folder.open()
-        var wanderer = Wanderer(seed: 51)
-        for _ in 0..<400 { wanderer.step() }
-        try wanderer.log.record(in: ledger)
-        let rows = try ledger.usage(Self.always).rows
-        var visited: [UsageRow] = []
-        let isCut = try ledger.visitUsage(Self.always, rowsMax: rows.count) { visited.append($0) }
-        #expect(!isCut && Set(visited) == Set(rows))
-        #expect(visited.first?.start == rows.last?.start)
-        #expect(try ledger.visitUsage(Self.always, rowsMax: rows.count - 1) { _ in })
-
-        let key = FlagKey("a")
-        var sums: [Timestamp: UsageCounts] = [:]
-        for row in rows where row.flag == key { sums[row.start, default: .init()].add(row.counts) }
-        let found = try ledger.evaluations(of: [key, key, FlagKey("no\"ne")], Self.always)
-        #expect(found == [key: sums.mapValues(\.evaluations)])
     }
 
     @Test func onlySlowReadsAreReused() throws {

@@ -103,6 +103,34 @@ import Testing
         #expect(hours.count == 4 && hours.allSatisfy { $0.counts.evaluations == 10 })
     }
 
+    @Test func allWaysToReadUsageAgree() throws {
+        let folder = try TemporaryFolder()
+        let ledger = try folder.open()
+        var reports = Reports()
+        for minute in 0..<10 {
+            for flag in ["a", "b"] {
+                // The company, and the total.
+                for value in ["x", ""] { reports.report(flag, value, minute) }
+            }
+        }
+        try reports.log.record(in: ledger)
+        let rows = try ledger.usage(reports.everything).rows
+        try #require(rows.count == 20)
+        var visited: [UsageRow] = []
+        let isCut = try ledger.visitUsage(reports.everything, rowsMax: rows.count) {
+            visited.append($0)
+        }
+        #expect(!isCut && Set(visited) == Set(rows))
+        #expect(visited.first?.start == rows.last?.start)
+        #expect(try ledger.visitUsage(reports.everything, rowsMax: rows.count - 1) { _ in })
+
+        let key = FlagKey("a")
+        var sums: [Timestamp: UsageCounts] = [:]
+        for row in rows where row.flag == key { sums[row.start, default: .init()].add(row.counts) }
+        let found = try ledger.evaluations(of: [key, key, FlagKey("no\"ne")], reports.everything)
+        #expect(found == [key: sums.mapValues(\.evaluations)])
+    }
+
     @Test func whatIsTooMuchIsCutAndSaysSo() throws {
         let folder = try TemporaryFolder()
         var limits = LedgerLimits()
@@ -227,7 +255,7 @@ private struct Reports {
             environment: RecordedLog.production,
             flag: FlagKey(flag),
             variation: "on",
-            dimension: .company,
+            dimension: value.isEmpty ? .total : .company,
             value: value,
             start: self.minute(minute),
             counts: counts
