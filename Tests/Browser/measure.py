@@ -65,5 +65,7 @@ def test_search_of_10000_flags(tenant, reader):
         ana.main.get_by_label("Search flags").fill(f"funcion {number}")
         times.append(ana.page.evaluate("async () => (await window.seen) - window.typed"))
     report("keystroke to result, 10,000 flags", times)
+    fetch = "async (url) => { const start = Date.now(); await (await fetch(url)).text(); return Date.now() - start }"
+    report("search request, 10,000 flags", [ana.page.evaluate(fetch, f"?q=funcion+{1000 + n}") for n in range(50)])
     tenant.change_flag("feature_00001", rollout_percentage=1)
     report("write to visible, 10,000 flags", follow(tenant, ana.open("flags"), "feature_00001", "#flag-feature_00001"))

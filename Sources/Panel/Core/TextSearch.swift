@@ -19,15 +19,26 @@ struct TextSearch {
             Self.fold(text, into: &all)
             all.append(0x20)
         }
-        return self.words.allSatisfy { word in
-            all.indices.contains { all[$0] == word[0] && all[$0...].starts(with: word) }
+        return self.words.allSatisfy { Self.has($0.span, in: all.span) }
+    }
+
+    private static func has(_ word: Span<UInt8>, in text: Span<UInt8>) -> Bool {
+        for start in 0..<max(0, text.count - word.count + 1) where text[start] == word[0] {
+            var length = 1
+            while length < word.count, text[start + length] == word[length] { length += 1 }
+            if length == word.count { return true }
         }
+        return false
     }
 
     /// The letters of U+00E0 to U+00FF without their accents.
     private static let plain = Array("aaaaaaaceeeeiiiidnooooo/ouuuuyty".utf8)
 
     private static func fold(_ text: String, into bytes: inout [UInt8]) {
+        // Most keys and IDs have nothing to fold.
+        guard text.utf8.contains(where: { $0 >= 0x80 || 0x41...0x5A ~= $0 }) else {
+            return bytes.append(contentsOf: text.utf8)
+        }
         for scalar in text.unicodeScalars {
             switch scalar.value {
             case 0x41...0x5A: bytes.append(UInt8(scalar.value) | 0x20)
