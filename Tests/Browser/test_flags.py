@@ -211,6 +211,7 @@ def test_keyboard_only(tenant, reader):
     expect(ana.review.locator("[name=_reason]")).to_be_focused()
     keys.press("Enter")
     expect(ana.main.locator(".now")).to_contain_text("On for 11 %")
+    expect(ana.review).to_have_count(0)
     for key in ["Shift+Tab", "g", "r"]:
         keys.press(key)
     expect(ana.main.locator("h1")).to_have_text("Releases")
