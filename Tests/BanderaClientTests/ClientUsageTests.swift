@@ -57,9 +57,8 @@ import Testing
         await node.stop()
     }
 
-    @Test(.timeLimit(.minutes(1))) func theLastCountsAreReportedWhenTheClientShutsDown()
-        async throws
-    {
+    @Test(.timeLimit(.minutes(1)), arguments: [0, 1])
+    func theLastCountsAreReportedWhenTheClientShutsDown(failures: Int) async throws {
         let cluster = try FakeCluster()
         defer { cluster.remove() }
         let node = try await FakeNode.start(cluster, id: 1, region: "MX")
@@ -67,6 +66,7 @@ import Testing
             self.configuration(cluster, node, usage: .on(interval: .seconds(3_600)))
         )
         try await client.waitForRevision(cluster.change("search"))
+        cluster.refuseReports(failures)
         for _ in 0..<7 { _ = client.isEnabled(FlagKey("search"), context: self.ana) }
         await client.shutdown()
         #expect(self.evaluations(cluster) == 7)
@@ -95,6 +95,7 @@ import Testing
         }
         cluster.refuseReports(0)
         _ = client.isEnabled(FlagKey("search"), context: self.ana)
+        while client.usage.reported < 1 { await Task.yield() }
         await client.shutdown()
         var refusals = 0
         while let event = await changes.next() {

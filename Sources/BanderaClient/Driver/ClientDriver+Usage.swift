@@ -72,6 +72,7 @@ extension ClientDriver {
             let report = self.outbox.next(now: self.outputs.published.time.now)
         else { return false }
         let timeout = self.configuration.timing.callTimeout.wholeMilliseconds
+        let isLastAttempt = self.stopping != nil
         watch.connection.unary(
             ClientMethod.reportUsage.rawValue,
             body: report.encode(),
@@ -90,6 +91,8 @@ extension ClientDriver {
                     self.outbox.failed()
                 }
                 self.outputs.recorder?.statistics = self.outbox.statistics
+                // A client that shuts down has no next interval, so it tries once more now.
+                if self.stopping != nil, !isLastAttempt, self.reportUsage() { return }
                 let message = "no node has taken in what was counted"
                 self.usageIsReported(BanderaError(.unavailable, message))
             }
