@@ -3,6 +3,8 @@
 
 step_name=""
 step_started=0
+ahead_pid=""
+ahead_log=""
 
 # Ends the step before and begins one. Under set -e whatever fails until the next one is its failure.
 step() {
@@ -17,8 +19,32 @@ end_step() {
     step_name=""
 }
 
+# Starts work that a later step needs. It has the lowest priority, so it uses only idle processors.
+start_ahead() {
+    ahead_log="$(mktemp)"
+    # A process group of its own, so that it can be ended with its children.
+    set -m
+    (renice -n 19 -p "$BASHPID" >/dev/null && "$@") </dev/null >"$ahead_log" 2>&1 &
+    ahead_pid=$!
+    set +m
+}
+
+# Waits for that work, prints its output and returns its status.
+finish_ahead() {
+    local status=0
+    wait "$ahead_pid" || status=$?
+    cat "$ahead_log"
+    rm "$ahead_log"
+    ahead_pid=""
+    return "$status"
+}
+
 report_failure() {
     local status=$?
+    if [[ -n "$ahead_pid" ]]; then
+        kill -INT -- "-$ahead_pid" 2>/dev/null || true
+        rm -f "$ahead_log"
+    fi
     ((status == 0)) || [[ -z "$step_name" ]] ||
         printf '\n== FAILED after %d s: %s (status %d)\n' \
             "$((SECONDS - step_started))" "$step_name" "$status" >&2
