@@ -21,6 +21,11 @@ import Testing
         let ledger = try folder.open()
         var wanderer = Wanderer(seed: seed)
         for _ in 0..<400 { wanderer.step() }
+        // The steps span years, so little of their usage is still kept.
+        for _ in 0..<100 {
+            let batch = wanderer.usage()
+            wanderer.log.apply(.recordUsage(batch), after: 20_000)
+        }
         let records = wanderer.log.pending
         try wanderer.log.record(in: ledger)
         let clock = wanderer.log.store.time
@@ -35,6 +40,7 @@ import Testing
                     dimension: dimension
                 )
                 let expected = Self.sums(of: records, selection, at: clock)
+                #expect(!expected.isEmpty, "seed \(seed), \(resolution) \(dimension)")
                 let page = try ledger.usage(selection)
                 let keys = page.rows.map {
                     Key(start: $0.start.milliseconds, variation: $0.variation, value: $0.value)

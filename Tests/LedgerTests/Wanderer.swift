@@ -238,7 +238,7 @@ struct Wanderer {
         )
     }
 
-    private mutating func usage() -> UsageBatch {
+    mutating func usage() -> UsageBatch {
         var users = HyperLogLog()
         _ = users.insert("user \(self.pick(1_000))")
         var batch = UsageBatch(node: UInt64(1 + self.pick(3)))
