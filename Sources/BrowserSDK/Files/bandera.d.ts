@@ -1,0 +1,119 @@
+/** The value of a flag. */
+export type Value = boolean | number | string | null | Value[] | { [name: string]: Value };
+
+/** The type that a default value selects: `false` selects `boolean`, `null` any value. */
+export type ValueOf<T> = T extends boolean
+  ? boolean
+  : T extends number
+  ? number
+  : T extends string
+  ? string
+  : T extends null
+  ? Value
+  : T;
+
+/** The user that flags are evaluated for. */
+export interface Context {
+  targetingKey?: string;
+  [attribute: string]: unknown;
+}
+
+/** A flag as a node evaluated it. */
+export interface Evaluation {
+  key: string;
+  value: Value;
+  variant: string | null;
+  reason: string;
+  error_code: string | null;
+}
+
+/** The values of one user, as plain JSON. `fetchFlags` returns them. */
+export interface Bootstrap {
+  flags: Evaluation[];
+}
+
+export interface Options {
+  /** The HTTP address of a node or a load balancer, or several in order of preference. */
+  url: string | string[];
+  /** For example `acme/production`. */
+  environment: string;
+  /** A token of the role `client_sdk`. */
+  token: string;
+  context?: Context;
+  /** The signature of `context`, if the token requires one. */
+  signature?: string;
+  /** Values of `context` to use until a node answers. */
+  bootstrap?: Bootstrap;
+  /** `false` keeps nothing in `localStorage`. */
+  storage?: boolean;
+  /** `false` reports no usage. */
+  usage?: boolean;
+  /** Milliseconds to wait for the first answer of each node. The default is 3,000. */
+  timeout?: number;
+  /** Whether `createClient` calls `start()`. The default is `true` in a page, `false` elsewhere. */
+  start?: boolean;
+}
+
+/**
+ * - `loading`: there are no values for this user yet.
+ * - `ready`: the values are current.
+ * - `stale`: there is no connection. The values are the last known ones, if any.
+ * - `error`: the cluster rejects the token or the context.
+ */
+export type Status = "loading" | "ready" | "stale" | "error";
+
+/** An immutable snapshot. The client replaces it only when something in it changes. */
+export interface State {
+  readonly status: Status;
+  /** An entry keeps its identity for as long as its content does not change. */
+  readonly flags: ReadonlyMap<string, Evaluation>;
+  /** Why the last attempt to connect failed. */
+  readonly error?: string;
+}
+
+export interface Details<T> {
+  value: T;
+  variant?: string;
+  /** For example `TARGETING_MATCH`, `SPLIT`, `DISABLED`, `DEFAULT` or `ERROR`. */
+  reason: string;
+  /** For example `PROVIDER_NOT_READY`, `FLAG_NOT_FOUND` or `TYPE_MISMATCH`. */
+  errorCode?: string;
+  /** Whether the status is other than `ready`. */
+  stale: boolean;
+}
+
+export type UsageEvent = "view" | "click" | "error" | "conversion" | "latency" | "feedback";
+
+/** The flags of one user. The methods do not use `this`. */
+export interface Client {
+  readonly state: State;
+  readonly status: Status;
+  /** Whether the value is `true`. Counts an evaluation. */
+  isEnabled(key: string): boolean;
+  /** The value, or `fallback` if there is none of that type. Counts an evaluation. */
+  value<T>(key: string, fallback: T): ValueOf<T>;
+  /** The value with its variant and reason. Counts an evaluation. */
+  details<T>(key: string, fallback: T): Details<ValueOf<T>>;
+  /** Calls `listener` when `state` changes. Returns a function that unsubscribes. */
+  subscribe(listener: (state: State, changedKeys: string[]) => void): () => void;
+  /** Resolves when a node has answered, all nodes have failed, or the client is not running. Never rejects. */
+  ready(): Promise<Status>;
+  /** Switches to another user and discards the previous values at once. An equal context changes nothing. */
+  identify(context: Context, options?: Pick<Options, "signature" | "bootstrap">): Promise<Status>;
+  /** Counts an event for the current variant. `latency` takes milliseconds, `feedback` a score from 0 to 5. */
+  track(event: UsageEvent, key: string, amount?: number): void;
+  /** Sends the usage that was counted. Never rejects. */
+  flush(): Promise<void>;
+  /** Loads stored values and connects, unless the client is running. Also works after `close()`. */
+  start(): void;
+  /** Disconnects and sends the remaining usage. */
+  close(): Promise<void>;
+}
+
+export function createClient(options: Options): Client;
+
+/** Fetches the values once, for rendering on a server. Rejects if no node returns them. */
+export function fetchFlags(options: Options): Promise<Bootstrap>;
+
+/** Reads a flag from a snapshot without counting an evaluation. */
+export function resolve<T>(state: State, key: string, fallback: T): Details<ValueOf<T>>;

@@ -1,0 +1,375 @@
+// Bandera's browser SDK (Apache-2.0). bandera.d.ts documents the interface.
+
+/** @typedef {import("./bandera.js").Options} Options */
+/** @typedef {import("./bandera.js").State} State */
+/** @typedef {import("./bandera.js").Evaluation} Evaluation */
+/** @typedef {{status: State["status"], flags?: Evaluation[], error?: string, id?: string}} Update */
+/** @typedef {ReturnType<typeof createSession>} Session */
+
+const json = JSON.stringify;
+const page = globalThis.document;
+// Nodes send an event every 10 seconds.
+const SILENCE = 25000;
+
+/** The requests of one user. @param {Options} options */
+function createSession({ url, environment, token, context = {}, signature, timeout = 3000 }) {
+  const urls = [url].flat();
+  if (!urls[0] || !token || !/^[^/]+\/[^/]+$/.test(environment)) {
+    throw new TypeError("Bandera needs url, token and environment (organization/name)");
+  }
+  const user = json({ context, signature }, (_, value) =>
+    value?.constructor === Object ? Object.fromEntries(Object.keys(value).sort().map((key) => [key, value[key]])) : value,
+  );
+  // FNV-1a, so that the context is not stored.
+  let hash = 0xcbf29ce484222325n;
+  for (const byte of new TextEncoder().encode(urls + environment + token + user)) {
+    hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
+  }
+  return {
+    urls, timeout, name: `bandera:${hash}`, node: 0, id: "",
+    /** @param {string} path @param {RequestInit} init */
+    async post(path, init, body = {}) {
+      const base = urls[this.node % urls.length].replace(/\/+$/, "");
+      const response = await fetch(`${base}/api/v1/environments/${environment}/${path}`, {
+        method: "POST",
+        headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+        body: json({ ...JSON.parse(user), ...body }),
+        ...init,
+      });
+      const { ok, status } = response;
+      if (ok) return response;
+      const { detail = `HTTP ${status}` } = await response.json().catch(() => ({}));
+      throw Object.assign(new Error(detail), { status, rejected: status < 405 || status === 413 });
+    },
+  };
+}
+
+/** @param {Session} session */
+async function fetchOnce(session) {
+  for (let left = session.urls.length; ; session.node++) {
+    try {
+      const response = await session.post("evaluation", { signal: AbortSignal.timeout(session.timeout) });
+      return { flags: [...(await response.json()).flags] };
+    } catch (error) {
+      if (!--left) throw error;
+    }
+  }
+}
+
+/** @param {Options} options */
+export const fetchFlags = async (options) => fetchOnce(createSession(options));
+
+/** Reads events until the connection fails.
+ * @param {Session} session @param {AbortSignal} signal @param {(update: Update) => void} publish */
+async function read(session, signal, publish) {
+  const request = new AbortController();
+  const abort = () => request.abort(new Error("the node does not answer"));
+  const flags = new Map();
+  let timer = setTimeout(abort, session.timeout);
+  let rest = "";
+  signal.addEventListener("abort", abort);
+  try {
+    const { body } = await session.post("events", { signal: request.signal });
+    const reader = /** @type {ReadableStream} */ (body).pipeThrough(new TextDecoderStream()).getReader();
+    for (let chunk; !(chunk = await reader.read()).done; ) {
+      const events = (rest + chunk.value).split("\n\n");
+      rest = events.pop() ?? "";
+      for (const event of events) {
+        const [, id = "", data] = /^(?:id: (\S+)\n)?event: values\ndata: (.*)/s.exec(event) ?? [];
+        if (!data) continue;
+        const values = JSON.parse(data);
+        if (values.snapshot) flags.clear();
+        for (const flag of values.flags) flags.set(flag.key, flag);
+        if (values.partial) continue;
+        const [revision, epoch] = session.id.split("-");
+        if (epoch === id.split("-")[1] && values.revision < +revision) throw new Error("the node is behind");
+        publish({ status: "ready", flags: [...flags.values()], id });
+      }
+      clearTimeout(timer);
+      timer = setTimeout(abort, SILENCE);
+    }
+    throw new Error("the node closed the connection");
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener("abort", abort);
+    abort();
+  }
+}
+
+/** Tries the nodes in turn, with a pause after each round.
+ * @param {Session} session @param {AbortSignal} signal @param {(update: Update) => void} publish */
+async function follow(session, signal, publish) {
+  for (let pause = 500; !signal.aborted; pause = Math.min(pause * 2, 15000)) {
+    /** @type {any[]} */
+    let errors = [];
+    do {
+      const started = Date.now();
+      const error = await read(session, signal, publish).catch((error) => error);
+      if (signal.aborted) return;
+      if (Date.now() - started > SILENCE * 2) [errors, pause] = [[], 500];
+      errors.push(error);
+      session.node++;
+    } while (errors.length < session.urls.length);
+    const { rejected, message: error } = errors.find((error) => error.rejected) ?? errors[0];
+    // A node without a quorum has no events, but still evaluates.
+    const values = !session.id && errors.some((error) => error.status > 408) && (await fetchOnce(session).catch(() => {}));
+    publish({ status: rejected ? "error" : "stale", error, ...(values || {}) });
+    if (signal.aborted) return;
+    await new Promise((resolve) => {
+      const timer = setTimeout(resolve, (rejected ? 60000 : pause) * (0.5 + Math.random()));
+      signal.onabort = () => resolve(clearTimeout(timer));
+    });
+  }
+}
+
+/** Shares one connection between tabs: HTTP/1.1 has only six. Returns a function that stops.
+ * @param {Session} session @param {(update: Update) => void} publish */
+function share(session, publish) {
+  const locks = page && navigator.locks;
+  const channel = locks && new BroadcastChannel(session.name);
+  let turn = new AbortController();
+  let stopped = false;
+  const lead = (signal = turn.signal) =>
+    follow(session, signal, (update) => {
+      if (signal.aborted) return;
+      channel?.postMessage(update);
+      publish(update);
+    });
+  /** @param {boolean} steal */
+  const request = (steal) => {
+    const { signal } = turn;
+    locks.request(session.name, steal ? { steal } : { signal }, () => lead(signal)).catch((error) => {
+      if (stopped) return;
+      turn.abort();
+      turn = new AbortController();
+      if (error.name === "AbortError") request(false);
+      else lead();
+    });
+  };
+  if (locks) {
+    channel.onmessage = ({ data }) => stopped || publish(data);
+    // The newest tab connects: the others may be frozen.
+    request(true);
+  } else lead();
+  return () => {
+    stopped = true;
+    turn.abort();
+    channel?.close();
+  };
+}
+
+function createUsage() {
+  /** @type {Set<{session: Session, id: number, start: Date, rows: Map<string, any>, sending?: Promise<unknown>}>} */
+  const reports = new Set();
+  /** @type {Parameters<typeof reports.add>[0] | undefined} */
+  let open;
+  let timer = 0;
+  const flush = async () => {
+    clearTimeout(timer);
+    timer = 0;
+    open = undefined;
+    await Promise.all([...reports].map((report) => {
+      const { session, id, start, rows } = report;
+      return (report.sending = report.sending ?? session
+        .post("usage", { keepalive: true, signal: AbortSignal.timeout(SILENCE) }, { id, start, flags: [...rows.values()] })
+        .then((response) => response.text())
+        .then(() => reports.delete(report), (error) => {
+          report.sending = undefined;
+          if (error.rejected) reports.delete(report);
+          else schedule();
+        }));
+    }));
+  };
+  const schedule = () => {
+    if (usage.running && !timer) timer = setTimeout(flush, 5000);
+  };
+  const usage = {
+    running: false,
+    flush,
+    /** @param {Session} session @param {Evaluation} flag @param {Record<string, number>} counts */
+    count(session, { key, variant }, counts) {
+      if (open?.session !== session || open.rows.size >= 200) {
+        if (reports.size >= 100) return;
+        reports.add((open = { session, id: Math.ceil(Math.random() * 2 ** 52), start: new Date(), rows: new Map() }));
+        // A hidden page may get no further task.
+        if (page?.hidden) queueMicrotask(flush);
+      }
+      const row = open.rows.get(`${key} ${variant}`) ?? { key, variant };
+      open.rows.set(`${key} ${variant}`, row);
+      for (const name in counts) row[name] = (row[name] ?? 0) + counts[name];
+      schedule();
+    },
+  };
+  return usage;
+}
+
+/** @param {State} state @param {string} key @param {any} fallback */
+export function resolve({ flags, status }, key, fallback) {
+  const flag = flags.get(key);
+  const value = flag?.value ?? fallback;
+  const stale = status !== "ready";
+  let errorCode = flag?.error_code;
+  if (!flag) errorCode = stale && !flags.size ? "PROVIDER_NOT_READY" : "FLAG_NOT_FOUND";
+  if (typeof value !== typeof (fallback ?? value)) errorCode = "TYPE_MISMATCH";
+  if (!flag || errorCode) return { value: fallback, reason: "ERROR", errorCode: errorCode ?? undefined, stale };
+  return { value, variant: flag.variant ?? undefined, reason: flag.reason, stale };
+}
+
+/** @param {Options} options */
+function createStore(options) {
+  const listeners = new Set();
+  const store = {
+    /** @type {State} */
+    state: { status: "loading", flags: new Map() },
+    /** @param {Function} listener */
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    /** @param {Update} update */
+    set({ status, error, flags: list }) {
+      const old = store.state;
+      const flags = new Map();
+      for (const flag of list ?? old.flags.values()) {
+        const known = old.flags.get(flag.key);
+        if (flag.error_code !== "FLAG_NOT_FOUND") flags.set(flag.key, known === flag || json(known) === json(flag) ? known : flag);
+      }
+      const changed = [...new Set([...old.flags.keys(), ...flags.keys()])].filter((key) => old.flags.get(key) !== flags.get(key));
+      if (!changed.length && status === old.status && error === old.error) return;
+      store.state = { status, error, flags };
+      for (const listener of [...listeners]) {
+        try {
+          listener(store.state, changed);
+        } catch (error) {
+          console.error(error);
+        }
+      }
+    },
+    /** @param {Pick<Options, "bootstrap">} options */
+    reset: ({ bootstrap }) => store.set({ status: bootstrap ? "stale" : "loading", flags: bootstrap?.flags ?? [] }),
+    /** @param {(key: string) => void} use */
+    storage(use) {
+      try {
+        if (page && options.storage !== false) use(`bandera:${options.environment}`);
+      } catch {
+        // Storage is blocked, full or damaged.
+      }
+    },
+    /** @param {Session} session */
+    load: (session) => store.storage((key) => {
+      const { name, flags } = JSON.parse(localStorage[key]);
+      if (name === session.name && store.state.status === "loading") store.set({ status: "stale", flags });
+    }),
+    /** @param {Session} session @param {Evaluation[]} [flags] */
+    save: ({ name }, flags) => store.storage((key) => {
+      localStorage.removeItem(key);
+      if (flags) localStorage.setItem(key, json({ name, flags }));
+    }),
+  };
+  store.reset(options);
+  return store;
+}
+
+/** Connects and disconnects with the page.
+ * @param {Session} session @param {ReturnType<typeof createStore>} store @param {() => void} flush */
+function connect(session, store, flush) {
+  const events = new AbortController();
+  let stop = () => {};
+  let settle = () => {};
+  const ready = new Promise((resolve) => (settle = () => resolve(0)));
+  const pause = () => {
+    stop();
+    store.set({ status: "stale" });
+  };
+  // Without locks, hidden tabs close their connections.
+  const rest = () => page?.hidden && !navigator.locks && store.state.status === "ready" && pause();
+  const open = () => {
+    stop();
+    stop = share(session, (update) => {
+      session.id = update.id ?? session.id;
+      if (update.status !== "stale") store.save(session, update.flags);
+      else if (store.state.flags.size) delete update.flags;
+      settle();
+      store.set(update);
+      rest();
+    });
+  };
+  const listeners = {
+    online: open,
+    offline: open,
+    pagehide: () => (flush(), pause()),
+    pageshow: (/** @type {any} */ event) => event.persisted && open(),
+    visibilitychange: () => (page.hidden ? (flush(), rest()) : open()),
+  };
+  for (const [name, listener] of Object.entries(listeners)) {
+    globalThis.addEventListener?.(name, listener, { signal: events.signal });
+  }
+  open();
+  return { ready, close: () => (events.abort(), stop(), settle()) };
+}
+
+/** @param {Options} options */
+export function createClient(options) {
+  const store = createStore(options);
+  const usage = createUsage();
+  let session = createSession(options);
+  /** @type {ReturnType<typeof connect> | undefined} */
+  let connection;
+  /** @param {string} key @param {Record<string, number>} counts */
+  const count = (key, counts) => {
+    const flag = store.state.flags.get(key);
+    if (flag && options.usage !== false) usage.count(session, flag, counts);
+  };
+  /** @type {import("./bandera.js").Client} */
+  const client = {
+    get state() { return store.state; },
+    get status() { return store.state.status; },
+    subscribe: store.subscribe,
+    flush: usage.flush,
+    isEnabled: (key) => client.value(key, false),
+    value: (key, fallback) => client.details(key, fallback).value,
+    details(key, fallback) {
+      count(key, { evaluations: 1 });
+      return resolve(store.state, key, fallback);
+    },
+    track(event, key, amount = NaN) {
+      const sum = Math.round(amount * 1000);
+      if (/^(view|click|error|conversion)$/.test(event)) count(key, { [`${event}s`]: 1 });
+      else if (event === "latency" && sum >= 0 && sum <= 36e8) count(key, { latencies: 1, latency_microseconds: sum });
+      else if (event === "feedback" && sum >= 0 && sum <= 5000) count(key, { feedbacks: 1, feedback_thousandths: sum });
+      else console.warn("Bandera cannot track", event, amount);
+    },
+    async ready() {
+      for (let last; last !== connection; ) await (last = connection)?.ready;
+      return client.status;
+    },
+    identify(context, { signature, bootstrap } = {}) {
+      const next = createSession({ ...options, context, signature });
+      if (next.name !== session.name) {
+        next.node = session.node;
+        session = next;
+        connection?.close();
+        connection = connection && connect(session, store, usage.flush);
+        store.reset({ bootstrap });
+        if (connection) store.load(session);
+      }
+      return client.ready();
+    },
+    start() {
+      if (connection) return;
+      connection = connect(session, store, usage.flush);
+      usage.running = true;
+      usage.flush();
+      store.load(session);
+    },
+    close() {
+      connection?.close();
+      connection = undefined;
+      usage.running = false;
+      if (client.status === "ready") store.set({ status: "stale" });
+      return usage.flush();
+    },
+  };
+  if (options.start ?? page) client.start();
+  return client;
+}
