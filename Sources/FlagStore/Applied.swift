@@ -113,6 +113,9 @@ package enum Effect: Hashable, Sendable {
     case signIn(SignIn)
     /// The hash of a session or link that has ended.
     case signInEnded(String)
+    case codeScan(CodeScan)
+    /// The scan that was removed.
+    case codeScanRemoved(CodeScan)
     /// An archived flag is gone for good; its row of history follows.
     case flagDeleted(EnvironmentID, FlagKey)
     /// An environment is gone with everything in it, but for its history.

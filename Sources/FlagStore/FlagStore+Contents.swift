@@ -73,6 +73,9 @@ extension FlagStore {
             self.noteEarlyDates(of: placed.flag, in: placed.environment)
             self.states[placed.environment]?.noteReferences(from: nil, to: placed.flag)
         }
+        for scan in contents.codeScans {
+            self.setCodeScan(scan, of: scan.repository, in: scan.environment)
+        }
         for totals in contents.totals {
             self.states[totals.environment]?.totals[totals.flag] = totals
             self.tenants[totals.environment.organization]?.users.merge(totals.sketch())
@@ -98,6 +101,7 @@ extension FlagStore {
             members: self.members(),
             tokens: self.tokens(),
             signIns: self.signIns.all,
+            codeScans: environments.flatMap { self.codeScans(in: $0.id) },
             segments: environments.flatMap { environment in
                 (self.segments(in: environment.id) ?? [])
                     .map { .init(environment: environment.id, segment: $0) }

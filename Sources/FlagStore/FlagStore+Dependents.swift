@@ -2,6 +2,11 @@ package import Flags
 internal import HashTreeCollections
 
 extension FlagStore {
+    /// The first flag that has a flag as a prerequisite; archived flags do not count.
+    package func firstDependent(of key: FlagKey, in environment: EnvironmentID) -> FlagKey? {
+        self.states[environment]?.dependents.firstUser(of: key)
+    }
+
     /// The flags that some changes can have made something else for somebody, sorted.
     ///
     /// Those that changed, and those that depend on them by prerequisites or segments, directly or

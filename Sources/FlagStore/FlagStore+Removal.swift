@@ -16,6 +16,9 @@ extension FlagStore {
         case .erasePerson(let organization, let name): try self.erase(name, of: organization, stamp)
         case .decideProposal(let environment, let id, let isApproved):
             try self.decide(id, in: environment, isApproved: isApproved, stamp)
+        case .putCodeScan(let scan): try self.put(scan, stamp)
+        case .removeCodeScan(let environment, let repository):
+            try self.removeCodeScan(of: repository, in: environment, stamp)
         }
     }
 
@@ -132,6 +135,7 @@ extension FlagStore {
         self.tenants[id.organization]?.alerts.removeAll { $0.environment == id }
         self.tenants[id.organization]?.proposals.removeAll { $0.environment == id }
         self.noteApprovals(self.states[id]?.environment, nil)
+        for scan in self.codeScans(in: id) { self.setCodeScan(nil, of: scan.repository, in: id) }
         self.states[id] = nil
         self.tenants[id.organization]?.environmentCount -= 1
     }

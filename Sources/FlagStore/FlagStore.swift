@@ -40,6 +40,8 @@ package struct FlagStore: Sendable {
         var dependents = ReferenceIndex<FlagKey, FlagKey>()
         /// The flags, archived ones aside, and segments whose rules name a segment.
         var segmentUsers = ReferenceIndex<String, SegmentUser>()
+        /// The latest scan of each repository.
+        var codeScans: TreeDictionary<String, CodeScan> = [:]
 
         func compiledFlag(_ key: FlagKey) -> CompiledFlag? { self.flags[key]?.compiled }
 
@@ -89,6 +91,8 @@ package struct FlagStore: Sendable {
         var releases = RecentItems<StoredRelease>()
         var alerts = RecentItems<Alert>()
         var proposals = RecentItems<Proposal>()
+        /// The size of the code scans of all environments.
+        var codeScanBytes = 0
         /// Who used any of its flags.
         var users = HyperLogLog()
         /// `nil` before the first write under a quota.

@@ -60,6 +60,8 @@ package struct FlagStoreContents: Hashable, Sendable {
     package var tokens: [AccessToken]
     /// Sorted by hash.
     package var signIns: [SignIn]
+    /// Sorted by environment and repository.
+    package var codeScans: [CodeScan]
     /// Sorted by environment and key.
     package var segments: [EnvironmentSegment]
     /// Sorted by id: those that run, and the last ones that ended.
@@ -90,6 +92,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         members: [TeamMember] = [],
         tokens: [AccessToken] = [],
         signIns: [SignIn] = [],
+        codeScans: [CodeScan] = [],
         segments: [EnvironmentSegment] = [],
         releases: [Release] = [],
         alerts: [Alert] = [],
@@ -110,6 +113,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         self.members = members
         self.tokens = tokens
         self.signIns = signIns
+        self.codeScans = codeScans
         self.segments = segments
         self.releases = releases
         self.alerts = alerts

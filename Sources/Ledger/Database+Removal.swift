@@ -5,7 +5,7 @@ internal import GRDB
 extension Database {
     private static let inEnvironments = [
         "feature_flags", "segments", "releases", "alerts", "proposals", "usage_totals",
-        "feature_usage",
+        "feature_usage", "code_scans",
     ]
     private static let inOrganizations = [
         "environments", "plans", "companies", "members", "tokens", "write_windows",

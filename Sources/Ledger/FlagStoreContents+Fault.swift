@@ -15,6 +15,7 @@ extension FlagStoreContents {
             Self.ascend(self.members, { [$0.organization, $0.name] }),
             Self.ascend(self.tokens, { [$0.organization, $0.id] }),
             Self.ascend(self.signIns, { [$0.sha256] }),
+            Self.ascend(self.codeScans, \.primaryKey),
             Self.ascend(self.flags, { Self.path($0.environment, $0.flag.key.rawValue) }),
             Self.ascend(self.segments, { Self.path($0.environment, $0.segment.key) }),
             Self.ascend(self.totals, { Self.path($0.environment, $0.flag.rawValue) }),
@@ -47,6 +48,7 @@ extension FlagStoreContents {
             self.flags.map(\.environment), self.segments.map(\.environment),
             self.releases.map(\.environment), self.alerts.map(\.environment),
             self.totals.map(\.environment), self.proposals.map(\.environment),
+            self.codeScans.map(\.environment),
         ]
         return !owners.joined().allSatisfy(organizations.contains)
             || !places.joined().allSatisfy(environments.contains)
@@ -61,6 +63,7 @@ extension FlagStoreContents {
             self.segments.map(\.segment.revision), self.releases.map(\.revision),
             self.releases.map(\.id), self.alerts.map(\.id), self.sessions.map(\.id),
             self.proposals.map(\.revision), self.proposals.map(\.id),
+            self.codeScans.map(\.revision),
             self.sessions.map(\.lastUsed), self.cluster.epochs.map(\.start),
         ]
         return Array(revisions.joined())

@@ -34,6 +34,7 @@ extension Ledger {
                 try state.feed("SELECT * FROM proposals ORDER BY id")
                 try state.feed("SELECT * FROM erased_rows ORDER BY id")
                 try state.feed("SELECT * FROM sign_ins ORDER BY sha256")
+                try state.feed("SELECT * FROM code_scans ORDER BY \(CodeScan.order)")
                 try Self.feed(.reads, at: try Self.time(database), to: &state)
             }
             let revision = try Self.applied(database)

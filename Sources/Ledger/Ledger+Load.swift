@@ -25,6 +25,8 @@ extension Ledger {
             tokens: try database.objects(),
             signIns: try LedgerSchema.has(FormatLevel.epochs, database)
                 ? try database.objects() : [],
+            codeScans: try LedgerSchema.has(FormatLevel.epochs, database)
+                ? try database.objects() : [],
             segments: try database.objects(),
             releases: try database.objects(),
             alerts: try database.objects(),

@@ -12,7 +12,7 @@ enum LedgerTables {
     static let version3 = Self.common + Self.flags + Self.later
 
     /// What schema version 3 has more than the one before.
-    static let later = Self.proposals + Self.reads + Self.signIns + Self.cluster
+    static let later = Self.proposals + Self.reads + Self.signIns + Self.codeScans + Self.cluster
 
     private static let common =
         Self.state + Self.tenancy + Self.objects + Self.history + Self.usage
@@ -76,6 +76,18 @@ enum LedgerTables {
             actor TEXT NOT NULL,
             expires_at_ms INTEGER NOT NULL,
             document TEXT NOT NULL
+        ) STRICT;
+
+        """
+
+    private static let codeScans = """
+        CREATE TABLE code_scans (
+            organization TEXT NOT NULL,
+            environment TEXT NOT NULL,
+            repository TEXT NOT NULL,
+            revision INTEGER NOT NULL,
+            document TEXT NOT NULL,
+            PRIMARY KEY (organization, environment, repository)
         ) STRICT;
 
         """

@@ -79,6 +79,8 @@ struct LedgerTransaction {
             try self.database.remove(AccessToken.self, [organization, id])
         case .signIn(let signIn): try self.database.write(signIn)
         case .signInEnded(let sha256): try self.database.remove(SignIn.self, [sha256])
+        case .codeScan(let scan): try self.database.write(scan)
+        case .codeScanRemoved(let scan): try self.database.remove(CodeScan.self, scan.primaryKey)
         case .segment(let environment, let segment):
             try self.database.write(
                 FlagStoreContents.EnvironmentSegment(environment: environment, segment: segment)

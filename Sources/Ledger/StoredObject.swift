@@ -194,6 +194,18 @@ extension SignIn: StoredObject {
     }
 }
 
+extension CodeScan: StoredObject {
+    static let table = "code_scans"
+    static let columns = ["organization", "environment", "repository", "revision"]
+    static let keyCount = 3
+
+    var primaryKey: [String] {
+        [self.environment.organization, self.environment.environment, self.repository]
+    }
+
+    var values: [DatabaseValue] { self.primaryKey.map(\.databaseValue) + [self.revision.stored] }
+}
+
 extension FlagStoreContents.EnvironmentFlag: StoredObject {
     static let table = "feature_flags"
     static let columns = [

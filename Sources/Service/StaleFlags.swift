@@ -10,14 +10,18 @@ extension StaleFlagsRequest: ServedRequest {
         guard let view = context.store.view(of: self.environment) else {
             throw .noEnvironment(self.environment)
         }
-        let day: Int64 = 86_400_000
         let now = context.now
-        let long = Timestamp(milliseconds: now.milliseconds - Int64(self.days) * day)
+        let long = StaleFlag.cutoff(days: self.days, before: now)
+        let scans = context.store.codeScans(in: self.environment)
         let revision = context.store.applied
         let bytesMax = context.pageBytesMax
         return .computed(for: self.environment.organization) {
             let flags = view.flags(after: self.after.isEmpty ? nil : FlagKey(self.after))
-            let stale = flags.lazy.compactMap { StaleFlag($0.flag, now: now, before: long) }
+            let stale = flags.compactMap { stored in
+                var stale = StaleFlag(stored.flag, now: now, before: long)
+                stale?.codeReferences = FlagReferences(to: stored.flag, in: scans).count
+                return stale
+            }
             let page = AnswerPage(stale, bytesMax: bytesMax) {
                 StaleFlagsResponse(revision: .zero, flags: [$0])
             }
@@ -31,8 +35,13 @@ extension StaleFlagsRequest: ServedRequest {
 }
 
 extension StaleFlag {
+    /// The time since which a flag must be unchanged to be stale.
+    static func cutoff(days: UInt32, before now: Timestamp) -> Timestamp {
+        Timestamp(milliseconds: now.milliseconds - Int64(days) * 86_400_000)
+    }
+
     /// `nil` when the flag is still needed, as far as it says so itself.
-    fileprivate init?(_ flag: Flag, now: Timestamp, before long: Timestamp) {
+    init?(_ flag: Flag, now: Timestamp, before long: Timestamp) {
         let end = flag.labels.temporaryUntil.flatMap { $0 <= now ? $0 : nil }
         let same = flag.variationOfEverybody(now: now).flatMap { $0.since <= long ? $0 : nil }
         guard end != nil || same != nil else { return nil }
@@ -49,7 +58,7 @@ extension StaleFlag {
 extension Flag {
     /// What every user gets, whoever that is, and since when at the latest; `nil` when it depends, and for
     /// what has not begun.
-    fileprivate func variationOfEverybody(
+    func variationOfEverybody(
         now: Timestamp
     ) -> (variation: String, since: Timestamp)? {
         guard self.status != .draft, self.release == nil, self.start ?? now <= now else {

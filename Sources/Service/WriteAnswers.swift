@@ -169,6 +169,12 @@ extension WritePreview {
                 before: row.before,
                 after: row.after
             )
+        case .codeScan(let scan):
+            let after = scan.summary.document
+            self.init(kind: "scan", subject: scan.repository, before: .null, after: after)
+        case .codeScanRemoved(let scan):
+            let before = scan.summary.document
+            self.init(kind: "scan", subject: scan.repository, before: before, after: .null)
         default:
             return nil
         }

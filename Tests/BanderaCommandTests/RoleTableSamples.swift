@@ -165,6 +165,9 @@ struct RoleTableSamples {
             ]
         },
         "flag stale": { [.staleFlags(StaleFlagsRequest(environment: $0, days: 30))] },
+        "flag references": Self.list,
+        "flag scans list": { [.codeScans(CodeScansRequest(environment: $0))] },
+        "flag removal-list": { [.removalList(RemovalListRequest(environment: $0, days: 30))] },
         "flag watch": { [.watch(WatchRequest(environment: $0))] },
         "segment get": Self.segments, "segment list": Self.segments,
         "export": { Self.list($0) + Self.segments($0) },
@@ -254,6 +257,7 @@ struct RoleTableSamples {
         "member put": Self.write {
             .putMember(TeamMember(organization: $0.organization, name: "eva", role: .viewer))
         },
+        "flag scans remove": Self.tenancy { .removeCodeScan($0, "shop") },
         "member erase": Self.tenancy { .erasePerson($0.organization, "eva") },
         "member remove": Self.write { .removeMember($0.organization, "eva") },
         "token create": Self.write { .createToken(Self.token($0.organization)) },

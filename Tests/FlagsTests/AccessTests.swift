@@ -27,6 +27,7 @@ import Testing
         (.manageAccess, "1100000"),
         (.managePlatform, "1000000"),
         (.manageCluster, "1000000"),
+        (.uploadReferences, "1111000"),
     ]
 
     @Test func everyRoleMayDoWhatTheTableSaysAndNothingElse() {

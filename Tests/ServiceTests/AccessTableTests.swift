@@ -17,12 +17,12 @@ struct AccessTableTests {
         let everybody: Set<ClientMethod> = [.whoAmI, .topology, .evaluate, .evaluateAll]
         let reads: Set<ClientMethod> = [
             .getFlag, .listFlags, .staleFlags, .segments, .rules, .history, .audit, .verifyHistory,
-            .watch,
+            .watch, .codeScans, .codeReferences, .removalList,
             .releases, .proposals,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
-        let developer = viewer.union([.write])
+        let developer = viewer.union([.write, .scanKeys])
         let administrator = developer.union([.callCounts])
         return [
             .clientSDK: everybody.union([.reportUsage]),
@@ -226,6 +226,10 @@ struct AccessTableTests {
             WriteRequest(command: .putSegment(environment, SegmentDefinition(key: "s"))).encode()
         case .getFlag: GetFlagRequest(environment: environment, key: key).encode()
         case .listFlags: ListFlagsRequest(environment: environment).encode()
+        case .scanKeys: ScanKeysRequest(environment: environment).encode()
+        case .codeScans: CodeScansRequest(environment: environment).encode()
+        case .codeReferences: CodeReferencesRequest(environment: environment).encode()
+        case .removalList: RemovalListRequest(environment: environment, days: 1).encode()
         case .staleFlags: StaleFlagsRequest(environment: environment, days: 1).encode()
         case .segments: SegmentsRequest(environment: environment).encode()
         case .rules: RulesRequest(environment: environment).encode()

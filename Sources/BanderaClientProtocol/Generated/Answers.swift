@@ -41,6 +41,45 @@ extension StaleFlagsResponse: JSONAnswer {
     }
 }
 
+extension ScanKeysResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("keys", self.keys)
+        if self.hasMore { json.member("has_more", self.hasMore) }
+        json.endObject()
+    }
+}
+
+extension CodeScansResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("scans", self.scans)
+        json.endObject()
+    }
+}
+
+extension CodeReferencesResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("flags", self.flags)
+        if self.hasMore { json.member("has_more", self.hasMore) }
+        json.endObject()
+    }
+}
+
+extension RemovalListResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("flags", self.flags)
+        if self.hasMore { json.member("has_more", self.hasMore) }
+        json.endObject()
+    }
+}
+
 extension AuditResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

@@ -440,6 +440,16 @@ extension TenancyCommand.Kind {
                 message.organization = arena.bytes(organization)
                 message.name = arena.bytes(name)
             }
+        case .putCodeScan(let value):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_PUT_CODE_SCAN
+            message.put_code_scan = value.build(in: arena)
+        case .removeCodeScan(let environment, let repository):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_CODE_SCAN
+            message.remove_code_scan = arena.message(bandera__v1__remove_code_scan__init) {
+                message in
+                message.environment = environment.build(in: arena)
+                message.repository = arena.bytes(repository)
+            }
         }
     }
 
@@ -469,6 +479,14 @@ extension TenancyCommand.Kind {
             self = .erasePerson(
                 try raw.organization.identifier("organization"),
                 try raw.name.identifier("name")
+            )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_PUT_CODE_SCAN:
+            self = .putCodeScan(try readMessage(message.put_code_scan, "put code scan"))
+        case BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_CODE_SCAN:
+            let raw = try require(message.remove_code_scan, "remove code scan").pointee
+            self = .removeCodeScan(
+                try readMessage(raw.environment, "environment"),
+                try raw.repository.identifier("repository")
             )
         default:
             throw WireError(code: .missing, message: "tenancy command without a known kind")
@@ -3663,6 +3681,469 @@ extension StaleFlagsResponse: WireMessage {
     ) throws(WireError) -> StaleFlagsResponse {
         try arena.unpack(bytes, with: bandera__v1__stale_flags_response__unpack) {
             (message) throws(WireError) -> StaleFlagsResponse in try StaleFlagsResponse(message)
+        }
+    }
+}
+
+/// Requests the keys that a code scan searches for.
+package struct ScanKeysRequest: Hashable, Sendable {
+    /// The environment of the flags.
+    package var environment: EnvironmentID
+    /// Answer once the node has applied this.
+    package var atLeast: Revision
+    /// Flags after this one.
+    ///
+    /// Empty = from the first on.
+    package var after: String
+
+    package init(environment: EnvironmentID, atLeast: Revision = .zero, after: String = "") {
+        self.environment = environment
+        self.atLeast = atLeast
+        self.after = after
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
+            && lhs.after.isSame(as: rhs.after)
+    }
+}
+
+extension ScanKeysRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ScanKeysRequest>?) {
+        bandera__v1__scan_keys_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ScanKeysRequest, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.at_least = self.atLeast.rawValue
+        message.after = arena.bytes(self.after)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ScanKeysRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            atLeast: Revision(raw.at_least),
+            after: try raw.after.identifier("after")
+        )
+    }
+}
+
+extension ScanKeysRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ScanKeysRequest {
+        try arena.unpack(bytes, with: bandera__v1__scan_keys_request__unpack) {
+            (message) throws(WireError) -> ScanKeysRequest in try ScanKeysRequest(message)
+        }
+    }
+}
+
+/// The keys that a code scan searches for.
+package struct ScanKeysResponse: Hashable, Sendable {
+    /// The revision that the node had applied.
+    package var revision: Revision
+    /// Sorted.
+    package var keys: [String]
+    /// There are more after the last.
+    package var hasMore: Bool
+
+    package init(revision: Revision, keys: [String], hasMore: Bool = false) {
+        self.revision = revision
+        self.keys = keys
+        self.hasMore = hasMore
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.revision == rhs.revision && lhs.keys.isSame(as: rhs.keys) && lhs.hasMore == rhs.hasMore
+    }
+}
+
+extension ScanKeysResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ScanKeysResponse>?) {
+        bandera__v1__scan_keys_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ScanKeysResponse, in arena: Arena) {
+        message.revision = self.revision.rawValue
+        message.n_keys = self.keys.count
+        message.keys = arena.strings(self.keys)
+        message.has_more = self.hasMore ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ScanKeysResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            revision: Revision(raw.revision),
+            keys: try readIdentifiers(raw.n_keys, raw.keys, max: 20000, "keys"),
+            hasMore: raw.has_more != 0
+        )
+    }
+}
+
+extension ScanKeysResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ScanKeysResponse {
+        try arena.unpack(bytes, with: bandera__v1__scan_keys_response__unpack) {
+            (message) throws(WireError) -> ScanKeysResponse in try ScanKeysResponse(message)
+        }
+    }
+}
+
+/// Requests the latest scan of each repository.
+package struct CodeScansRequest: Hashable, Sendable {
+    /// The environment of the flags.
+    package var environment: EnvironmentID
+    /// Answer once the node has applied this.
+    package var atLeast: Revision
+
+    package init(environment: EnvironmentID, atLeast: Revision = .zero) {
+        self.environment = environment
+        self.atLeast = atLeast
+    }
+}
+
+extension CodeScansRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__CodeScansRequest>?) {
+        bandera__v1__code_scans_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__CodeScansRequest, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.at_least = self.atLeast.rawValue
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__CodeScansRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            atLeast: Revision(raw.at_least)
+        )
+    }
+}
+
+extension CodeScansRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> CodeScansRequest {
+        try arena.unpack(bytes, with: bandera__v1__code_scans_request__unpack) {
+            (message) throws(WireError) -> CodeScansRequest in try CodeScansRequest(message)
+        }
+    }
+}
+
+/// The latest scan of each repository.
+package struct CodeScansResponse: Hashable, Sendable {
+    /// The revision that the node had applied.
+    package var revision: Revision
+    /// Sorted by repository, without their `flags`.
+    package var scans: [CodeScan]
+
+    package init(revision: Revision, scans: [CodeScan]) {
+        self.revision = revision
+        self.scans = scans
+    }
+}
+
+extension CodeScansResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__CodeScansResponse>?) {
+        bandera__v1__code_scans_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__CodeScansResponse, in arena: Arena) {
+        message.revision = self.revision.rawValue
+        message.n_scans = self.scans.count
+        message.scans = arena.messages(self.scans)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__CodeScansResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            revision: Revision(raw.revision),
+            scans: try readMessages(raw.n_scans, raw.scans, max: ListMax.codeScan, "scans")
+        )
+    }
+}
+
+extension CodeScansResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> CodeScansResponse {
+        try arena.unpack(bytes, with: bandera__v1__code_scans_response__unpack) {
+            (message) throws(WireError) -> CodeScansResponse in try CodeScansResponse(message)
+        }
+    }
+}
+
+/// Requests the code references of flags.
+package struct CodeReferencesRequest: Hashable, Sendable {
+    /// The environment of the flags.
+    package var environment: EnvironmentID
+    /// Answer once the node has applied this.
+    package var atLeast: Revision
+    /// Flags after this one.
+    ///
+    /// Empty = from the first on.
+    package var after: String
+    /// Only this flag.
+    ///
+    /// Empty = all flags, including archived ones.
+    package var flag: String
+
+    package init(
+        environment: EnvironmentID,
+        atLeast: Revision = .zero,
+        after: String = "",
+        flag: String = ""
+    ) {
+        self.environment = environment
+        self.atLeast = atLeast
+        self.after = after
+        self.flag = flag
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
+            && lhs.after.isSame(as: rhs.after) && lhs.flag.isSame(as: rhs.flag)
+    }
+}
+
+extension CodeReferencesRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__CodeReferencesRequest>?) {
+        bandera__v1__code_references_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__CodeReferencesRequest, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.at_least = self.atLeast.rawValue
+        message.after = arena.bytes(self.after)
+        message.flag = arena.bytes(self.flag)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__CodeReferencesRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            atLeast: Revision(raw.at_least),
+            after: try raw.after.identifier("after"),
+            flag: try raw.flag.identifier("flag")
+        )
+    }
+}
+
+extension CodeReferencesRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> CodeReferencesRequest {
+        try arena.unpack(bytes, with: bandera__v1__code_references_request__unpack) {
+            (message) throws(WireError) -> CodeReferencesRequest in
+            try CodeReferencesRequest(message)
+        }
+    }
+}
+
+/// The code references of flags.
+package struct CodeReferencesResponse: Hashable, Sendable {
+    /// The revision that the node had applied.
+    package var revision: Revision
+    /// Sorted by key.
+    package var flags: [FlagReferences]
+    /// There are more after the last.
+    package var hasMore: Bool
+
+    package init(revision: Revision, flags: [FlagReferences], hasMore: Bool = false) {
+        self.revision = revision
+        self.flags = flags
+        self.hasMore = hasMore
+    }
+}
+
+extension CodeReferencesResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__CodeReferencesResponse>?) {
+        bandera__v1__code_references_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__CodeReferencesResponse, in arena: Arena) {
+        message.revision = self.revision.rawValue
+        message.n_flags = self.flags.count
+        message.flags = arena.messages(self.flags)
+        message.has_more = self.hasMore ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__CodeReferencesResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            revision: Revision(raw.revision),
+            flags: try readMessages(raw.n_flags, raw.flags, max: ListMax.flagReferences, "flags"),
+            hasMore: raw.has_more != 0
+        )
+    }
+}
+
+extension CodeReferencesResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> CodeReferencesResponse {
+        try arena.unpack(bytes, with: bandera__v1__code_references_response__unpack) {
+            (message) throws(WireError) -> CodeReferencesResponse in
+            try CodeReferencesResponse(message)
+        }
+    }
+}
+
+/// Requests the flags to remove from the code.
+package struct RemovalListRequest: Hashable, Sendable {
+    /// The environment of the flags.
+    package var environment: EnvironmentID
+    /// Answer once the node has applied this.
+    package var atLeast: Revision
+    /// Flags after this one.
+    ///
+    /// Empty = from the first on.
+    package var after: String
+    /// The number of days that all users must have had the same variation.
+    package var days: UInt32
+
+    package init(
+        environment: EnvironmentID,
+        atLeast: Revision = .zero,
+        after: String = "",
+        days: UInt32
+    ) {
+        self.environment = environment
+        self.atLeast = atLeast
+        self.after = after
+        self.days = days
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
+            && lhs.after.isSame(as: rhs.after) && lhs.days == rhs.days
+    }
+}
+
+extension RemovalListRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__RemovalListRequest>?) {
+        bandera__v1__removal_list_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__RemovalListRequest, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.at_least = self.atLeast.rawValue
+        message.after = arena.bytes(self.after)
+        message.days = self.days
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__RemovalListRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            atLeast: Revision(raw.at_least),
+            after: try raw.after.identifier("after"),
+            days: raw.days
+        )
+    }
+}
+
+extension RemovalListRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> RemovalListRequest {
+        try arena.unpack(bytes, with: bandera__v1__removal_list_request__unpack) {
+            (message) throws(WireError) -> RemovalListRequest in try RemovalListRequest(message)
+        }
+    }
+}
+
+/// The flags to remove from the code.
+package struct RemovalListResponse: Hashable, Sendable {
+    /// The revision that the node had applied.
+    package var revision: Revision
+    /// Sorted by key.
+    package var flags: [FlagRemoval]
+    /// There are more after the last.
+    package var hasMore: Bool
+
+    package init(revision: Revision, flags: [FlagRemoval], hasMore: Bool = false) {
+        self.revision = revision
+        self.flags = flags
+        self.hasMore = hasMore
+    }
+}
+
+extension RemovalListResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__RemovalListResponse>?) {
+        bandera__v1__removal_list_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__RemovalListResponse, in arena: Arena) {
+        message.revision = self.revision.rawValue
+        message.n_flags = self.flags.count
+        message.flags = arena.messages(self.flags)
+        message.has_more = self.hasMore ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__RemovalListResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            revision: Revision(raw.revision),
+            flags: try readMessages(raw.n_flags, raw.flags, max: ListMax.flagRemoval, "flags"),
+            hasMore: raw.has_more != 0
+        )
+    }
+}
+
+extension RemovalListResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> RemovalListResponse {
+        try arena.unpack(bytes, with: bandera__v1__removal_list_response__unpack) {
+            (message) throws(WireError) -> RemovalListResponse in try RemovalListResponse(message)
         }
     }
 }

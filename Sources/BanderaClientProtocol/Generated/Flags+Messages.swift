@@ -1565,6 +1565,10 @@ extension StaleFlag: WireStruct {
             message.same_case = BANDERA__FLAGS__V1__STALE_FLAG__SAME_UNCHANGED_SINCE_MS
             message.unchanged_since_ms = unchangedSince.milliseconds
         }
+        if let codeReferences = self.codeReferences {
+            message.scanned_case = BANDERA__FLAGS__V1__STALE_FLAG__SCANNED_CODE_REFERENCES
+            message.code_references = codeReferences
+        }
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__StaleFlag>) throws(WireError) {
@@ -1577,7 +1581,201 @@ extension StaleFlag: WireStruct {
                 ? Timestamp(milliseconds: raw.temporary_until_ms) : nil,
             variation: try raw.variation.identifier("variation"),
             unchangedSince: raw.same_case == BANDERA__FLAGS__V1__STALE_FLAG__SAME_UNCHANGED_SINCE_MS
-                ? Timestamp(milliseconds: raw.unchanged_since_ms) : nil
+                ? Timestamp(milliseconds: raw.unchanged_since_ms) : nil,
+            codeReferences: raw.scanned_case
+                == BANDERA__FLAGS__V1__STALE_FLAG__SCANNED_CODE_REFERENCES
+                ? raw.code_references : nil
+        )
+    }
+}
+
+extension CodeLocation: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__CodeLocation>?) {
+        bandera__flags__v1__code_location__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__CodeLocation, in arena: Arena) {
+        message.path = arena.bytes(self.path)
+        message.line = self.line
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__CodeLocation>) throws(WireError) {
+        let raw = message.pointee
+        self.init(path: try raw.path.text("path"), line: raw.line)
+    }
+}
+
+extension KeyMatches: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__KeyMatches>?) {
+        bandera__flags__v1__key_matches__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__KeyMatches, in arena: Arena) {
+        message.key = arena.bytes(self.key.rawValue)
+        message.count = self.count
+        message.n_locations = self.locations.count
+        message.locations = arena.messages(self.locations)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__KeyMatches>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            key: try FlagKey(raw.key.identifier("key")),
+            count: raw.count,
+            locations: try readMessages(
+                raw.n_locations,
+                raw.locations,
+                max: ListMax.codeLocation,
+                "locations"
+            )
+        )
+    }
+}
+
+extension CodeScan: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__CodeScan>?) {
+        bandera__flags__v1__code_scan__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__CodeScan, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.repository = arena.bytes(self.repository)
+        message.commit = arena.bytes(self.commit)
+        message.keys_revision = self.keysRevision.rawValue
+        message.n_flags = self.flags.count
+        message.flags = arena.messages(self.flags)
+        if let uploadedAt = self.uploadedAt {
+            message.uploaded_case = BANDERA__FLAGS__V1__CODE_SCAN__UPLOADED_UPLOADED_AT_MS
+            message.uploaded_at_ms = uploadedAt.milliseconds
+        }
+        message.revision = self.revision.rawValue
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__CodeScan>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            repository: try raw.repository.identifier("repository"),
+            commit: try raw.commit.identifier("commit"),
+            keysRevision: Revision(raw.keys_revision),
+            flags: try readMessages(raw.n_flags, raw.flags, max: ListMax.keyMatches, "flags"),
+            uploadedAt: raw.uploaded_case == BANDERA__FLAGS__V1__CODE_SCAN__UPLOADED_UPLOADED_AT_MS
+                ? Timestamp(milliseconds: raw.uploaded_at_ms) : nil,
+            revision: Revision(raw.revision)
+        )
+    }
+}
+
+extension RepositoryReferences: WireStruct {
+    static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__Flags__V1__RepositoryReferences>?
+    ) {
+        bandera__flags__v1__repository_references__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__RepositoryReferences, in arena: Arena) {
+        message.repository = arena.bytes(self.repository)
+        message.commit = arena.bytes(self.commit)
+        message.count = self.count
+        message.n_locations = self.locations.count
+        message.locations = arena.messages(self.locations)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__RepositoryReferences>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            repository: try raw.repository.identifier("repository"),
+            commit: try raw.commit.identifier("commit"),
+            count: raw.count,
+            locations: try readMessages(
+                raw.n_locations,
+                raw.locations,
+                max: ListMax.codeLocation,
+                "locations"
+            )
+        )
+    }
+}
+
+extension FlagReferences: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__FlagReferences>?) {
+        bandera__flags__v1__flag_references__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__FlagReferences, in arena: Arena) {
+        message.key = arena.bytes(self.key.rawValue)
+        if let count = self.count {
+            message.scanned_case = BANDERA__FLAGS__V1__FLAG_REFERENCES__SCANNED_COUNT
+            message.count = count
+        }
+        message.outdated_scans = self.outdatedScans
+        message.n_repositories = self.repositories.count
+        message.repositories = arena.messages(self.repositories)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__FlagReferences>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            key: try FlagKey(raw.key.identifier("key")),
+            count: raw.scanned_case == BANDERA__FLAGS__V1__FLAG_REFERENCES__SCANNED_COUNT
+                ? raw.count : nil,
+            outdatedScans: raw.outdated_scans,
+            repositories: try readMessages(
+                raw.n_repositories,
+                raw.repositories,
+                max: ListMax.repositoryReferences,
+                "repositories"
+            )
+        )
+    }
+}
+
+extension RemovalBlocker: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__RemovalBlocker>?) {
+        bandera__flags__v1__removal_blocker__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__RemovalBlocker, in arena: Arena) {
+        message.kind = arena.bytes(self.kind)
+        message.environment = arena.bytes(self.environment)
+        message.dependent = arena.bytes(self.dependent)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__RemovalBlocker>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            kind: try raw.kind.identifier("kind"),
+            environment: try raw.environment.identifier("environment"),
+            dependent: try raw.dependent.identifier("dependent")
+        )
+    }
+}
+
+extension FlagRemoval: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__FlagRemoval>?) {
+        bandera__flags__v1__flag_removal__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__FlagRemoval, in arena: Arena) {
+        message.key = arena.bytes(self.key.rawValue)
+        message.keep = self.keep?.build(in: arena)
+        message.n_blockers = self.blockers.count
+        message.blockers = arena.messages(self.blockers)
+        message.references = self.references.build(in: arena)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__FlagRemoval>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            key: try FlagKey(raw.key.identifier("key")),
+            keep: try readMessageIfAny(raw.keep),
+            blockers: try readMessages(
+                raw.n_blockers,
+                raw.blockers,
+                max: ListMax.removalBlocker,
+                "blockers"
+            ),
+            references: try readMessage(raw.references, "references")
         )
     }
 }

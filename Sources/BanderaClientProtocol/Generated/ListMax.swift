@@ -31,6 +31,13 @@ enum ListMax {
     static let deliveryReport = 4_096
     static let featureMetrics = 20_000
     static let staleFlag = 20_000
+    static let codeLocation = 1_000
+    static let keyMatches = 65_536
+    static let codeScan = 1_000
+    static let repositoryReferences = 1_000
+    static let flagReferences = 20_000
+    static let removalBlocker = 1_000
+    static let flagRemoval = 20_000
     static let writePreview = 4_096
     static let flagValue = 20_000
     static let nodeStatus = 1_024

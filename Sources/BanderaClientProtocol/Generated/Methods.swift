@@ -52,6 +52,23 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``StaleFlagsRequest`` → ``StaleFlagsResponse``.
     case staleFlags = "bandera.v1.Flags/Stale"
+    /// List the flag keys that a code scan searches for, including those of archived flags.
+    ///
+    /// ``ScanKeysRequest`` → ``ScanKeysResponse``.
+    case scanKeys = "bandera.v1.Flags/ScanKeys"
+    /// List the scanned repositories with their latest commit.
+    ///
+    /// ``CodeScansRequest`` → ``CodeScansResponse``.
+    case codeScans = "bandera.v1.Flags/CodeScans"
+    /// List the files and lines that contain flag keys.
+    ///
+    /// ``CodeReferencesRequest`` → ``CodeReferencesResponse``.
+    case codeReferences = "bandera.v1.Flags/CodeReferences"
+    /// List stale flags with the value to keep in the code, or the reasons not to remove them
+    /// yet.
+    ///
+    /// ``RemovalListRequest`` → ``RemovalListResponse``.
+    case removalList = "bandera.v1.Flags/RemovalList"
     /// Rows of history exactly as they are recorded and chained.
     ///
     /// ``AuditRequest`` → ``AuditResponse``.
@@ -148,6 +165,10 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .segments: SegmentsRequest.self
         case .rules: RulesRequest.self
         case .staleFlags: StaleFlagsRequest.self
+        case .scanKeys: ScanKeysRequest.self
+        case .codeScans: CodeScansRequest.self
+        case .codeReferences: CodeReferencesRequest.self
+        case .removalList: RemovalListRequest.self
         case .audit: AuditRequest.self
         case .callCounts: CallCountsRequest.self
         case .verifyHistory: VerifyHistoryRequest.self
@@ -191,6 +212,10 @@ package enum MethodCall: Hashable, Sendable {
     case segments(SegmentsRequest)
     case rules(RulesRequest)
     case staleFlags(StaleFlagsRequest)
+    case scanKeys(ScanKeysRequest)
+    case codeScans(CodeScansRequest)
+    case codeReferences(CodeReferencesRequest)
+    case removalList(RemovalListRequest)
     case audit(AuditRequest)
     case callCounts(CallCountsRequest)
     case verifyHistory(VerifyHistoryRequest)
@@ -224,6 +249,10 @@ package enum MethodCall: Hashable, Sendable {
         case .segments: self = .segments(try SegmentsRequest.decode(body))
         case .rules: self = .rules(try RulesRequest.decode(body))
         case .staleFlags: self = .staleFlags(try StaleFlagsRequest.decode(body))
+        case .scanKeys: self = .scanKeys(try ScanKeysRequest.decode(body))
+        case .codeScans: self = .codeScans(try CodeScansRequest.decode(body))
+        case .codeReferences: self = .codeReferences(try CodeReferencesRequest.decode(body))
+        case .removalList: self = .removalList(try RemovalListRequest.decode(body))
         case .audit: self = .audit(try AuditRequest.decode(body))
         case .callCounts: self = .callCounts(try CallCountsRequest.decode(body))
         case .verifyHistory: self = .verifyHistory(try VerifyHistoryRequest.decode(body))
@@ -259,6 +288,10 @@ package enum MethodCall: Hashable, Sendable {
         case .segments(let request): request
         case .rules(let request): request
         case .staleFlags(let request): request
+        case .scanKeys(let request): request
+        case .codeScans(let request): request
+        case .codeReferences(let request): request
+        case .removalList(let request): request
         case .audit(let request): request
         case .callCounts(let request): request
         case .verifyHistory(let request): request
@@ -294,6 +327,10 @@ package enum MethodCall: Hashable, Sendable {
         case .segments(let request): request.question(own: own)
         case .rules(let request): request.question(own: own)
         case .staleFlags(let request): request.question(own: own)
+        case .scanKeys(let request): request.question(own: own)
+        case .codeScans(let request): request.question(own: own)
+        case .codeReferences(let request): request.question(own: own)
+        case .removalList(let request): request.question(own: own)
         case .audit(let request): request.question(own: own)
         case .callCounts(let request): request.question(own: own)
         case .verifyHistory(let request): request.question(own: own)
@@ -470,6 +507,100 @@ extension StaleFlagsRequest: JSONRequest {}
 extension StaleFlagsRequest: PortionRequest {}
 
 extension StaleFlagsResponse: Portion {
+    package var next: String? {
+        self.hasMore ? self.flags.last?.key.rawValue : nil
+    }
+
+    package mutating func append(_ part: Self) {
+        self.flags += part.flags
+        // Nothing more came: asking again would give the same.
+        self.hasMore = part.hasMore && !part.flags.isEmpty
+    }
+}
+
+extension ScanKeysRequest: MethodRequest {
+    package typealias Answer = ScanKeysResponse
+    package static let method = ClientMethod.scanKeys
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.uploadReferences, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension ScanKeysRequest: JSONRequest {}
+
+extension ScanKeysRequest: PortionRequest {}
+
+extension ScanKeysResponse: Portion {
+    package var next: String? {
+        self.hasMore ? self.keys.last?.description : nil
+    }
+
+    package mutating func append(_ part: Self) {
+        self.keys += part.keys
+        // Nothing more came: asking again would give the same.
+        self.hasMore = part.hasMore && !part.keys.isEmpty
+    }
+}
+
+extension CodeScansRequest: MethodRequest {
+    package typealias Answer = CodeScansResponse
+    package static let method = ClientMethod.codeScans
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readUsage, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension CodeScansRequest: JSONRequest {}
+
+extension CodeReferencesRequest: MethodRequest {
+    package typealias Answer = CodeReferencesResponse
+    package static let method = ClientMethod.codeReferences
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readUsage, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension CodeReferencesRequest: JSONRequest {}
+
+extension CodeReferencesRequest: PortionRequest {}
+
+extension CodeReferencesResponse: Portion {
+    package var next: String? {
+        self.hasMore ? self.flags.last?.key.rawValue : nil
+    }
+
+    package mutating func append(_ part: Self) {
+        self.flags += part.flags
+        // Nothing more came: asking again would give the same.
+        self.hasMore = part.hasMore && !part.flags.isEmpty
+    }
+}
+
+extension RemovalListRequest: MethodRequest {
+    package typealias Answer = RemovalListResponse
+    package static let method = ClientMethod.removalList
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readUsage, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension RemovalListRequest: JSONRequest {}
+
+extension RemovalListRequest: PortionRequest {}
+
+extension RemovalListResponse: Portion {
     package var next: String? {
         self.hasMore ? self.flags.last?.key.rawValue : nil
     }

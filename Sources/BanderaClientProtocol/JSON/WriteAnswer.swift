@@ -135,6 +135,8 @@ extension TenancyCommand {
         case .removeEnvironment(let id): ("remove", "environment", id.description)
         case .removeOrganization(let id): ("remove", "organization", id)
         case .erasePerson(_, let name): ("erase", "member", name)
+        case .putCodeScan(let scan): ("put", "scan", scan.repository)
+        case .removeCodeScan(_, let repository): ("remove", "scan", repository)
         case .decideProposal(_, let id, let isApproved):
             (isApproved ? "approve" : "reject", "proposal", id.description)
         }

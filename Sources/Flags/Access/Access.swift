@@ -49,6 +49,8 @@ public enum AccessAction: String, Hashable, Sendable, CaseIterable {
     case managePlatform
     /// To add and remove nodes, to move leadership, to compare nodes.
     case manageCluster
+    /// To list flag keys, and to upload and remove code references.
+    case uploadReferences
 
     /// What somebody may not do, in words.
     var words: String {
@@ -75,6 +77,7 @@ public enum AccessAction: String, Hashable, Sendable, CaseIterable {
         case .manageAccess: "change members and tokens"
         case .managePlatform: "change organizations, quotas and hosts"
         case .manageCluster: "manage the cluster"
+        case .uploadReferences: "upload code references"
         }
     }
 }
@@ -170,7 +173,7 @@ extension Role {
             self != .clientSDK
         case .readHistory, .readReleases, .readUsage, .readTenancy, .readCluster:
             self.rank <= Role.viewer.rank
-        case .openSession, .prepare:
+        case .openSession, .prepare, .uploadReferences:
             self.rank <= Role.developer.rank
         case .release, .overrideBelow:
             self.rank <= Role.releaseManager.rank

@@ -13,6 +13,10 @@ public struct TenancyCommand: Hashable, Sendable {
         case erasePerson(String, String)
         /// Approves or rejects a proposal of the environment.
         case decideProposal(EnvironmentID, Revision, isApproved: Bool)
+        /// Replaces the code references of a repository.
+        case putCodeScan(CodeScan)
+        /// Removes the code references of a repository.
+        case removeCodeScan(EnvironmentID, String)
     }
 
     package let kind: Kind
@@ -25,8 +29,9 @@ extension TenancyCommand {
     package var place: EnvironmentID? {
         switch self.kind {
         case .deleteFlag(let place, _), .removeEnvironment(let place),
-            .decideProposal(let place, _, _):
+            .decideProposal(let place, _, _), .removeCodeScan(let place, _):
             place
+        case .putCodeScan(let scan): scan.environment
         case .removeOrganization, .erasePerson: nil
         }
     }
@@ -47,6 +52,7 @@ extension TenancyCommand {
         // Anybody may withdraw what they proposed.
         case .decideProposal(_, _, let isApproved): isApproved ? .release : .prepare
         case .erasePerson: .manageAccess
+        case .putCodeScan, .removeCodeScan: .uploadReferences
         }
     }
 }

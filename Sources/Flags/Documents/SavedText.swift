@@ -5,16 +5,24 @@ package enum SavedText {
     ///
     /// Without a mark it is in UTF-16 when every other byte at its start is 0: files begin with ASCII.
     package static func utf8(_ bytes: [UInt8]) -> [UInt8]? {
-        let start = Array(bytes.prefix(2))
-        switch (start.first, start.last) {
-        case (0xFE, 0xFF): return Self.utf8(bytes.dropFirst(2), high: 0)
-        case (0xFF, 0xFE): return Self.utf8(bytes.dropFirst(2), high: 1)
-        case (0, .some(1...)) where start.count == 2: return Self.utf8(bytes[...], high: 0)
-        case (.some(1...), 0) where start.count == 2: return Self.utf8(bytes[...], high: 1)
-        default: break
+        if let layout = Self.utf16Layout(bytes) {
+            return Self.utf8(bytes.dropFirst(layout.markBytes), high: layout.high)
         }
         let content = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? Array(bytes.dropFirst(3)) : bytes
         return String(validating: content, as: UTF8.self) == nil ? nil : content
+    }
+
+    /// The position of the high byte in a code unit, and the size of the byte-order mark; `nil` if the
+    /// start of a file is not UTF-16.
+    package static func utf16Layout(_ bytes: [UInt8]) -> (high: Int, markBytes: Int)? {
+        guard bytes.count >= 2 else { return nil }
+        switch (bytes[0], bytes[1]) {
+        case (0xFE, 0xFF): return (0, 2)
+        case (0xFF, 0xFE): return (1, 2)
+        case (0, 1...): return (0, 0)
+        case (1..., 0): return (1, 0)
+        default: return nil
+        }
     }
 
     /// Reads UTF-16 whose higher byte is the first or the second of two.

@@ -3357,6 +3357,8 @@ public struct StaleFlag: Hashable, Sendable {
     public var variation: String
     /// Since when everybody gets it.
     public var unchangedSince: Timestamp?
+    /// The number of lines of code that contain the key; absent if no scan has searched for it.
+    public var codeReferences: UInt32?
 
     /// Creates it from its parts, unchecked.
     public init(
@@ -3364,40 +3366,46 @@ public struct StaleFlag: Hashable, Sendable {
         owner: String,
         temporaryUntil: Timestamp? = nil,
         variation: String = "",
-        unchangedSince: Timestamp? = nil
+        unchangedSince: Timestamp? = nil,
+        codeReferences: UInt32? = nil
     ) {
         self.key = key
         self.owner = owner
         self.temporaryUntil = temporaryUntil
         self.variation = variation
         self.unchangedSince = unchangedSince
+        self.codeReferences = codeReferences
     }
 
     /// Compares bytes: texts that only look the same differ.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.key == rhs.key && lhs.owner.isSame(as: rhs.owner)
             && lhs.temporaryUntil == rhs.temporaryUntil && lhs.variation.isSame(as: rhs.variation)
-            && lhs.unchangedSince == rhs.unchangedSince
+            && lhs.unchangedSince == rhs.unchangedSince && lhs.codeReferences == rhs.codeReferences
     }
 }
 
 extension StaleFlag: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 5 + self.key.packedBytesMax + self.owner.packedBytesMax
+        fieldBytesMax * 6 + self.key.packedBytesMax + self.owner.packedBytesMax
             + self.variation.packedBytesMax
     }
 }
 
 extension StaleFlag: Documented {
-    private static let names = ["key", "owner", "temporary_until", "variation", "unchanged_since"]
+    private static let names = [
+        "key", "owner", "temporary_until", "variation", "unchanged_since", "code_references",
+    ]
 
-    /// An object of `key`, `owner`, `temporary_until`, `variation`, `unchanged_since`.
+    /// An object of `key`, `owner`, `temporary_until`, `variation`, `unchanged_since`,
+    /// `code_references`.
     public var document: Value {
         .document([
             "key": .string(self.key.rawValue), "owner": .text(self.owner),
             "temporary_until": .moment(self.temporaryUntil), "variation": .text(self.variation),
             "unchanged_since": .moment(self.unchangedSince),
+            "code_references": self.codeReferences.map { .whole($0) } ?? .null,
         ])
     }
 
@@ -3413,7 +3421,431 @@ extension StaleFlag: Documented {
             owner: try reader.text("owner", default: ""),
             temporaryUntil: try reader.momentIfAny("temporary_until"),
             variation: try reader.text("variation", default: ""),
-            unchangedSince: try reader.momentIfAny("unchanged_since")
+            unchangedSince: try reader.momentIfAny("unchanged_since"),
+            codeReferences: try reader.wholeIfAny("code_references")
+        )
+    }
+}
+
+/// A line of a file in a repository.
+public struct CodeLocation: Hashable, Sendable {
+    /// Relative to the scanned folder.
+    public var path: String
+    /// The first line is 1.
+    public var line: UInt32
+
+    /// Creates it from its parts, unchecked.
+    public init(path: String, line: UInt32) {
+        self.path = path
+        self.line = line
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.path.isSame(as: rhs.path) && lhs.line == rhs.line
+    }
+}
+
+extension CodeLocation: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 2 + self.path.packedBytesMax }
+}
+
+extension CodeLocation: Documented {
+    private static let names = ["path", "line"]
+
+    /// An object of `path`, `line`.
+    public var document: Value {
+        .document(["path": .string(self.path), "line": .whole(self.line)])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a code location", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(path: try reader.text("path"), line: try reader.whole("line"))
+    }
+}
+
+/// The lines of one repository that contain a flag's key.
+public struct KeyMatches: Hashable, Sendable {
+    /// The flag's key.
+    public var key: FlagKey
+    /// The number of lines, including those that `locations` omits.
+    public var count: UInt32
+    /// The first lines.
+    public var locations: [CodeLocation]
+
+    /// Creates it from its parts, unchecked.
+    public init(key: FlagKey, count: UInt32, locations: [CodeLocation] = []) {
+        self.key = key
+        self.count = count
+        self.locations = locations
+    }
+}
+
+extension KeyMatches: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 3 + self.key.packedBytesMax + self.locations.packedBytesMax
+    }
+}
+
+extension KeyMatches: Documented {
+    private static let names = ["key", "count", "locations"]
+
+    /// An object of `key`, `count`, `locations`.
+    public var document: Value {
+        .document([
+            "key": .string(self.key.rawValue), "count": .whole(self.count),
+            "locations": .documents(self.locations),
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "the matches of a key", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            key: try FlagKey(reader.text("key")),
+            count: try reader.whole("count"),
+            locations: try reader.items("locations")
+        )
+    }
+}
+
+/// The result of searching one commit of a repository for the flag keys of an environment.
+public struct CodeScan: Hashable, Sendable {
+    /// The environment that the keys are from.
+    public var environment: EnvironmentID
+    /// A name such as `shop` or `acme/shop`.
+    public var repository: String
+    /// The commit that was scanned.
+    public var commit: String
+    /// The revision at which the keys were read.
+    ///
+    /// Newer flags count as not scanned. 0 = that of the upload.
+    public var keysRevision: Revision
+    /// The keys that were found.
+    public var flags: [KeyMatches]
+    /// The time of the upload; the cluster sets it.
+    public var uploadedAt: Timestamp?
+    /// The revision of the upload; the cluster sets it.
+    public var revision: Revision
+
+    /// Creates it from its parts, unchecked.
+    public init(
+        environment: EnvironmentID,
+        repository: String,
+        commit: String,
+        keysRevision: Revision = .zero,
+        flags: [KeyMatches] = [],
+        uploadedAt: Timestamp? = nil,
+        revision: Revision = .zero
+    ) {
+        self.environment = environment
+        self.repository = repository
+        self.commit = commit
+        self.keysRevision = keysRevision
+        self.flags = flags
+        self.uploadedAt = uploadedAt
+        self.revision = revision
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.repository.isSame(as: rhs.repository)
+            && lhs.commit.isSame(as: rhs.commit) && lhs.keysRevision == rhs.keysRevision
+            && lhs.flags == rhs.flags && lhs.uploadedAt == rhs.uploadedAt
+            && lhs.revision == rhs.revision
+    }
+}
+
+extension CodeScan: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 7 + self.environment.packedBytesMax + self.repository.packedBytesMax
+            + self.commit.packedBytesMax + self.flags.packedBytesMax
+    }
+}
+
+extension CodeScan: Documented {
+    private static let names = [
+        "environment", "repository", "commit", "keys_revision", "flags", "uploaded_at", "revision",
+    ]
+
+    /// An object of `environment`, `repository`, `commit`, `keys_revision`, `flags`,
+    /// `uploaded_at`, `revision`.
+    public var document: Value {
+        .document([
+            "environment": .string(self.environment.description),
+            "repository": .string(self.repository), "commit": .string(self.commit),
+            "keys_revision": .revision(self.keysRevision), "flags": .documents(self.flags),
+            "uploaded_at": .moment(self.uploadedAt), "revision": .revision(self.revision),
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a code scan", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            environment: try reader.environment("environment"),
+            repository: try reader.text("repository"),
+            commit: try reader.text("commit"),
+            keysRevision: try reader.revision("keys_revision"),
+            flags: try reader.items("flags"),
+            uploadedAt: try reader.momentIfAny("uploaded_at"),
+            revision: try reader.revision("revision")
+        )
+    }
+}
+
+/// A flag's references in the latest scan of one repository.
+public struct RepositoryReferences: Hashable, Sendable {
+    /// The name of the repository.
+    public var repository: String
+    /// The commit that was scanned.
+    public var commit: String
+    /// The number of lines, including those that `locations` omits.
+    public var count: UInt32
+    /// The first lines.
+    public var locations: [CodeLocation]
+
+    /// Creates it from its parts, unchecked.
+    public init(repository: String, commit: String, count: UInt32, locations: [CodeLocation]) {
+        self.repository = repository
+        self.commit = commit
+        self.count = count
+        self.locations = locations
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.repository.isSame(as: rhs.repository) && lhs.commit.isSame(as: rhs.commit)
+            && lhs.count == rhs.count && lhs.locations == rhs.locations
+    }
+}
+
+extension RepositoryReferences: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 4 + self.repository.packedBytesMax + self.commit.packedBytesMax
+            + self.locations.packedBytesMax
+    }
+}
+
+extension RepositoryReferences: Documented {
+    private static let names = ["repository", "commit", "count", "locations"]
+
+    /// An object of `repository`, `commit`, `count`, `locations`.
+    public var document: Value {
+        .document([
+            "repository": .string(self.repository), "commit": .string(self.commit),
+            "count": .whole(self.count), "locations": .array(self.locations.map(\.document)),
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "the references in a repository", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            repository: try reader.text("repository"),
+            commit: try reader.text("commit"),
+            count: try reader.whole("count"),
+            locations: try reader.items("locations")
+        )
+    }
+}
+
+/// A flag's references in all scanned repositories.
+public struct FlagReferences: Hashable, Sendable {
+    /// The flag's key.
+    public var key: FlagKey
+    /// The number of lines that contain the key; absent if no scan has searched for it.
+    public var count: UInt32?
+    /// The number of repositories whose latest scan is older than the flag.
+    public var outdatedScans: UInt32
+    /// The repositories that contain the key, sorted by name.
+    public var repositories: [RepositoryReferences]
+
+    /// Creates it from its parts, unchecked.
+    public init(
+        key: FlagKey,
+        count: UInt32? = nil,
+        outdatedScans: UInt32,
+        repositories: [RepositoryReferences]
+    ) {
+        self.key = key
+        self.count = count
+        self.outdatedScans = outdatedScans
+        self.repositories = repositories
+    }
+}
+
+extension FlagReferences: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 4 + self.key.packedBytesMax + self.repositories.packedBytesMax
+    }
+}
+
+extension FlagReferences: Documented {
+    private static let names = ["key", "count", "outdated_scans", "repositories"]
+
+    /// An object of `key`, `count`, `outdated_scans`, `repositories`.
+    public var document: Value {
+        .document([
+            "key": .string(self.key.rawValue), "count": self.count.map { .whole($0) } ?? .null,
+            "outdated_scans": .whole(self.outdatedScans),
+            "repositories": .array(self.repositories.map(\.document)),
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "the references of a flag", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            key: try FlagKey(reader.text("key")),
+            count: try reader.wholeIfAny("count"),
+            outdatedScans: try reader.whole("outdated_scans"),
+            repositories: try reader.items("repositories")
+        )
+    }
+}
+
+/// A reason not to remove a flag from the code yet.
+public struct RemovalBlocker: Hashable, Sendable {
+    /// `varies`, `differs`, `recent`, `scheduled`, `proposal`, `prerequisite`, `missing`,
+    /// `not_scanned` or `limited_access`.
+    public var kind: String
+    /// The environment in which it applies.
+    public var environment: String
+    /// For `prerequisite`: a flag that depends on this one.
+    public var dependent: String
+
+    /// Creates it from its parts, unchecked.
+    public init(kind: String, environment: String, dependent: String = "") {
+        self.kind = kind
+        self.environment = environment
+        self.dependent = dependent
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.kind.isSame(as: rhs.kind) && lhs.environment.isSame(as: rhs.environment)
+            && lhs.dependent.isSame(as: rhs.dependent)
+    }
+}
+
+extension RemovalBlocker: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 3 + self.kind.packedBytesMax + self.environment.packedBytesMax
+            + self.dependent.packedBytesMax
+    }
+}
+
+extension RemovalBlocker: Documented {
+    private static let names = ["kind", "environment", "dependent"]
+
+    /// An object of `kind`, `environment`, `dependent`.
+    public var document: Value {
+        .document([
+            "kind": .string(self.kind), "environment": .string(self.environment),
+            "dependent": .text(self.dependent),
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a removal blocker", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            kind: try reader.text("kind"),
+            environment: try reader.text("environment"),
+            dependent: try reader.text("dependent", default: "")
+        )
+    }
+}
+
+/// Whether a stale flag can be removed from the code, and how.
+public struct FlagRemoval: Hashable, Sendable {
+    /// The flag's key.
+    public var key: FlagKey
+    /// The variation whose value replaces the flag; absent if there are blockers.
+    public var keep: Variation?
+    /// Empty if the removal is safe.
+    public var blockers: [RemovalBlocker]
+    /// Where the key occurs.
+    public var references: FlagReferences
+
+    /// Creates it from its parts, unchecked.
+    public init(
+        key: FlagKey,
+        keep: Variation? = nil,
+        blockers: [RemovalBlocker],
+        references: FlagReferences
+    ) {
+        self.key = key
+        self.keep = keep
+        self.blockers = blockers
+        self.references = references
+    }
+}
+
+extension FlagRemoval: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 4 + self.key.packedBytesMax + self.keep.packedBytesMax
+            + self.blockers.packedBytesMax + self.references.packedBytesMax
+    }
+}
+
+extension FlagRemoval: Documented {
+    private static let names = ["key", "keep", "blockers", "references"]
+
+    /// An object of `key`, `keep`, `blockers`, `references`.
+    public var document: Value {
+        .document([
+            "key": .string(self.key.rawValue), "keep": self.keep.map(\.document) ?? .null,
+            "blockers": .array(self.blockers.map(\.document)),
+            "references": self.references.document,
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a flag removal", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            key: try FlagKey(reader.text("key")),
+            keep: try reader.itemIfAny("keep"),
+            blockers: try reader.items("blockers"),
+            references: try reader.item("references")
         )
     }
 }

@@ -1252,6 +1252,470 @@ enum APIDocuments {
         }
         }
         },
+        "/environments/{organization}/{environment}/code-references": {
+        "get": {
+        "operationId": "codeReferences",
+        "summary": "List the files and lines that contain flag keys",
+        "description": "List the files and lines that contain flag keys.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "after",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Flags after this one. Empty = from the first on."
+        },
+        {
+        "name": "flag",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only this flag. Empty = all flags, including archived ones."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/environments/{organization}/{environment}/code-scans": {
+        "get": {
+        "operationId": "codeScans",
+        "summary": "List the scanned repositories with their latest commit",
+        "description": "List the scanned repositories with their latest commit.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/environments/{organization}/{environment}/code-scans/{repository}": {
+        "put": {
+        "operationId": "putCodeScan",
+        "summary": "Upload the code references of a repository",
+        "description": "Upload the code references of a repository. This replaces its earlier scan.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "repository",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "A name such as `shop` or `acme/shop`."
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "If-Match",
+        "in": "header",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `ETag` or revision that the change is based on."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "description": "The result of searching one commit of a repository for the flag keys of an environment.",
+        "properties": {
+        "environment": {
+        "type": "string",
+        "example": "acme/production"
+        },
+        "repository": {
+        "type": "string",
+        "description": "A name such as `shop` or `acme/shop`."
+        },
+        "commit": {
+        "type": "string",
+        "description": "The commit that was scanned."
+        },
+        "keys_revision": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload."
+        },
+        "flags": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/KeyMatches"
+        },
+        "description": "The keys that were found."
+        },
+        "uploaded_at": {
+        "type": [
+        "string",
+        "null"
+        ],
+        "format": "date-time"
+        },
+        "revision": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The revision of the upload; the cluster sets it."
+        }
+        },
+        "additionalProperties": false,
+        "required": [
+        "commit"
+        ]
+        }
+        }
+        }
+        }
+        },
+        "delete": {
+        "operationId": "removeCodeScan",
+        "summary": "Remove the code references of a repository",
+        "description": "Remove the code references of a repository.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "repository",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "If-Match",
+        "in": "header",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `ETag` or revision that the change is based on."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
         "/environments/{organization}/{environment}/evaluation": {
         "post": {
         "operationId": "evaluateAll",
@@ -4131,6 +4595,108 @@ enum APIDocuments {
         }
         }
         },
+        "/environments/{organization}/{environment}/removal-list": {
+        "get": {
+        "operationId": "removalList",
+        "summary": "List stale flags with the value to keep in the code, or the reasons not to remove them yet",
+        "description": "List stale flags with the value to keep in the code, or the reasons not to remove them yet.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "after",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Flags after this one. Empty = from the first on."
+        },
+        {
+        "name": "days",
+        "in": "query",
+        "required": true,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The number of days that all users must have had the same variation."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
         "/environments/{organization}/{environment}/rules": {
         "get": {
         "operationId": "rules",
@@ -4172,6 +4738,98 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "As it was at this revision. 0 = now."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/environments/{organization}/{environment}/scan-keys": {
+        "get": {
+        "operationId": "scanKeys",
+        "summary": "List the flag keys that a code scan searches for, including those of archived flags",
+        "description": "List the flag keys that a code scan searches for, including those of archived flags.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "after",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Flags after this one. Empty = from the first on."
         }
         ],
         "responses": {
@@ -8615,6 +9273,74 @@ enum APIDocuments {
         ],
         "additionalProperties": false
         },
+        "CodeLocation": {
+        "type": "object",
+        "description": "A line of a file in a repository.",
+        "properties": {
+        "path": {
+        "type": "string",
+        "description": "Relative to the scanned folder."
+        },
+        "line": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The first line is 1."
+        }
+        },
+        "required": [
+        "path",
+        "line"
+        ],
+        "additionalProperties": false
+        },
+        "CodeScan": {
+        "type": "object",
+        "description": "The result of searching one commit of a repository for the flag keys of an environment.",
+        "properties": {
+        "environment": {
+        "type": "string",
+        "example": "acme/production"
+        },
+        "repository": {
+        "type": "string",
+        "description": "A name such as `shop` or `acme/shop`."
+        },
+        "commit": {
+        "type": "string",
+        "description": "The commit that was scanned."
+        },
+        "keys_revision": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload."
+        },
+        "flags": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/KeyMatches"
+        },
+        "description": "The keys that were found."
+        },
+        "uploaded_at": {
+        "type": [
+        "string",
+        "null"
+        ],
+        "format": "date-time"
+        },
+        "revision": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The revision of the upload; the cluster sets it."
+        }
+        },
+        "required": [
+        "environment",
+        "repository",
+        "commit"
+        ],
+        "additionalProperties": false
+        },
         "Company": {
         "type": "object",
         "description": "A customer of an organization.",
@@ -8899,6 +9625,33 @@ enum APIDocuments {
         },
         "required": [
         "key"
+        ],
+        "additionalProperties": false
+        },
+        "KeyMatches": {
+        "type": "object",
+        "description": "The lines of one repository that contain a flag's key.",
+        "properties": {
+        "key": {
+        "type": "string",
+        "description": "The flag's key."
+        },
+        "count": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The number of lines, including those that `locations` omits."
+        },
+        "locations": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/CodeLocation"
+        },
+        "description": "The first lines."
+        }
+        },
+        "required": [
+        "key",
+        "count"
         ],
         "additionalProperties": false
         },
@@ -9370,6 +10123,10 @@ enum APIDocuments {
         <h2>Environments</h2>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Create or change an environment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>approvals</code></td><td>body</td><td></td></tr><tr><td><code>web_origins</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>An environment with everything in it. Its history stays.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-references</code></summary><p>List the files and lines that contain flag keys.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only this flag. Empty = all flags, including archived ones.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-scans</code></summary><p>List the scanned repositories with their latest commit.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Upload the code references of a repository. This replaces its earlier scan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>environment</code></td><td>body</td><td></td></tr><tr><td><code>repository</code></td><td>body</td><td>A name such as `shop` or `acme/shop`.</td></tr><tr><td><code>commit</code></td><td>body, required</td><td>The commit that was scanned.</td></tr><tr><td><code>keys_revision</code></td><td>body</td><td>The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload.</td></tr><tr><td><code>flags</code></td><td>body</td><td>The keys that were found.</td></tr><tr><td><code>uploaded_at</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the upload; the cluster sets it.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Remove the code references of a repository.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/evaluation</code></summary><p>Evaluates all flags of an environment for one context, for applications that have no rules.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>from</code></td><td>query</td><td>The revision or event that the client has everything up to.</td></tr><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>from</code></td><td>body</td><td></td></tr></table></details>
@@ -9392,7 +10149,9 @@ enum APIDocuments {
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/decision</code></summary><p></p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>approve</code></td><td>body, required</td><td>Whether it is approved or rejected.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/publications</code></summary><p>Get addresses of the environment&#x27;s rules and values that caches may keep. They need no token, and end with the one that asks for them.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/releases</code></summary><p>Releases, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that ended too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Releases older than this one. 0 = from the newest on.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/removal-list</code></summary><p>List stale flags with the value to keep in the code, or the reasons not to remove them yet.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>days</code></td><td>query</td><td>The number of days that all users must have had the same variation.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/rules</code></summary><p>All flags and segments of an environment at one revision, for whoever evaluates by itself.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>As it was at this revision. 0 = now.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/scan-keys</code></summary><p>List the flag keys that a code scan searches for, including those of archived flags.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments</code></summary><p>The segments of an environment, sorted by key.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Segments after this one. Empty = from the first on.</td></tr><tr><td><code>key</code></td><td>query</td><td>Only this one. Empty = all.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>The segments of an environment, sorted by key.</p></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Create or change a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td></td></tr><tr><td><code>description</code></td><td>body</td><td></td></tr><tr><td><code>attribute</code></td><td>body</td><td></td></tr><tr><td><code>included</code></td><td>body</td><td></td></tr><tr><td><code>excluded</code></td><td>body</td><td></td></tr><tr><td><code>rules</code></td><td>body</td><td></td></tr></table></details>

@@ -6,17 +6,18 @@ extension APIRoute {
     /// What the contract says that HTTP clients can call.
     static let declared: [APIRoute] = [
         .getFlag, .listFlags, .history, .evaluate, .evaluateAll, .segments, .getSegment, .rules,
-        .staleFlags, .audit, .auditPlatform, .callCounts, .callCountsPlatform, .verifyHistory,
-        .verifyHistoryPlatform, .status, .topology, .revocations, .listOrganizations,
-        .getOrganization, .listEnvironments, .listPlans, .getPlan, .getCompany, .getMember,
-        .getToken, .listCompanys, .listMembers, .listTokens, .listTokensPlatform, .whoAmI,
-        .releases, .proposals, .alerts, .alertsPlatform, .queryUsage, .metrics, .overview,
-        .overviewPlatform, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
-        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
-        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
-        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
-        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .addNode,
-        .promoteNode, .removeNode, .replaceNode, .transferNode,
+        .staleFlags, .scanKeys, .codeScans, .codeReferences, .removalList, .audit, .auditPlatform,
+        .callCounts, .callCountsPlatform, .verifyHistory, .verifyHistoryPlatform, .status,
+        .topology, .revocations, .listOrganizations, .getOrganization, .listEnvironments,
+        .listPlans, .getPlan, .getCompany, .getMember, .getToken, .listCompanys, .listMembers,
+        .listTokens, .listTokensPlatform, .whoAmI, .releases, .proposals, .alerts, .alertsPlatform,
+        .queryUsage, .metrics, .overview, .overviewPlatform, .putOrganization, .putEnvironment,
+        .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember, .removeMember,
+        .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
+        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
+        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
+        .erasePerson, .putCodeScan, .removeCodeScan, .addNode, .promoteNode, .removeNode,
+        .replaceNode, .transferNode,
     ]
 
     /// Parameters that are true or false.
@@ -196,6 +197,71 @@ extension APIRoute {
                 after: try reader.text("after", default: "")
             ),
             MethodCall.staleFlags
+        )
+    }
+
+    private static let scanKeys = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("scan-keys")],
+        body: .none,
+        names: ["environment", "at_least", "after"]
+    ) { reader throws(FlagsError) in
+        .read(
+            ScanKeysRequest(
+                environment: try reader.environment("environment"),
+                atLeast: try reader.revision("at_least"),
+                after: try reader.text("after", default: "")
+            ),
+            MethodCall.scanKeys
+        )
+    }
+
+    private static let codeScans = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("code-scans")],
+        body: .none,
+        names: ["environment", "at_least"]
+    ) { reader throws(FlagsError) in
+        .read(
+            CodeScansRequest(
+                environment: try reader.environment("environment"),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.codeScans
+        )
+    }
+
+    private static let codeReferences = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("code-references")],
+        body: .none,
+        names: ["environment", "at_least", "after", "flag"]
+    ) { reader throws(FlagsError) in
+        .read(
+            CodeReferencesRequest(
+                environment: try reader.environment("environment"),
+                atLeast: try reader.revision("at_least"),
+                after: try reader.text("after", default: ""),
+                flag: try reader.text("flag", default: "")
+            ),
+            MethodCall.codeReferences
+        )
+    }
+
+    private static let removalList = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("removal-list")],
+        body: .none,
+        names: ["environment", "at_least", "after", "days"]
+    ) { reader throws(FlagsError) in
+        .read(
+            RemovalListRequest(
+                environment: try reader.environment("environment"),
+                atLeast: try reader.revision("at_least"),
+                after: try reader.text("after", default: ""),
+                days: try reader.whole("days")
+            ),
+            MethodCall.removalList
         )
     }
 
@@ -1053,6 +1119,33 @@ extension APIRoute {
             .tenancy(
                 TenancyCommand(
                     kind: .erasePerson(try reader.text("organization"), try reader.text("name"))
+                )
+            )
+        )
+    }
+
+    private static let putCodeScan = APIRoute(
+        .put,
+        [.word("environments"), .pair("environment"), .word("code-scans"), .name("repository")],
+        body: .members,
+        names: nil
+    ) { reader throws(FlagsError) in
+        .change(.tenancy(TenancyCommand(kind: .putCodeScan(try reader.all()))))
+    }
+
+    private static let removeCodeScan = APIRoute(
+        .delete,
+        [.word("environments"), .pair("environment"), .word("code-scans"), .name("repository")],
+        body: .none,
+        names: ["environment", "repository"]
+    ) { reader throws(FlagsError) in
+        .change(
+            .tenancy(
+                TenancyCommand(
+                    kind: .removeCodeScan(
+                        try reader.environment("environment"),
+                        try reader.text("repository")
+                    )
                 )
             )
         )

@@ -41,6 +41,7 @@ struct FlagPage: PanelPage {
             \(self.ladder)</div>
             \(self.question)</div>
             \(self.usage?.html ?? "")
+            \(CodeReferencesSection(context: self.context, flag: self.flag).html)
             <section id="past" aria-labelledby="history"><h2 id="history">\(self.say("History", "Historial"))</h2>
             \(self.history?.list ?? "")</section>
             \(FlagOverrideAction(context: self.context).dialog(for: self.flag))

@@ -25,7 +25,7 @@ enum Files {
     }
 
     /// The error message of the last system call.
-    private static func reason() -> String { unsafe String(cString: strerror(errno)) }
+    static func reason() -> String { unsafe String(cString: strerror(errno)) }
 
     /// Whether a file or folder exists at `path`.
     static func exist(_ path: String) -> Bool { FileManager.default.fileExists(atPath: path) }

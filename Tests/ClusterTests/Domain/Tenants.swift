@@ -92,6 +92,11 @@ enum EveryMethod {
         case .write: _ = try await client.write(.archiveFlag(place, FlagKey(subject)))
         case .getFlag: _ = try await client.getFlag(FlagKey(subject), in: place)
         case .listFlags: _ = try await client.listFlags(in: place)
+        case .scanKeys: _ = try await client.call(ScanKeysRequest(environment: place))
+        case .codeScans: _ = try await client.call(CodeScansRequest(environment: place))
+        case .codeReferences: _ = try await client.call(CodeReferencesRequest(environment: place))
+        case .removalList:
+            _ = try await client.call(RemovalListRequest(environment: place, days: 1))
         case .staleFlags:
             _ = try await client.call(StaleFlagsRequest(environment: place, days: 1))
         case .history: _ = try await client.history(of: FlagKey(subject), in: place)

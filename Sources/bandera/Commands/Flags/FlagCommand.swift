@@ -17,7 +17,8 @@ struct FlagCommand: AsyncParsableCommand {
             FlagRollbackCommand.self, FlagEmergencyRollbackCommand.self, FlagOverrideCommand.self,
             FlagExplainCommand.self, FlagHistoryCommand.self, FlagDiffCommand.self,
             FlagWatchCommand.self, FlagStaleCommand.self, FlagUnarchiveCommand.self,
-            FlagDeleteCommand.self,
+            FlagDeleteCommand.self, FlagReferencesCommand.self, FlagScansCommand.self,
+            FlagRemovalListCommand.self,
         ]
     )
 }

@@ -11,15 +11,14 @@ struct FlagStaleCommand: AsyncParsableCommand {
         discussion: """
             A flag is listed if its --temporary-until date has passed, or if all users have had \
             the same variation for a long time. To remove such a flag, delete it from your code \
-            first, then archive it.
+            first, then archive it. 'bandera flag removal-list' shows the files and lines.
 
-            JSON fields: revision, flags (key, owner, temporary_until, variation, unchanged_since).
+            JSON fields: revision, flags (key, owner, temporary_until, variation, unchanged_since, \
+            code_references).
             """
     )
 
-    @Option(help: "The number of days that all users must have had the same variation.")
-    var days: UInt32 = 30
-
+    @OptionGroup var age: StaleAgeOption
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
@@ -27,7 +26,7 @@ struct FlagStaleCommand: AsyncParsableCommand {
             session in
             let environment = try session.settings.requiredEnvironment()
             let found = try await session.client.portions(
-                StaleFlagsRequest(environment: environment, days: self.days)
+                StaleFlagsRequest(environment: environment, days: self.age.days)
             )
             session.answer(Self.document(found))
         }
@@ -35,8 +34,11 @@ struct FlagStaleCommand: AsyncParsableCommand {
 
     static func document(_ found: StaleFlagsResponse) -> Document {
         let table = Table(
-            [.words("KEY"), .words("OWNER"), .words("REASON")],
-            rows: found.flags.map { [$0.key.rawValue, $0.owner, Self.reason($0)] }
+            [.words("KEY"), .words("OWNER"), .words("REFERENCES"), .words("REASON")],
+            rows: found.flags.map { flag in
+                let references = flag.codeReferences?.description ?? "never scanned"
+                return [flag.key.rawValue, flag.owner, references, Self.reason(flag)]
+            }
         )
         return Document(table: table, json: found)
     }
@@ -49,4 +51,10 @@ struct FlagStaleCommand: AsyncParsableCommand {
         }
         return reasons.joined(separator: "; ")
     }
+}
+
+/// The age from which an unchanged flag is stale.
+struct StaleAgeOption: ParsableArguments {
+    @Option(help: "The number of days that all users must have had the same variation.")
+    var days: UInt32 = 30
 }

@@ -4237,6 +4237,411 @@ void   bandera__v1__stale_flags_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__stale_flags_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__scan_keys_request__init
+                     (Bandera__V1__ScanKeysRequest         *message)
+{
+  static const Bandera__V1__ScanKeysRequest init_value = BANDERA__V1__SCAN_KEYS_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__scan_keys_request__get_packed_size
+                     (const Bandera__V1__ScanKeysRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__scan_keys_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__scan_keys_request__pack
+                     (const Bandera__V1__ScanKeysRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__scan_keys_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__scan_keys_request__pack_to_buffer
+                     (const Bandera__V1__ScanKeysRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__scan_keys_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ScanKeysRequest *
+       bandera__v1__scan_keys_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ScanKeysRequest *)
+     protobuf_c_message_unpack (&bandera__v1__scan_keys_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__scan_keys_request__free_unpacked
+                     (Bandera__V1__ScanKeysRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__scan_keys_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__scan_keys_response__init
+                     (Bandera__V1__ScanKeysResponse         *message)
+{
+  static const Bandera__V1__ScanKeysResponse init_value = BANDERA__V1__SCAN_KEYS_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__scan_keys_response__get_packed_size
+                     (const Bandera__V1__ScanKeysResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__scan_keys_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__scan_keys_response__pack
+                     (const Bandera__V1__ScanKeysResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__scan_keys_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__scan_keys_response__pack_to_buffer
+                     (const Bandera__V1__ScanKeysResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__scan_keys_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ScanKeysResponse *
+       bandera__v1__scan_keys_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ScanKeysResponse *)
+     protobuf_c_message_unpack (&bandera__v1__scan_keys_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__scan_keys_response__free_unpacked
+                     (Bandera__V1__ScanKeysResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__scan_keys_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__code_scans_request__init
+                     (Bandera__V1__CodeScansRequest         *message)
+{
+  static const Bandera__V1__CodeScansRequest init_value = BANDERA__V1__CODE_SCANS_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__code_scans_request__get_packed_size
+                     (const Bandera__V1__CodeScansRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__code_scans_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__code_scans_request__pack
+                     (const Bandera__V1__CodeScansRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__code_scans_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__code_scans_request__pack_to_buffer
+                     (const Bandera__V1__CodeScansRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__code_scans_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__CodeScansRequest *
+       bandera__v1__code_scans_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__CodeScansRequest *)
+     protobuf_c_message_unpack (&bandera__v1__code_scans_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__code_scans_request__free_unpacked
+                     (Bandera__V1__CodeScansRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__code_scans_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__code_scans_response__init
+                     (Bandera__V1__CodeScansResponse         *message)
+{
+  static const Bandera__V1__CodeScansResponse init_value = BANDERA__V1__CODE_SCANS_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__code_scans_response__get_packed_size
+                     (const Bandera__V1__CodeScansResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__code_scans_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__code_scans_response__pack
+                     (const Bandera__V1__CodeScansResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__code_scans_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__code_scans_response__pack_to_buffer
+                     (const Bandera__V1__CodeScansResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__code_scans_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__CodeScansResponse *
+       bandera__v1__code_scans_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__CodeScansResponse *)
+     protobuf_c_message_unpack (&bandera__v1__code_scans_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__code_scans_response__free_unpacked
+                     (Bandera__V1__CodeScansResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__code_scans_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__code_references_request__init
+                     (Bandera__V1__CodeReferencesRequest         *message)
+{
+  static const Bandera__V1__CodeReferencesRequest init_value = BANDERA__V1__CODE_REFERENCES_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__code_references_request__get_packed_size
+                     (const Bandera__V1__CodeReferencesRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__code_references_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__code_references_request__pack
+                     (const Bandera__V1__CodeReferencesRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__code_references_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__code_references_request__pack_to_buffer
+                     (const Bandera__V1__CodeReferencesRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__code_references_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__CodeReferencesRequest *
+       bandera__v1__code_references_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__CodeReferencesRequest *)
+     protobuf_c_message_unpack (&bandera__v1__code_references_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__code_references_request__free_unpacked
+                     (Bandera__V1__CodeReferencesRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__code_references_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__code_references_response__init
+                     (Bandera__V1__CodeReferencesResponse         *message)
+{
+  static const Bandera__V1__CodeReferencesResponse init_value = BANDERA__V1__CODE_REFERENCES_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__code_references_response__get_packed_size
+                     (const Bandera__V1__CodeReferencesResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__code_references_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__code_references_response__pack
+                     (const Bandera__V1__CodeReferencesResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__code_references_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__code_references_response__pack_to_buffer
+                     (const Bandera__V1__CodeReferencesResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__code_references_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__CodeReferencesResponse *
+       bandera__v1__code_references_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__CodeReferencesResponse *)
+     protobuf_c_message_unpack (&bandera__v1__code_references_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__code_references_response__free_unpacked
+                     (Bandera__V1__CodeReferencesResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__code_references_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__removal_list_request__init
+                     (Bandera__V1__RemovalListRequest         *message)
+{
+  static const Bandera__V1__RemovalListRequest init_value = BANDERA__V1__REMOVAL_LIST_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__removal_list_request__get_packed_size
+                     (const Bandera__V1__RemovalListRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__removal_list_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__removal_list_request__pack
+                     (const Bandera__V1__RemovalListRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__removal_list_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__removal_list_request__pack_to_buffer
+                     (const Bandera__V1__RemovalListRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__removal_list_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RemovalListRequest *
+       bandera__v1__removal_list_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RemovalListRequest *)
+     protobuf_c_message_unpack (&bandera__v1__removal_list_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__removal_list_request__free_unpacked
+                     (Bandera__V1__RemovalListRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__removal_list_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__removal_list_response__init
+                     (Bandera__V1__RemovalListResponse         *message)
+{
+  static const Bandera__V1__RemovalListResponse init_value = BANDERA__V1__REMOVAL_LIST_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__removal_list_response__get_packed_size
+                     (const Bandera__V1__RemovalListResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__removal_list_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__removal_list_response__pack
+                     (const Bandera__V1__RemovalListResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__removal_list_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__removal_list_response__pack_to_buffer
+                     (const Bandera__V1__RemovalListResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__removal_list_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RemovalListResponse *
+       bandera__v1__removal_list_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RemovalListResponse *)
+     protobuf_c_message_unpack (&bandera__v1__removal_list_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__removal_list_response__free_unpacked
+                     (Bandera__V1__RemovalListResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__removal_list_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__remove_code_scan__init
+                     (Bandera__V1__RemoveCodeScan         *message)
+{
+  static const Bandera__V1__RemoveCodeScan init_value = BANDERA__V1__REMOVE_CODE_SCAN__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__remove_code_scan__get_packed_size
+                     (const Bandera__V1__RemoveCodeScan *message)
+{
+  assert(message->base.descriptor == &bandera__v1__remove_code_scan__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__remove_code_scan__pack
+                     (const Bandera__V1__RemoveCodeScan *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__remove_code_scan__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__remove_code_scan__pack_to_buffer
+                     (const Bandera__V1__RemoveCodeScan *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__remove_code_scan__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RemoveCodeScan *
+       bandera__v1__remove_code_scan__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RemoveCodeScan *)
+     protobuf_c_message_unpack (&bandera__v1__remove_code_scan__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__remove_code_scan__free_unpacked
+                     (Bandera__V1__RemoveCodeScan *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__remove_code_scan__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__releases_request__init
                      (Bandera__V1__ReleasesRequest         *message)
 {
@@ -5735,7 +6140,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[7] =
 {
   {
     "delete_flag",
@@ -5797,18 +6202,44 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "put_code_scan",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, put_code_scan),
+    &bandera__flags__v1__code_scan__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "remove_code_scan",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, remove_code_scan),
+    &bandera__v1__remove_code_scan__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   3,   /* field[3] = decide_proposal */
   0,   /* field[0] = delete_flag */
   4,   /* field[4] = erase_person */
+  5,   /* field[5] = put_code_scan */
+  6,   /* field[6] = remove_code_scan */
   1,   /* field[1] = remove_environment */
   2,   /* field[2] = remove_organization */
 };
 static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -5818,7 +6249,7 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  5,
+  7,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
   1,  bandera__v1__tenancy_command__number_ranges,
@@ -11740,6 +12171,569 @@ const ProtobufCMessageDescriptor bandera__v1__stale_flags_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__stale_flags_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor bandera__v1__scan_keys_request__field_descriptors[3] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ScanKeysRequest, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_least",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ScanKeysRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "after",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ScanKeysRequest, after),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__scan_keys_request__field_indices_by_name[] = {
+  2,   /* field[2] = after */
+  1,   /* field[1] = at_least */
+  0,   /* field[0] = environment */
+};
+static const ProtobufCIntRange bandera__v1__scan_keys_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__scan_keys_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ScanKeysRequest",
+  "ScanKeysRequest",
+  "Bandera__V1__ScanKeysRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__ScanKeysRequest),
+  3,
+  bandera__v1__scan_keys_request__field_descriptors,
+  bandera__v1__scan_keys_request__field_indices_by_name,
+  1,  bandera__v1__scan_keys_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__scan_keys_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__scan_keys_response__field_descriptors[3] =
+{
+  {
+    "revision",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ScanKeysResponse, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "keys",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__ScanKeysResponse, n_keys),
+    offsetof(Bandera__V1__ScanKeysResponse, keys),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "has_more",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ScanKeysResponse, has_more),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__scan_keys_response__field_indices_by_name[] = {
+  2,   /* field[2] = has_more */
+  1,   /* field[1] = keys */
+  0,   /* field[0] = revision */
+};
+static const ProtobufCIntRange bandera__v1__scan_keys_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__scan_keys_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ScanKeysResponse",
+  "ScanKeysResponse",
+  "Bandera__V1__ScanKeysResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__ScanKeysResponse),
+  3,
+  bandera__v1__scan_keys_response__field_descriptors,
+  bandera__v1__scan_keys_response__field_indices_by_name,
+  1,  bandera__v1__scan_keys_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__scan_keys_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__code_scans_request__field_descriptors[2] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeScansRequest, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_least",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeScansRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__code_scans_request__field_indices_by_name[] = {
+  1,   /* field[1] = at_least */
+  0,   /* field[0] = environment */
+};
+static const ProtobufCIntRange bandera__v1__code_scans_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__code_scans_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.CodeScansRequest",
+  "CodeScansRequest",
+  "Bandera__V1__CodeScansRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__CodeScansRequest),
+  2,
+  bandera__v1__code_scans_request__field_descriptors,
+  bandera__v1__code_scans_request__field_indices_by_name,
+  1,  bandera__v1__code_scans_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__code_scans_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__code_scans_response__field_descriptors[2] =
+{
+  {
+    "revision",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeScansResponse, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "scans",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__CodeScansResponse, n_scans),
+    offsetof(Bandera__V1__CodeScansResponse, scans),
+    &bandera__flags__v1__code_scan__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__code_scans_response__field_indices_by_name[] = {
+  0,   /* field[0] = revision */
+  1,   /* field[1] = scans */
+};
+static const ProtobufCIntRange bandera__v1__code_scans_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__code_scans_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.CodeScansResponse",
+  "CodeScansResponse",
+  "Bandera__V1__CodeScansResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__CodeScansResponse),
+  2,
+  bandera__v1__code_scans_response__field_descriptors,
+  bandera__v1__code_scans_response__field_indices_by_name,
+  1,  bandera__v1__code_scans_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__code_scans_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__code_references_request__field_descriptors[4] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeReferencesRequest, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_least",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeReferencesRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "after",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeReferencesRequest, after),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flag",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeReferencesRequest, flag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__code_references_request__field_indices_by_name[] = {
+  2,   /* field[2] = after */
+  1,   /* field[1] = at_least */
+  0,   /* field[0] = environment */
+  3,   /* field[3] = flag */
+};
+static const ProtobufCIntRange bandera__v1__code_references_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__code_references_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.CodeReferencesRequest",
+  "CodeReferencesRequest",
+  "Bandera__V1__CodeReferencesRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__CodeReferencesRequest),
+  4,
+  bandera__v1__code_references_request__field_descriptors,
+  bandera__v1__code_references_request__field_indices_by_name,
+  1,  bandera__v1__code_references_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__code_references_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__code_references_response__field_descriptors[3] =
+{
+  {
+    "revision",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeReferencesResponse, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flags",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__CodeReferencesResponse, n_flags),
+    offsetof(Bandera__V1__CodeReferencesResponse, flags),
+    &bandera__flags__v1__flag_references__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "has_more",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeReferencesResponse, has_more),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__code_references_response__field_indices_by_name[] = {
+  1,   /* field[1] = flags */
+  2,   /* field[2] = has_more */
+  0,   /* field[0] = revision */
+};
+static const ProtobufCIntRange bandera__v1__code_references_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__code_references_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.CodeReferencesResponse",
+  "CodeReferencesResponse",
+  "Bandera__V1__CodeReferencesResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__CodeReferencesResponse),
+  3,
+  bandera__v1__code_references_response__field_descriptors,
+  bandera__v1__code_references_response__field_indices_by_name,
+  1,  bandera__v1__code_references_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__code_references_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__removal_list_request__field_descriptors[4] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemovalListRequest, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_least",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemovalListRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "after",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemovalListRequest, after),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "days",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemovalListRequest, days),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__removal_list_request__field_indices_by_name[] = {
+  2,   /* field[2] = after */
+  1,   /* field[1] = at_least */
+  3,   /* field[3] = days */
+  0,   /* field[0] = environment */
+};
+static const ProtobufCIntRange bandera__v1__removal_list_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__removal_list_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RemovalListRequest",
+  "RemovalListRequest",
+  "Bandera__V1__RemovalListRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__RemovalListRequest),
+  4,
+  bandera__v1__removal_list_request__field_descriptors,
+  bandera__v1__removal_list_request__field_indices_by_name,
+  1,  bandera__v1__removal_list_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__removal_list_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__removal_list_response__field_descriptors[3] =
+{
+  {
+    "revision",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemovalListResponse, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flags",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__RemovalListResponse, n_flags),
+    offsetof(Bandera__V1__RemovalListResponse, flags),
+    &bandera__flags__v1__flag_removal__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "has_more",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemovalListResponse, has_more),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__removal_list_response__field_indices_by_name[] = {
+  1,   /* field[1] = flags */
+  2,   /* field[2] = has_more */
+  0,   /* field[0] = revision */
+};
+static const ProtobufCIntRange bandera__v1__removal_list_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__removal_list_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RemovalListResponse",
+  "RemovalListResponse",
+  "Bandera__V1__RemovalListResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__RemovalListResponse),
+  3,
+  bandera__v1__removal_list_response__field_descriptors,
+  bandera__v1__removal_list_response__field_indices_by_name,
+  1,  bandera__v1__removal_list_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__removal_list_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__remove_code_scan__field_descriptors[2] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemoveCodeScan, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "repository",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemoveCodeScan, repository),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__remove_code_scan__field_indices_by_name[] = {
+  0,   /* field[0] = environment */
+  1,   /* field[1] = repository */
+};
+static const ProtobufCIntRange bandera__v1__remove_code_scan__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__remove_code_scan__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RemoveCodeScan",
+  "RemoveCodeScan",
+  "Bandera__V1__RemoveCodeScan",
+  "bandera.v1",
+  sizeof(Bandera__V1__RemoveCodeScan),
+  2,
+  bandera__v1__remove_code_scan__field_descriptors,
+  bandera__v1__remove_code_scan__field_indices_by_name,
+  1,  bandera__v1__remove_code_scan__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__remove_code_scan__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor bandera__v1__releases_request__field_descriptors[5] =
 {
   {
@@ -13979,7 +14973,7 @@ const ProtobufCEnumDescriptor bandera__v1__usage_resolution__descriptor =
   bandera__v1__usage_resolution__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCMethodDescriptor bandera__v1__flags__method_descriptors[13] =
+static const ProtobufCMethodDescriptor bandera__v1__flags__method_descriptors[17] =
 {
   { "Write", &bandera__v1__write_request__descriptor, &bandera__v1__write_response__descriptor },
   { "Get", &bandera__v1__get_flag_request__descriptor, &bandera__v1__get_flag_response__descriptor },
@@ -13991,22 +14985,30 @@ static const ProtobufCMethodDescriptor bandera__v1__flags__method_descriptors[13
   { "Segments", &bandera__v1__segments_request__descriptor, &bandera__v1__segments_response__descriptor },
   { "Rules", &bandera__v1__rules_request__descriptor, &bandera__v1__rules_response__descriptor },
   { "Stale", &bandera__v1__stale_flags_request__descriptor, &bandera__v1__stale_flags_response__descriptor },
+  { "ScanKeys", &bandera__v1__scan_keys_request__descriptor, &bandera__v1__scan_keys_response__descriptor },
+  { "CodeScans", &bandera__v1__code_scans_request__descriptor, &bandera__v1__code_scans_response__descriptor },
+  { "CodeReferences", &bandera__v1__code_references_request__descriptor, &bandera__v1__code_references_response__descriptor },
+  { "RemovalList", &bandera__v1__removal_list_request__descriptor, &bandera__v1__removal_list_response__descriptor },
   { "Audit", &bandera__v1__audit_request__descriptor, &bandera__v1__audit_response__descriptor },
   { "CallCounts", &bandera__v1__call_counts_request__descriptor, &bandera__v1__call_counts_response__descriptor },
   { "VerifyHistory", &bandera__v1__verify_history_request__descriptor, &bandera__v1__verify_history_response__descriptor },
 };
 const unsigned bandera__v1__flags__method_indices_by_name[] = {
-  10,        /* Audit */
-  11,        /* CallCounts */
+  14,        /* Audit */
+  15,        /* CallCounts */
+  12,        /* CodeReferences */
+  11,        /* CodeScans */
   4,        /* Evaluate */
   5,        /* EvaluateAll */
   1,        /* Get */
   3,        /* History */
   2,        /* List */
+  13,        /* RemovalList */
   8,        /* Rules */
+  10,        /* ScanKeys */
   7,        /* Segments */
   9,        /* Stale */
-  12,        /* VerifyHistory */
+  16,        /* VerifyHistory */
   6,        /* Watch */
   0         /* Write */
 };
@@ -14017,7 +15019,7 @@ const ProtobufCServiceDescriptor bandera__v1__flags__descriptor =
   "Flags",
   "Bandera__V1__Flags",
   "bandera.v1",
-  13,
+  17,
   bandera__v1__flags__method_descriptors,
   bandera__v1__flags__method_indices_by_name
 };
@@ -14101,13 +15103,45 @@ void bandera__v1__flags__stale(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__flags__descriptor);
   service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__flags__scan_keys(ProtobufCService *service,
+                                   const Bandera__V1__ScanKeysRequest *input,
+                                   Bandera__V1__ScanKeysResponse_Closure closure,
+                                   void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__flags__descriptor);
+  service->invoke(service, 10, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__flags__code_scans(ProtobufCService *service,
+                                    const Bandera__V1__CodeScansRequest *input,
+                                    Bandera__V1__CodeScansResponse_Closure closure,
+                                    void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__flags__descriptor);
+  service->invoke(service, 11, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__flags__code_references(ProtobufCService *service,
+                                         const Bandera__V1__CodeReferencesRequest *input,
+                                         Bandera__V1__CodeReferencesResponse_Closure closure,
+                                         void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__flags__descriptor);
+  service->invoke(service, 12, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__flags__removal_list(ProtobufCService *service,
+                                      const Bandera__V1__RemovalListRequest *input,
+                                      Bandera__V1__RemovalListResponse_Closure closure,
+                                      void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__flags__descriptor);
+  service->invoke(service, 13, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__flags__audit(ProtobufCService *service,
                                const Bandera__V1__AuditRequest *input,
                                Bandera__V1__AuditResponse_Closure closure,
                                void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__flags__descriptor);
-  service->invoke(service, 10, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 14, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__flags__call_counts(ProtobufCService *service,
                                      const Bandera__V1__CallCountsRequest *input,
@@ -14115,7 +15149,7 @@ void bandera__v1__flags__call_counts(ProtobufCService *service,
                                      void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__flags__descriptor);
-  service->invoke(service, 11, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 15, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__flags__verify_history(ProtobufCService *service,
                                         const Bandera__V1__VerifyHistoryRequest *input,
@@ -14123,7 +15157,7 @@ void bandera__v1__flags__verify_history(ProtobufCService *service,
                                         void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__flags__descriptor);
-  service->invoke(service, 12, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 16, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
                                Bandera__V1__Flags_ServiceDestroy destroy)

@@ -2752,6 +2752,321 @@ void   bandera__flags__v1__stale_flag__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__stale_flag__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__code_location__init
+                     (Bandera__Flags__V1__CodeLocation         *message)
+{
+  static const Bandera__Flags__V1__CodeLocation init_value = BANDERA__FLAGS__V1__CODE_LOCATION__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__code_location__get_packed_size
+                     (const Bandera__Flags__V1__CodeLocation *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__code_location__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__code_location__pack
+                     (const Bandera__Flags__V1__CodeLocation *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__code_location__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__code_location__pack_to_buffer
+                     (const Bandera__Flags__V1__CodeLocation *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__code_location__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__CodeLocation *
+       bandera__flags__v1__code_location__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__CodeLocation *)
+     protobuf_c_message_unpack (&bandera__flags__v1__code_location__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__code_location__free_unpacked
+                     (Bandera__Flags__V1__CodeLocation *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__code_location__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__key_matches__init
+                     (Bandera__Flags__V1__KeyMatches         *message)
+{
+  static const Bandera__Flags__V1__KeyMatches init_value = BANDERA__FLAGS__V1__KEY_MATCHES__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__key_matches__get_packed_size
+                     (const Bandera__Flags__V1__KeyMatches *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__key_matches__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__key_matches__pack
+                     (const Bandera__Flags__V1__KeyMatches *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__key_matches__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__key_matches__pack_to_buffer
+                     (const Bandera__Flags__V1__KeyMatches *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__key_matches__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__KeyMatches *
+       bandera__flags__v1__key_matches__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__KeyMatches *)
+     protobuf_c_message_unpack (&bandera__flags__v1__key_matches__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__key_matches__free_unpacked
+                     (Bandera__Flags__V1__KeyMatches *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__key_matches__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__code_scan__init
+                     (Bandera__Flags__V1__CodeScan         *message)
+{
+  static const Bandera__Flags__V1__CodeScan init_value = BANDERA__FLAGS__V1__CODE_SCAN__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__code_scan__get_packed_size
+                     (const Bandera__Flags__V1__CodeScan *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__code_scan__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__code_scan__pack
+                     (const Bandera__Flags__V1__CodeScan *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__code_scan__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__code_scan__pack_to_buffer
+                     (const Bandera__Flags__V1__CodeScan *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__code_scan__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__CodeScan *
+       bandera__flags__v1__code_scan__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__CodeScan *)
+     protobuf_c_message_unpack (&bandera__flags__v1__code_scan__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__code_scan__free_unpacked
+                     (Bandera__Flags__V1__CodeScan *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__code_scan__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__repository_references__init
+                     (Bandera__Flags__V1__RepositoryReferences         *message)
+{
+  static const Bandera__Flags__V1__RepositoryReferences init_value = BANDERA__FLAGS__V1__REPOSITORY_REFERENCES__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__repository_references__get_packed_size
+                     (const Bandera__Flags__V1__RepositoryReferences *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__repository_references__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__repository_references__pack
+                     (const Bandera__Flags__V1__RepositoryReferences *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__repository_references__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__repository_references__pack_to_buffer
+                     (const Bandera__Flags__V1__RepositoryReferences *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__repository_references__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__RepositoryReferences *
+       bandera__flags__v1__repository_references__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__RepositoryReferences *)
+     protobuf_c_message_unpack (&bandera__flags__v1__repository_references__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__repository_references__free_unpacked
+                     (Bandera__Flags__V1__RepositoryReferences *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__repository_references__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__flag_references__init
+                     (Bandera__Flags__V1__FlagReferences         *message)
+{
+  static const Bandera__Flags__V1__FlagReferences init_value = BANDERA__FLAGS__V1__FLAG_REFERENCES__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__flag_references__get_packed_size
+                     (const Bandera__Flags__V1__FlagReferences *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__flag_references__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__flag_references__pack
+                     (const Bandera__Flags__V1__FlagReferences *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__flag_references__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__flag_references__pack_to_buffer
+                     (const Bandera__Flags__V1__FlagReferences *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__flag_references__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__FlagReferences *
+       bandera__flags__v1__flag_references__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__FlagReferences *)
+     protobuf_c_message_unpack (&bandera__flags__v1__flag_references__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__flag_references__free_unpacked
+                     (Bandera__Flags__V1__FlagReferences *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__flag_references__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__removal_blocker__init
+                     (Bandera__Flags__V1__RemovalBlocker         *message)
+{
+  static const Bandera__Flags__V1__RemovalBlocker init_value = BANDERA__FLAGS__V1__REMOVAL_BLOCKER__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__removal_blocker__get_packed_size
+                     (const Bandera__Flags__V1__RemovalBlocker *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__removal_blocker__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__removal_blocker__pack
+                     (const Bandera__Flags__V1__RemovalBlocker *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__removal_blocker__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__removal_blocker__pack_to_buffer
+                     (const Bandera__Flags__V1__RemovalBlocker *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__removal_blocker__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__RemovalBlocker *
+       bandera__flags__v1__removal_blocker__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__RemovalBlocker *)
+     protobuf_c_message_unpack (&bandera__flags__v1__removal_blocker__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__removal_blocker__free_unpacked
+                     (Bandera__Flags__V1__RemovalBlocker *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__removal_blocker__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__flag_removal__init
+                     (Bandera__Flags__V1__FlagRemoval         *message)
+{
+  static const Bandera__Flags__V1__FlagRemoval init_value = BANDERA__FLAGS__V1__FLAG_REMOVAL__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__flag_removal__get_packed_size
+                     (const Bandera__Flags__V1__FlagRemoval *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__flag_removal__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__flag_removal__pack
+                     (const Bandera__Flags__V1__FlagRemoval *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__flag_removal__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__flag_removal__pack_to_buffer
+                     (const Bandera__Flags__V1__FlagRemoval *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__flag_removal__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__FlagRemoval *
+       bandera__flags__v1__flag_removal__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__FlagRemoval *)
+     protobuf_c_message_unpack (&bandera__flags__v1__flag_removal__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__flag_removal__free_unpacked
+                     (Bandera__Flags__V1__FlagRemoval *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__flag_removal__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 static const ProtobufCFieldDescriptor bandera__flags__v1__value__field_descriptors[6] =
 {
   {
@@ -8438,7 +8753,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__feature_metrics__descriptor
   (ProtobufCMessageInit) bandera__flags__v1__feature_metrics__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__stale_flag__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__stale_flag__field_descriptors[6] =
 {
   {
     "key",
@@ -8500,8 +8815,21 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__stale_flag__field_desc
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "code_references",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Bandera__Flags__V1__StaleFlag, scanned_case),
+    offsetof(Bandera__Flags__V1__StaleFlag, code_references),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__stale_flag__field_indices_by_name[] = {
+  5,   /* field[5] = code_references */
   0,   /* field[0] = key */
   1,   /* field[1] = owner */
   2,   /* field[2] = temporary_until_ms */
@@ -8511,7 +8839,7 @@ static const unsigned bandera__flags__v1__stale_flag__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__flags__v1__stale_flag__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__stale_flag__descriptor =
 {
@@ -8521,11 +8849,537 @@ const ProtobufCMessageDescriptor bandera__flags__v1__stale_flag__descriptor =
   "Bandera__Flags__V1__StaleFlag",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__StaleFlag),
-  5,
+  6,
   bandera__flags__v1__stale_flag__field_descriptors,
   bandera__flags__v1__stale_flag__field_indices_by_name,
   1,  bandera__flags__v1__stale_flag__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__stale_flag__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__code_location__field_descriptors[2] =
+{
+  {
+    "path",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__CodeLocation, path),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "line",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__CodeLocation, line),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__code_location__field_indices_by_name[] = {
+  1,   /* field[1] = line */
+  0,   /* field[0] = path */
+};
+static const ProtobufCIntRange bandera__flags__v1__code_location__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__code_location__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.CodeLocation",
+  "CodeLocation",
+  "Bandera__Flags__V1__CodeLocation",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__CodeLocation),
+  2,
+  bandera__flags__v1__code_location__field_descriptors,
+  bandera__flags__v1__code_location__field_indices_by_name,
+  1,  bandera__flags__v1__code_location__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__code_location__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__key_matches__field_descriptors[3] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__KeyMatches, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__KeyMatches, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "locations",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__KeyMatches, n_locations),
+    offsetof(Bandera__Flags__V1__KeyMatches, locations),
+    &bandera__flags__v1__code_location__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__key_matches__field_indices_by_name[] = {
+  1,   /* field[1] = count */
+  0,   /* field[0] = key */
+  2,   /* field[2] = locations */
+};
+static const ProtobufCIntRange bandera__flags__v1__key_matches__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__key_matches__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.KeyMatches",
+  "KeyMatches",
+  "Bandera__Flags__V1__KeyMatches",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__KeyMatches),
+  3,
+  bandera__flags__v1__key_matches__field_descriptors,
+  bandera__flags__v1__key_matches__field_indices_by_name,
+  1,  bandera__flags__v1__key_matches__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__key_matches__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__code_scan__field_descriptors[7] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__CodeScan, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "repository",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__CodeScan, repository),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "commit",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__CodeScan, commit),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "keys_revision",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__CodeScan, keys_revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flags",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__CodeScan, n_flags),
+    offsetof(Bandera__Flags__V1__CodeScan, flags),
+    &bandera__flags__v1__key_matches__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "uploaded_at_ms",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__Flags__V1__CodeScan, uploaded_case),
+    offsetof(Bandera__Flags__V1__CodeScan, uploaded_at_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "revision",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__CodeScan, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__code_scan__field_indices_by_name[] = {
+  2,   /* field[2] = commit */
+  0,   /* field[0] = environment */
+  4,   /* field[4] = flags */
+  3,   /* field[3] = keys_revision */
+  1,   /* field[1] = repository */
+  6,   /* field[6] = revision */
+  5,   /* field[5] = uploaded_at_ms */
+};
+static const ProtobufCIntRange bandera__flags__v1__code_scan__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__code_scan__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.CodeScan",
+  "CodeScan",
+  "Bandera__Flags__V1__CodeScan",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__CodeScan),
+  7,
+  bandera__flags__v1__code_scan__field_descriptors,
+  bandera__flags__v1__code_scan__field_indices_by_name,
+  1,  bandera__flags__v1__code_scan__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__code_scan__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__repository_references__field_descriptors[4] =
+{
+  {
+    "repository",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__RepositoryReferences, repository),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "commit",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__RepositoryReferences, commit),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__RepositoryReferences, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "locations",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__RepositoryReferences, n_locations),
+    offsetof(Bandera__Flags__V1__RepositoryReferences, locations),
+    &bandera__flags__v1__code_location__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__repository_references__field_indices_by_name[] = {
+  1,   /* field[1] = commit */
+  2,   /* field[2] = count */
+  3,   /* field[3] = locations */
+  0,   /* field[0] = repository */
+};
+static const ProtobufCIntRange bandera__flags__v1__repository_references__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__repository_references__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.RepositoryReferences",
+  "RepositoryReferences",
+  "Bandera__Flags__V1__RepositoryReferences",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__RepositoryReferences),
+  4,
+  bandera__flags__v1__repository_references__field_descriptors,
+  bandera__flags__v1__repository_references__field_indices_by_name,
+  1,  bandera__flags__v1__repository_references__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__repository_references__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__flag_references__field_descriptors[4] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagReferences, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Bandera__Flags__V1__FlagReferences, scanned_case),
+    offsetof(Bandera__Flags__V1__FlagReferences, count),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "outdated_scans",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagReferences, outdated_scans),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "repositories",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__FlagReferences, n_repositories),
+    offsetof(Bandera__Flags__V1__FlagReferences, repositories),
+    &bandera__flags__v1__repository_references__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__flag_references__field_indices_by_name[] = {
+  1,   /* field[1] = count */
+  0,   /* field[0] = key */
+  2,   /* field[2] = outdated_scans */
+  3,   /* field[3] = repositories */
+};
+static const ProtobufCIntRange bandera__flags__v1__flag_references__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__flag_references__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.FlagReferences",
+  "FlagReferences",
+  "Bandera__Flags__V1__FlagReferences",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__FlagReferences),
+  4,
+  bandera__flags__v1__flag_references__field_descriptors,
+  bandera__flags__v1__flag_references__field_indices_by_name,
+  1,  bandera__flags__v1__flag_references__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__flag_references__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__removal_blocker__field_descriptors[3] =
+{
+  {
+    "kind",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__RemovalBlocker, kind),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__RemovalBlocker, environment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "dependent",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__RemovalBlocker, dependent),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__removal_blocker__field_indices_by_name[] = {
+  2,   /* field[2] = dependent */
+  1,   /* field[1] = environment */
+  0,   /* field[0] = kind */
+};
+static const ProtobufCIntRange bandera__flags__v1__removal_blocker__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__removal_blocker__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.RemovalBlocker",
+  "RemovalBlocker",
+  "Bandera__Flags__V1__RemovalBlocker",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__RemovalBlocker),
+  3,
+  bandera__flags__v1__removal_blocker__field_descriptors,
+  bandera__flags__v1__removal_blocker__field_indices_by_name,
+  1,  bandera__flags__v1__removal_blocker__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__removal_blocker__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__flag_removal__field_descriptors[4] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagRemoval, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "keep",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagRemoval, keep),
+    &bandera__flags__v1__variation__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "blockers",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__FlagRemoval, n_blockers),
+    offsetof(Bandera__Flags__V1__FlagRemoval, blockers),
+    &bandera__flags__v1__removal_blocker__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "references",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagRemoval, references),
+    &bandera__flags__v1__flag_references__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__flag_removal__field_indices_by_name[] = {
+  2,   /* field[2] = blockers */
+  1,   /* field[1] = keep */
+  0,   /* field[0] = key */
+  3,   /* field[3] = references */
+};
+static const ProtobufCIntRange bandera__flags__v1__flag_removal__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__flag_removal__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.FlagRemoval",
+  "FlagRemoval",
+  "Bandera__Flags__V1__FlagRemoval",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__FlagRemoval),
+  4,
+  bandera__flags__v1__flag_removal__field_descriptors,
+  bandera__flags__v1__flag_removal__field_indices_by_name,
+  1,  bandera__flags__v1__flag_removal__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__flag_removal__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue bandera__flags__v1__flag_status__enum_values_by_number[6] =

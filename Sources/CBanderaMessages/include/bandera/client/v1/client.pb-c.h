@@ -110,6 +110,15 @@ typedef struct Bandera__V1__RulesRequest Bandera__V1__RulesRequest;
 typedef struct Bandera__V1__RulesResponse Bandera__V1__RulesResponse;
 typedef struct Bandera__V1__StaleFlagsRequest Bandera__V1__StaleFlagsRequest;
 typedef struct Bandera__V1__StaleFlagsResponse Bandera__V1__StaleFlagsResponse;
+typedef struct Bandera__V1__ScanKeysRequest Bandera__V1__ScanKeysRequest;
+typedef struct Bandera__V1__ScanKeysResponse Bandera__V1__ScanKeysResponse;
+typedef struct Bandera__V1__CodeScansRequest Bandera__V1__CodeScansRequest;
+typedef struct Bandera__V1__CodeScansResponse Bandera__V1__CodeScansResponse;
+typedef struct Bandera__V1__CodeReferencesRequest Bandera__V1__CodeReferencesRequest;
+typedef struct Bandera__V1__CodeReferencesResponse Bandera__V1__CodeReferencesResponse;
+typedef struct Bandera__V1__RemovalListRequest Bandera__V1__RemovalListRequest;
+typedef struct Bandera__V1__RemovalListResponse Bandera__V1__RemovalListResponse;
+typedef struct Bandera__V1__RemoveCodeScan Bandera__V1__RemoveCodeScan;
 typedef struct Bandera__V1__ReleasesRequest Bandera__V1__ReleasesRequest;
 typedef struct Bandera__V1__ReleasesResponse Bandera__V1__ReleasesResponse;
 typedef struct Bandera__V1__ProposalsRequest Bandera__V1__ProposalsRequest;
@@ -388,7 +397,9 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_ENVIRONMENT = 2,
   BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_ORGANIZATION = 3,
   BANDERA__V1__TENANCY_COMMAND__KIND_DECIDE_PROPOSAL = 4,
-  BANDERA__V1__TENANCY_COMMAND__KIND_ERASE_PERSON = 5
+  BANDERA__V1__TENANCY_COMMAND__KIND_ERASE_PERSON = 5,
+  BANDERA__V1__TENANCY_COMMAND__KIND_PUT_CODE_SCAN = 6,
+  BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_CODE_SCAN = 7
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__TENANCY_COMMAND__KIND__CASE)
 } Bandera__V1__TenancyCommand__KindCase;
 
@@ -417,6 +428,14 @@ struct  Bandera__V1__TenancyCommand
      * The name of a former member, in all that is recorded.
      */
     Bandera__V1__ErasePerson *erase_person;
+    /*
+     * Upload the code references of a repository. This replaces its earlier scan.
+     */
+    Bandera__Flags__V1__CodeScan *put_code_scan;
+    /*
+     * Remove the code references of a repository.
+     */
+    Bandera__V1__RemoveCodeScan *remove_code_scan;
   };
 };
 #define BANDERA__V1__TENANCY_COMMAND__INIT \
@@ -2430,6 +2449,213 @@ struct  Bandera__V1__StaleFlagsResponse
 #define BANDERA__V1__STALE_FLAGS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__stale_flags_response__descriptor) \
     , 0, 0,NULL, 0 }
+
+
+/*
+ * Requests the keys that a code scan searches for.
+ */
+struct  Bandera__V1__ScanKeysRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The environment of the flags.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * Answer once the node has applied this.
+   */
+  uint64_t at_least;
+  /*
+   * Flags after this one. Empty = from the first on.
+   */
+  ProtobufCBinaryData after;
+};
+#define BANDERA__V1__SCAN_KEYS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__scan_keys_request__descriptor) \
+    , NULL, 0, {0,NULL} }
+
+
+/*
+ * The keys that a code scan searches for.
+ */
+struct  Bandera__V1__ScanKeysResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The revision that the node had applied.
+   */
+  uint64_t revision;
+  /*
+   * Sorted.
+   */
+  size_t n_keys;
+  ProtobufCBinaryData *keys;
+  /*
+   * There are more after the last.
+   */
+  protobuf_c_boolean has_more;
+};
+#define BANDERA__V1__SCAN_KEYS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__scan_keys_response__descriptor) \
+    , 0, 0,NULL, 0 }
+
+
+/*
+ * Requests the latest scan of each repository.
+ */
+struct  Bandera__V1__CodeScansRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The environment of the flags.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * Answer once the node has applied this.
+   */
+  uint64_t at_least;
+};
+#define BANDERA__V1__CODE_SCANS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__code_scans_request__descriptor) \
+    , NULL, 0 }
+
+
+/*
+ * The latest scan of each repository.
+ */
+struct  Bandera__V1__CodeScansResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The revision that the node had applied.
+   */
+  uint64_t revision;
+  /*
+   * Sorted by repository, without their `flags`.
+   */
+  size_t n_scans;
+  Bandera__Flags__V1__CodeScan **scans;
+};
+#define BANDERA__V1__CODE_SCANS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__code_scans_response__descriptor) \
+    , 0, 0,NULL }
+
+
+/*
+ * Requests the code references of flags.
+ */
+struct  Bandera__V1__CodeReferencesRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The environment of the flags.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * Answer once the node has applied this.
+   */
+  uint64_t at_least;
+  /*
+   * Flags after this one. Empty = from the first on.
+   */
+  ProtobufCBinaryData after;
+  /*
+   * Only this flag. Empty = all flags, including archived ones.
+   */
+  ProtobufCBinaryData flag;
+};
+#define BANDERA__V1__CODE_REFERENCES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__code_references_request__descriptor) \
+    , NULL, 0, {0,NULL}, {0,NULL} }
+
+
+/*
+ * The code references of flags.
+ */
+struct  Bandera__V1__CodeReferencesResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The revision that the node had applied.
+   */
+  uint64_t revision;
+  /*
+   * Sorted by key.
+   */
+  size_t n_flags;
+  Bandera__Flags__V1__FlagReferences **flags;
+  /*
+   * There are more after the last.
+   */
+  protobuf_c_boolean has_more;
+};
+#define BANDERA__V1__CODE_REFERENCES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__code_references_response__descriptor) \
+    , 0, 0,NULL, 0 }
+
+
+/*
+ * Requests the flags to remove from the code.
+ */
+struct  Bandera__V1__RemovalListRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The environment of the flags.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * Answer once the node has applied this.
+   */
+  uint64_t at_least;
+  /*
+   * Flags after this one. Empty = from the first on.
+   */
+  ProtobufCBinaryData after;
+  /*
+   * The number of days that all users must have had the same variation.
+   */
+  uint32_t days;
+};
+#define BANDERA__V1__REMOVAL_LIST_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__removal_list_request__descriptor) \
+    , NULL, 0, {0,NULL}, 0 }
+
+
+/*
+ * The flags to remove from the code.
+ */
+struct  Bandera__V1__RemovalListResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The revision that the node had applied.
+   */
+  uint64_t revision;
+  /*
+   * Sorted by key.
+   */
+  size_t n_flags;
+  Bandera__Flags__V1__FlagRemoval **flags;
+  /*
+   * There are more after the last.
+   */
+  protobuf_c_boolean has_more;
+};
+#define BANDERA__V1__REMOVAL_LIST_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__removal_list_response__descriptor) \
+    , 0, 0,NULL, 0 }
+
+
+struct  Bandera__V1__RemoveCodeScan
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__EnvironmentId *environment;
+  ProtobufCBinaryData repository;
+};
+#define BANDERA__V1__REMOVE_CODE_SCAN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__remove_code_scan__descriptor) \
+    , NULL, {0,NULL} }
 
 
 /*
@@ -4900,6 +5126,177 @@ Bandera__V1__StaleFlagsResponse *
 void   bandera__v1__stale_flags_response__free_unpacked
                      (Bandera__V1__StaleFlagsResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__ScanKeysRequest methods */
+void   bandera__v1__scan_keys_request__init
+                     (Bandera__V1__ScanKeysRequest         *message);
+size_t bandera__v1__scan_keys_request__get_packed_size
+                     (const Bandera__V1__ScanKeysRequest   *message);
+size_t bandera__v1__scan_keys_request__pack
+                     (const Bandera__V1__ScanKeysRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__scan_keys_request__pack_to_buffer
+                     (const Bandera__V1__ScanKeysRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ScanKeysRequest *
+       bandera__v1__scan_keys_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__scan_keys_request__free_unpacked
+                     (Bandera__V1__ScanKeysRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ScanKeysResponse methods */
+void   bandera__v1__scan_keys_response__init
+                     (Bandera__V1__ScanKeysResponse         *message);
+size_t bandera__v1__scan_keys_response__get_packed_size
+                     (const Bandera__V1__ScanKeysResponse   *message);
+size_t bandera__v1__scan_keys_response__pack
+                     (const Bandera__V1__ScanKeysResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__scan_keys_response__pack_to_buffer
+                     (const Bandera__V1__ScanKeysResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ScanKeysResponse *
+       bandera__v1__scan_keys_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__scan_keys_response__free_unpacked
+                     (Bandera__V1__ScanKeysResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__CodeScansRequest methods */
+void   bandera__v1__code_scans_request__init
+                     (Bandera__V1__CodeScansRequest         *message);
+size_t bandera__v1__code_scans_request__get_packed_size
+                     (const Bandera__V1__CodeScansRequest   *message);
+size_t bandera__v1__code_scans_request__pack
+                     (const Bandera__V1__CodeScansRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__code_scans_request__pack_to_buffer
+                     (const Bandera__V1__CodeScansRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__CodeScansRequest *
+       bandera__v1__code_scans_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__code_scans_request__free_unpacked
+                     (Bandera__V1__CodeScansRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__CodeScansResponse methods */
+void   bandera__v1__code_scans_response__init
+                     (Bandera__V1__CodeScansResponse         *message);
+size_t bandera__v1__code_scans_response__get_packed_size
+                     (const Bandera__V1__CodeScansResponse   *message);
+size_t bandera__v1__code_scans_response__pack
+                     (const Bandera__V1__CodeScansResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__code_scans_response__pack_to_buffer
+                     (const Bandera__V1__CodeScansResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__CodeScansResponse *
+       bandera__v1__code_scans_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__code_scans_response__free_unpacked
+                     (Bandera__V1__CodeScansResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__CodeReferencesRequest methods */
+void   bandera__v1__code_references_request__init
+                     (Bandera__V1__CodeReferencesRequest         *message);
+size_t bandera__v1__code_references_request__get_packed_size
+                     (const Bandera__V1__CodeReferencesRequest   *message);
+size_t bandera__v1__code_references_request__pack
+                     (const Bandera__V1__CodeReferencesRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__code_references_request__pack_to_buffer
+                     (const Bandera__V1__CodeReferencesRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__CodeReferencesRequest *
+       bandera__v1__code_references_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__code_references_request__free_unpacked
+                     (Bandera__V1__CodeReferencesRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__CodeReferencesResponse methods */
+void   bandera__v1__code_references_response__init
+                     (Bandera__V1__CodeReferencesResponse         *message);
+size_t bandera__v1__code_references_response__get_packed_size
+                     (const Bandera__V1__CodeReferencesResponse   *message);
+size_t bandera__v1__code_references_response__pack
+                     (const Bandera__V1__CodeReferencesResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__code_references_response__pack_to_buffer
+                     (const Bandera__V1__CodeReferencesResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__CodeReferencesResponse *
+       bandera__v1__code_references_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__code_references_response__free_unpacked
+                     (Bandera__V1__CodeReferencesResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__RemovalListRequest methods */
+void   bandera__v1__removal_list_request__init
+                     (Bandera__V1__RemovalListRequest         *message);
+size_t bandera__v1__removal_list_request__get_packed_size
+                     (const Bandera__V1__RemovalListRequest   *message);
+size_t bandera__v1__removal_list_request__pack
+                     (const Bandera__V1__RemovalListRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__removal_list_request__pack_to_buffer
+                     (const Bandera__V1__RemovalListRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RemovalListRequest *
+       bandera__v1__removal_list_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__removal_list_request__free_unpacked
+                     (Bandera__V1__RemovalListRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__RemovalListResponse methods */
+void   bandera__v1__removal_list_response__init
+                     (Bandera__V1__RemovalListResponse         *message);
+size_t bandera__v1__removal_list_response__get_packed_size
+                     (const Bandera__V1__RemovalListResponse   *message);
+size_t bandera__v1__removal_list_response__pack
+                     (const Bandera__V1__RemovalListResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__removal_list_response__pack_to_buffer
+                     (const Bandera__V1__RemovalListResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RemovalListResponse *
+       bandera__v1__removal_list_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__removal_list_response__free_unpacked
+                     (Bandera__V1__RemovalListResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__RemoveCodeScan methods */
+void   bandera__v1__remove_code_scan__init
+                     (Bandera__V1__RemoveCodeScan         *message);
+size_t bandera__v1__remove_code_scan__get_packed_size
+                     (const Bandera__V1__RemoveCodeScan   *message);
+size_t bandera__v1__remove_code_scan__pack
+                     (const Bandera__V1__RemoveCodeScan   *message,
+                      uint8_t             *out);
+size_t bandera__v1__remove_code_scan__pack_to_buffer
+                     (const Bandera__V1__RemoveCodeScan   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RemoveCodeScan *
+       bandera__v1__remove_code_scan__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__remove_code_scan__free_unpacked
+                     (Bandera__V1__RemoveCodeScan *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__ReleasesRequest methods */
 void   bandera__v1__releases_request__init
                      (Bandera__V1__ReleasesRequest         *message);
@@ -5602,6 +5999,33 @@ typedef void (*Bandera__V1__StaleFlagsRequest_Closure)
 typedef void (*Bandera__V1__StaleFlagsResponse_Closure)
                  (const Bandera__V1__StaleFlagsResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__ScanKeysRequest_Closure)
+                 (const Bandera__V1__ScanKeysRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ScanKeysResponse_Closure)
+                 (const Bandera__V1__ScanKeysResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__CodeScansRequest_Closure)
+                 (const Bandera__V1__CodeScansRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__CodeScansResponse_Closure)
+                 (const Bandera__V1__CodeScansResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__CodeReferencesRequest_Closure)
+                 (const Bandera__V1__CodeReferencesRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__CodeReferencesResponse_Closure)
+                 (const Bandera__V1__CodeReferencesResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__RemovalListRequest_Closure)
+                 (const Bandera__V1__RemovalListRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__RemovalListResponse_Closure)
+                 (const Bandera__V1__RemovalListResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__RemoveCodeScan_Closure)
+                 (const Bandera__V1__RemoveCodeScan *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__ReleasesRequest_Closure)
                  (const Bandera__V1__ReleasesRequest *message,
                   void *closure_data);
@@ -5715,6 +6139,22 @@ struct Bandera__V1__Flags_Service
                 const Bandera__V1__StaleFlagsRequest *input,
                 Bandera__V1__StaleFlagsResponse_Closure closure,
                 void *closure_data);
+  void (*scan_keys)(Bandera__V1__Flags_Service *service,
+                    const Bandera__V1__ScanKeysRequest *input,
+                    Bandera__V1__ScanKeysResponse_Closure closure,
+                    void *closure_data);
+  void (*code_scans)(Bandera__V1__Flags_Service *service,
+                     const Bandera__V1__CodeScansRequest *input,
+                     Bandera__V1__CodeScansResponse_Closure closure,
+                     void *closure_data);
+  void (*code_references)(Bandera__V1__Flags_Service *service,
+                          const Bandera__V1__CodeReferencesRequest *input,
+                          Bandera__V1__CodeReferencesResponse_Closure closure,
+                          void *closure_data);
+  void (*removal_list)(Bandera__V1__Flags_Service *service,
+                       const Bandera__V1__RemovalListRequest *input,
+                       Bandera__V1__RemovalListResponse_Closure closure,
+                       void *closure_data);
   void (*audit)(Bandera__V1__Flags_Service *service,
                 const Bandera__V1__AuditRequest *input,
                 Bandera__V1__AuditResponse_Closure closure,
@@ -5745,6 +6185,10 @@ void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
       function_prefix__ ## segments,\
       function_prefix__ ## rules,\
       function_prefix__ ## stale,\
+      function_prefix__ ## scan_keys,\
+      function_prefix__ ## code_scans,\
+      function_prefix__ ## code_references,\
+      function_prefix__ ## removal_list,\
       function_prefix__ ## audit,\
       function_prefix__ ## call_counts,\
       function_prefix__ ## verify_history  }
@@ -5788,6 +6232,22 @@ void bandera__v1__flags__stale(ProtobufCService *service,
                                const Bandera__V1__StaleFlagsRequest *input,
                                Bandera__V1__StaleFlagsResponse_Closure closure,
                                void *closure_data);
+void bandera__v1__flags__scan_keys(ProtobufCService *service,
+                                   const Bandera__V1__ScanKeysRequest *input,
+                                   Bandera__V1__ScanKeysResponse_Closure closure,
+                                   void *closure_data);
+void bandera__v1__flags__code_scans(ProtobufCService *service,
+                                    const Bandera__V1__CodeScansRequest *input,
+                                    Bandera__V1__CodeScansResponse_Closure closure,
+                                    void *closure_data);
+void bandera__v1__flags__code_references(ProtobufCService *service,
+                                         const Bandera__V1__CodeReferencesRequest *input,
+                                         Bandera__V1__CodeReferencesResponse_Closure closure,
+                                         void *closure_data);
+void bandera__v1__flags__removal_list(ProtobufCService *service,
+                                      const Bandera__V1__RemovalListRequest *input,
+                                      Bandera__V1__RemovalListResponse_Closure closure,
+                                      void *closure_data);
 void bandera__v1__flags__audit(ProtobufCService *service,
                                const Bandera__V1__AuditRequest *input,
                                Bandera__V1__AuditResponse_Closure closure,
@@ -6107,6 +6567,15 @@ extern const ProtobufCMessageDescriptor bandera__v1__rules_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__rules_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__stale_flags_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__stale_flags_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__scan_keys_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__scan_keys_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__code_scans_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__code_scans_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__code_references_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__code_references_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__removal_list_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__removal_list_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__remove_code_scan__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__releases_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__releases_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__proposals_request__descriptor;

@@ -76,6 +76,13 @@ typedef struct Bandera__Flags__V1__DeliveryReport Bandera__Flags__V1__DeliveryRe
 typedef struct Bandera__Flags__V1__UsageBatch Bandera__Flags__V1__UsageBatch;
 typedef struct Bandera__Flags__V1__FeatureMetrics Bandera__Flags__V1__FeatureMetrics;
 typedef struct Bandera__Flags__V1__StaleFlag Bandera__Flags__V1__StaleFlag;
+typedef struct Bandera__Flags__V1__CodeLocation Bandera__Flags__V1__CodeLocation;
+typedef struct Bandera__Flags__V1__KeyMatches Bandera__Flags__V1__KeyMatches;
+typedef struct Bandera__Flags__V1__CodeScan Bandera__Flags__V1__CodeScan;
+typedef struct Bandera__Flags__V1__RepositoryReferences Bandera__Flags__V1__RepositoryReferences;
+typedef struct Bandera__Flags__V1__FlagReferences Bandera__Flags__V1__FlagReferences;
+typedef struct Bandera__Flags__V1__RemovalBlocker Bandera__Flags__V1__RemovalBlocker;
+typedef struct Bandera__Flags__V1__FlagRemoval Bandera__Flags__V1__FlagRemoval;
 
 
 /* --- enums --- */
@@ -2307,6 +2314,12 @@ typedef enum {
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__STALE_FLAG__SAME__CASE)
 } Bandera__Flags__V1__StaleFlag__SameCase;
 
+typedef enum {
+  BANDERA__FLAGS__V1__STALE_FLAG__SCANNED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__STALE_FLAG__SCANNED_CODE_REFERENCES = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__STALE_FLAG__SCANNED__CASE)
+} Bandera__Flags__V1__StaleFlag__ScannedCase;
+
 /*
  * A flag that has probably done its work: it is past the date until when it was needed, or everybody has got
  * the same from it for long.
@@ -2334,10 +2347,224 @@ struct  Bandera__Flags__V1__StaleFlag
   union {
     int64_t unchanged_since_ms;
   };
+  Bandera__Flags__V1__StaleFlag__ScannedCase scanned_case;
+  union {
+    uint32_t code_references;
+  };
 };
 #define BANDERA__FLAGS__V1__STALE_FLAG__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__stale_flag__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__FLAGS__V1__STALE_FLAG__NEEDED__NOT_SET, {0}, BANDERA__FLAGS__V1__STALE_FLAG__SAME__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__FLAGS__V1__STALE_FLAG__NEEDED__NOT_SET, {0}, BANDERA__FLAGS__V1__STALE_FLAG__SAME__NOT_SET, {0}, BANDERA__FLAGS__V1__STALE_FLAG__SCANNED__NOT_SET, {0} }
+
+
+/*
+ * A line of a file in a repository.
+ */
+struct  Bandera__Flags__V1__CodeLocation
+{
+  ProtobufCMessage base;
+  /*
+   * Relative to the scanned folder.
+   */
+  ProtobufCBinaryData path;
+  /*
+   * The first line is 1.
+   */
+  uint32_t line;
+};
+#define BANDERA__FLAGS__V1__CODE_LOCATION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__code_location__descriptor) \
+    , {0,NULL}, 0 }
+
+
+/*
+ * The lines of one repository that contain a flag's key.
+ */
+struct  Bandera__Flags__V1__KeyMatches
+{
+  ProtobufCMessage base;
+  /*
+   * The flag's key.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The number of lines, including those that `locations` omits.
+   */
+  uint32_t count;
+  /*
+   * The first lines.
+   */
+  size_t n_locations;
+  Bandera__Flags__V1__CodeLocation **locations;
+};
+#define BANDERA__FLAGS__V1__KEY_MATCHES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__key_matches__descriptor) \
+    , {0,NULL}, 0, 0,NULL }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__CODE_SCAN__UPLOADED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__CODE_SCAN__UPLOADED_UPLOADED_AT_MS = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__CODE_SCAN__UPLOADED__CASE)
+} Bandera__Flags__V1__CodeScan__UploadedCase;
+
+/*
+ * The result of searching one commit of a repository for the flag keys of an environment.
+ */
+struct  Bandera__Flags__V1__CodeScan
+{
+  ProtobufCMessage base;
+  /*
+   * The environment that the keys are from.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * A name such as `shop` or `acme/shop`.
+   */
+  ProtobufCBinaryData repository;
+  /*
+   * The commit that was scanned.
+   */
+  ProtobufCBinaryData commit;
+  /*
+   * The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload.
+   */
+  uint64_t keys_revision;
+  /*
+   * The keys that were found.
+   */
+  size_t n_flags;
+  Bandera__Flags__V1__KeyMatches **flags;
+  /*
+   * The revision of the upload; the cluster sets it.
+   */
+  uint64_t revision;
+  Bandera__Flags__V1__CodeScan__UploadedCase uploaded_case;
+  union {
+    int64_t uploaded_at_ms;
+  };
+};
+#define BANDERA__FLAGS__V1__CODE_SCAN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__code_scan__descriptor) \
+    , NULL, {0,NULL}, {0,NULL}, 0, 0,NULL, 0, BANDERA__FLAGS__V1__CODE_SCAN__UPLOADED__NOT_SET, {0} }
+
+
+/*
+ * A flag's references in the latest scan of one repository.
+ */
+struct  Bandera__Flags__V1__RepositoryReferences
+{
+  ProtobufCMessage base;
+  /*
+   * The name of the repository.
+   */
+  ProtobufCBinaryData repository;
+  /*
+   * The commit that was scanned.
+   */
+  ProtobufCBinaryData commit;
+  /*
+   * The number of lines, including those that `locations` omits.
+   */
+  uint32_t count;
+  /*
+   * The first lines.
+   */
+  size_t n_locations;
+  Bandera__Flags__V1__CodeLocation **locations;
+};
+#define BANDERA__FLAGS__V1__REPOSITORY_REFERENCES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__repository_references__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, 0,NULL }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__FLAG_REFERENCES__SCANNED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__FLAG_REFERENCES__SCANNED_COUNT = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__FLAG_REFERENCES__SCANNED__CASE)
+} Bandera__Flags__V1__FlagReferences__ScannedCase;
+
+/*
+ * A flag's references in all scanned repositories.
+ */
+struct  Bandera__Flags__V1__FlagReferences
+{
+  ProtobufCMessage base;
+  /*
+   * The flag's key.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The number of repositories whose latest scan is older than the flag.
+   */
+  uint32_t outdated_scans;
+  /*
+   * The repositories that contain the key, sorted by name.
+   */
+  size_t n_repositories;
+  Bandera__Flags__V1__RepositoryReferences **repositories;
+  Bandera__Flags__V1__FlagReferences__ScannedCase scanned_case;
+  union {
+    uint32_t count;
+  };
+};
+#define BANDERA__FLAGS__V1__FLAG_REFERENCES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__flag_references__descriptor) \
+    , {0,NULL}, 0, 0,NULL, BANDERA__FLAGS__V1__FLAG_REFERENCES__SCANNED__NOT_SET, {0} }
+
+
+/*
+ * A reason not to remove a flag from the code yet.
+ */
+struct  Bandera__Flags__V1__RemovalBlocker
+{
+  ProtobufCMessage base;
+  /*
+   * `varies`, `differs`, `recent`, `scheduled`, `proposal`, `prerequisite`, `missing`, `not_scanned` or
+   * `limited_access`.
+   */
+  ProtobufCBinaryData kind;
+  /*
+   * The environment in which it applies.
+   */
+  ProtobufCBinaryData environment;
+  /*
+   * For `prerequisite`: a flag that depends on this one.
+   */
+  ProtobufCBinaryData dependent;
+};
+#define BANDERA__FLAGS__V1__REMOVAL_BLOCKER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__removal_blocker__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+/*
+ * Whether a stale flag can be removed from the code, and how.
+ */
+struct  Bandera__Flags__V1__FlagRemoval
+{
+  ProtobufCMessage base;
+  /*
+   * The flag's key.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The variation whose value replaces the flag; absent if there are blockers.
+   */
+  Bandera__Flags__V1__Variation *keep;
+  /*
+   * Empty if the removal is safe.
+   */
+  size_t n_blockers;
+  Bandera__Flags__V1__RemovalBlocker **blockers;
+  /*
+   * Where the key occurs.
+   */
+  Bandera__Flags__V1__FlagReferences *references;
+};
+#define BANDERA__FLAGS__V1__FLAG_REMOVAL__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__flag_removal__descriptor) \
+    , {0,NULL}, NULL, 0,NULL, NULL }
 
 
 /* Bandera__Flags__V1__Value methods */
@@ -3499,6 +3726,139 @@ Bandera__Flags__V1__StaleFlag *
 void   bandera__flags__v1__stale_flag__free_unpacked
                      (Bandera__Flags__V1__StaleFlag *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__CodeLocation methods */
+void   bandera__flags__v1__code_location__init
+                     (Bandera__Flags__V1__CodeLocation         *message);
+size_t bandera__flags__v1__code_location__get_packed_size
+                     (const Bandera__Flags__V1__CodeLocation   *message);
+size_t bandera__flags__v1__code_location__pack
+                     (const Bandera__Flags__V1__CodeLocation   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__code_location__pack_to_buffer
+                     (const Bandera__Flags__V1__CodeLocation   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__CodeLocation *
+       bandera__flags__v1__code_location__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__code_location__free_unpacked
+                     (Bandera__Flags__V1__CodeLocation *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__KeyMatches methods */
+void   bandera__flags__v1__key_matches__init
+                     (Bandera__Flags__V1__KeyMatches         *message);
+size_t bandera__flags__v1__key_matches__get_packed_size
+                     (const Bandera__Flags__V1__KeyMatches   *message);
+size_t bandera__flags__v1__key_matches__pack
+                     (const Bandera__Flags__V1__KeyMatches   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__key_matches__pack_to_buffer
+                     (const Bandera__Flags__V1__KeyMatches   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__KeyMatches *
+       bandera__flags__v1__key_matches__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__key_matches__free_unpacked
+                     (Bandera__Flags__V1__KeyMatches *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__CodeScan methods */
+void   bandera__flags__v1__code_scan__init
+                     (Bandera__Flags__V1__CodeScan         *message);
+size_t bandera__flags__v1__code_scan__get_packed_size
+                     (const Bandera__Flags__V1__CodeScan   *message);
+size_t bandera__flags__v1__code_scan__pack
+                     (const Bandera__Flags__V1__CodeScan   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__code_scan__pack_to_buffer
+                     (const Bandera__Flags__V1__CodeScan   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__CodeScan *
+       bandera__flags__v1__code_scan__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__code_scan__free_unpacked
+                     (Bandera__Flags__V1__CodeScan *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__RepositoryReferences methods */
+void   bandera__flags__v1__repository_references__init
+                     (Bandera__Flags__V1__RepositoryReferences         *message);
+size_t bandera__flags__v1__repository_references__get_packed_size
+                     (const Bandera__Flags__V1__RepositoryReferences   *message);
+size_t bandera__flags__v1__repository_references__pack
+                     (const Bandera__Flags__V1__RepositoryReferences   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__repository_references__pack_to_buffer
+                     (const Bandera__Flags__V1__RepositoryReferences   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__RepositoryReferences *
+       bandera__flags__v1__repository_references__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__repository_references__free_unpacked
+                     (Bandera__Flags__V1__RepositoryReferences *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__FlagReferences methods */
+void   bandera__flags__v1__flag_references__init
+                     (Bandera__Flags__V1__FlagReferences         *message);
+size_t bandera__flags__v1__flag_references__get_packed_size
+                     (const Bandera__Flags__V1__FlagReferences   *message);
+size_t bandera__flags__v1__flag_references__pack
+                     (const Bandera__Flags__V1__FlagReferences   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__flag_references__pack_to_buffer
+                     (const Bandera__Flags__V1__FlagReferences   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__FlagReferences *
+       bandera__flags__v1__flag_references__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__flag_references__free_unpacked
+                     (Bandera__Flags__V1__FlagReferences *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__RemovalBlocker methods */
+void   bandera__flags__v1__removal_blocker__init
+                     (Bandera__Flags__V1__RemovalBlocker         *message);
+size_t bandera__flags__v1__removal_blocker__get_packed_size
+                     (const Bandera__Flags__V1__RemovalBlocker   *message);
+size_t bandera__flags__v1__removal_blocker__pack
+                     (const Bandera__Flags__V1__RemovalBlocker   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__removal_blocker__pack_to_buffer
+                     (const Bandera__Flags__V1__RemovalBlocker   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__RemovalBlocker *
+       bandera__flags__v1__removal_blocker__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__removal_blocker__free_unpacked
+                     (Bandera__Flags__V1__RemovalBlocker *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__FlagRemoval methods */
+void   bandera__flags__v1__flag_removal__init
+                     (Bandera__Flags__V1__FlagRemoval         *message);
+size_t bandera__flags__v1__flag_removal__get_packed_size
+                     (const Bandera__Flags__V1__FlagRemoval   *message);
+size_t bandera__flags__v1__flag_removal__pack
+                     (const Bandera__Flags__V1__FlagRemoval   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__flag_removal__pack_to_buffer
+                     (const Bandera__Flags__V1__FlagRemoval   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__FlagRemoval *
+       bandera__flags__v1__flag_removal__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__flag_removal__free_unpacked
+                     (Bandera__Flags__V1__FlagRemoval *message,
+                      ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
 typedef void (*Bandera__Flags__V1__Value_Closure)
@@ -3684,6 +4044,27 @@ typedef void (*Bandera__Flags__V1__FeatureMetrics_Closure)
 typedef void (*Bandera__Flags__V1__StaleFlag_Closure)
                  (const Bandera__Flags__V1__StaleFlag *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__CodeLocation_Closure)
+                 (const Bandera__Flags__V1__CodeLocation *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__KeyMatches_Closure)
+                 (const Bandera__Flags__V1__KeyMatches *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__CodeScan_Closure)
+                 (const Bandera__Flags__V1__CodeScan *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__RepositoryReferences_Closure)
+                 (const Bandera__Flags__V1__RepositoryReferences *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__FlagReferences_Closure)
+                 (const Bandera__Flags__V1__FlagReferences *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__RemovalBlocker_Closure)
+                 (const Bandera__Flags__V1__RemovalBlocker *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__FlagRemoval_Closure)
+                 (const Bandera__Flags__V1__FlagRemoval *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -3761,6 +4142,13 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__delivery_report__des
 extern const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__feature_metrics__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__stale_flag__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__code_location__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__key_matches__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__code_scan__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__repository_references__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__flag_references__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__removal_blocker__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__flag_removal__descriptor;
 
 PROTOBUF_C__END_DECLS
 

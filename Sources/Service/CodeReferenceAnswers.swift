@@ -1,0 +1,121 @@
+package import BanderaClientProtocol
+package import BanderaWire
+internal import FlagStore
+internal import Flags
+
+extension ScanKeysRequest: ServedRequest {
+    package func answer(
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<ScanKeysResponse> {
+        let flags = try FlagPortion(of: self.environment, after: self.after, in: context)
+        return .computed(for: self.environment.organization) {
+            let page = flags.page(of: \.key.rawValue) {
+                ScanKeysResponse(revision: .zero, keys: [$0])
+            }
+            return ScanKeysResponse(
+                revision: flags.revision,
+                keys: page.elements,
+                hasMore: page.hasMore
+            )
+        }
+    }
+}
+
+extension CodeScansRequest: ServedRequest {
+    package func answer(
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<CodeScansResponse> {
+        let store = context.store
+        guard store.hasEnvironment(self.environment) else { throw .noEnvironment(self.environment) }
+        return .computed(for: self.environment.organization) {
+            let scans = store.codeScans(in: self.environment).map(\.summary)
+            return CodeScansResponse(revision: store.applied, scans: scans)
+        }
+    }
+}
+
+extension CodeReferencesRequest: ServedRequest {
+    package func answer(
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<CodeReferencesResponse> {
+        let flags = try FlagPortion(of: self.environment, after: self.after, in: context)
+        let scans = context.store.codeScans(in: self.environment)
+        let only = context.store.flag(self.environment, FlagKey(self.flag))?.flag
+        guard self.flag.isEmpty || only != nil else {
+            throw .noFlag(FlagKey(self.flag), self.environment)
+        }
+        return .computed(for: self.environment.organization) {
+            if let only {
+                let references = FlagReferences(to: only, in: scans)
+                return CodeReferencesResponse(revision: flags.revision, flags: [references])
+            }
+            let page = flags.page {
+                FlagReferences(to: $0, in: scans)
+            } measuredAs: {
+                CodeReferencesResponse(revision: .zero, flags: [$0])
+            }
+            return CodeReferencesResponse(
+                revision: flags.revision,
+                flags: page.elements,
+                hasMore: page.hasMore
+            )
+        }
+    }
+}
+
+extension RemovalListRequest: ServedRequest {
+    package func answer(
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<RemovalListResponse> {
+        let flags = try FlagPortion(of: self.environment, after: self.after, in: context)
+        let (store, now, authority) = (context.store, context.now, context.caller.authority)
+        return .computed(for: self.environment.organization) {
+            let check = RemovalCheck(self, in: store, now: now, for: authority)
+            let page = flags.page(of: check.removal) {
+                RemovalListResponse(revision: .zero, flags: [$0])
+            }
+            return RemovalListResponse(
+                revision: flags.revision,
+                flags: page.elements,
+                hasMore: page.hasMore
+            )
+        }
+    }
+}
+
+/// The flags after a key, including archived ones.
+private struct FlagPortion {
+    private static let countMax = 2_000
+
+    let revision: Revision
+    private let view: EnvironmentView
+    private let after: FlagKey?
+    private let bytesMax: Int
+
+    init(of environment: EnvironmentID, after: String, in context: ServiceContext) throws(Status) {
+        guard let view = context.store.view(of: environment) else {
+            throw .noEnvironment(environment)
+        }
+        self.revision = context.store.applied
+        self.view = view
+        self.after = after.isEmpty ? nil : FlagKey(after)
+        self.bytesMax = context.pageBytesMax
+    }
+
+    /// Computes elements until the page is full.
+    func page<Element>(
+        of element: (Flag) -> Element?,
+        measuredAs message: (Element) -> some WireMessage
+    ) -> (elements: [Element], hasMore: Bool) {
+        var elements: [Element] = []
+        var bytes = 0
+        for stored in self.view.flags(after: self.after, includeArchived: true) {
+            guard let next = element(stored.flag) else { continue }
+            bytes += message(next).encode().count
+            let fits = bytes <= self.bytesMax && elements.count < Self.countMax
+            guard fits || elements.isEmpty else { return (elements, true) }
+            elements.append(next)
+        }
+        return (elements, false)
+    }
+}

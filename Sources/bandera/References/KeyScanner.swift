@@ -1,0 +1,123 @@
+internal import Flags
+
+/// Finds flag keys in files, in one pass whose cost does not depend on the number of keys.
+///
+/// The text is split into words of the characters that keys may have. A key matches a whole word, or
+/// whole parts between the dots of a word, as in `flags.new_checkout`. The longest key wins.
+struct KeyScanner {
+    /// Longer words are encoded data.
+    private static let wordBytesMax = 4096
+    /// A file is binary if it has a NUL character in this many bytes, as in git.
+    private static let probeBytes = 8000
+    private static let dot = UInt8(ascii: ".")
+    private static let isKeyCharacter = (UInt8(0)..<128).map { byte in
+        (try? FlagKey(String(Unicode.Scalar(byte))).validate()) != nil
+    }
+
+    private var matches: [KeyMatches]
+    /// The index of each key in `matches`.
+    private var indexes: [ArraySlice<UInt8>: Int] = [:]
+    /// The part before each dot of each key.
+    private var prefixes: Set<ArraySlice<UInt8>> = []
+    private var word: [UInt8] = []
+    private var foundInLine: Set<Int> = []
+    private var location = CodeLocation(path: "", line: 1)
+
+    init(keys: [FlagKey]) {
+        self.matches = keys.sorted().map { KeyMatches(key: $0, count: 0) }
+        for (index, entry) in self.matches.enumerated() {
+            let bytes = Array(entry.key.rawValue.utf8)
+            self.indexes[bytes[...]] = index
+            for end in bytes.indices where bytes[end] == Self.dot {
+                self.prefixes.insert(bytes[..<end])
+            }
+        }
+    }
+
+    /// The keys that were found so far, sorted.
+    var found: [KeyMatches] { self.matches.filter { $0.count > 0 } }
+
+    /// Scans one file, and returns `false` if it is binary.
+    ///
+    /// - Parameter read: returns the next bytes, and none at the end of the file.
+    mutating func scan(_ path: String, read: () throws -> [UInt8]) rethrows -> Bool {
+        var bytes: [UInt8] = []
+        while bytes.count < Self.probeBytes, case let more = try read(), !more.isEmpty {
+            bytes += more
+        }
+        let high = SavedText.utf16Layout(bytes)?.high
+        guard !Self.narrowed(Array(bytes.prefix(Self.probeBytes)), high: high).contains(0) else {
+            return false
+        }
+        self.location = CodeLocation(path: path, line: 1)
+        var previous: UInt8 = 0
+        while true {
+            for byte in Self.narrowed(bytes, high: high) {
+                self.take(byte, after: previous)
+                previous = byte
+            }
+            let more = try read()
+            if more.isEmpty { break }
+            // Half of a UTF-16 code unit may be left over.
+            bytes = high == nil ? more : Array(bytes.suffix(bytes.count % 2)) + more
+        }
+        self.endWord()
+        self.foundInLine = []
+        return true
+    }
+
+    /// One byte for each UTF-16 code unit: keys are ASCII, so other characters need no decoding.
+    private static func narrowed(_ bytes: [UInt8], high: Int?) -> [UInt8] {
+        guard let high else { return bytes }
+        return stride(from: 0, to: bytes.count - 1, by: 2).map { index in
+            bytes[index + high] == 0 ? bytes[index + 1 - high] : 0xFF
+        }
+    }
+
+    private mutating func take(_ byte: UInt8, after previous: UInt8) {
+        if byte < 128, Self.isKeyCharacter[Int(byte)] {
+            if self.word.count <= Self.wordBytesMax { self.word.append(byte) }
+            return
+        }
+        if !self.word.isEmpty { self.endWord() }
+        let (lineFeed, carriageReturn): (UInt8, UInt8) = (0x0A, 0x0D)
+        guard byte == carriageReturn || (byte == lineFeed && previous != carriageReturn) else {
+            return
+        }
+        if self.location.line < .max { self.location.line += 1 }
+        self.foundInLine = []
+    }
+
+    private mutating func endWord() {
+        var start = 0
+        while start < self.word.count, self.word.count <= Self.wordBytesMax {
+            let (index, end) = self.longestKey(at: start)
+            if let index { self.record(index) }
+            start = end + 1
+        }
+        self.word.removeAll(keepingCapacity: true)
+    }
+
+    /// The longest key that starts at a part of the word, and its end; without a key, the part's end.
+    private func longestKey(at start: Int) -> (index: Int?, end: Int) {
+        var end = self.endOfPart(at: start)
+        var longest = (index: self.indexes[self.word[start..<end]], end: end)
+        while end < self.word.count, self.prefixes.contains(self.word[start..<end]) {
+            end = self.endOfPart(at: end + 1)
+            if let index = self.indexes[self.word[start..<end]] { longest = (index, end) }
+        }
+        return longest
+    }
+
+    private func endOfPart(at start: Int) -> Int {
+        self.word[start...].firstIndex(of: Self.dot) ?? self.word.count
+    }
+
+    private mutating func record(_ index: Int) {
+        guard self.foundInLine.insert(index).inserted else { return }
+        if self.matches[index].count < .max { self.matches[index].count += 1 }
+        if self.matches[index].locations.count < CodeScanLimits.locationsMax {
+            self.matches[index].locations.append(self.location)
+        }
+    }
+}
