@@ -131,7 +131,7 @@ def test_operation(case, generated_organization):
         case.path_parameters["id"] = GENERATED
     if case.method in ("PUT", "PATCH") and case.meta.generation.mode.is_positive:
         # Names in the body must match the address.
-        for name in ("id", "key", "name", "organization"):
+        for name in ("id", "key", "name", "organization", "environment", "repository"):
             case.body.pop(name, None)
     excluded = CHECKS.get_by_names(UNSUITABLE_CHECKS)
     case.call_and_validate(headers=AUTHORIZATION, excluded_checks=excluded)

@@ -157,7 +157,7 @@ def test_removal_is_safe_only_if_all_environments_agree(shop):
     for key, fields in in_staging.items():
         shop.create_flag(key, description="Ignore the list")
         shop.operator.change("POST", f"{staging}/flags", on | {"key": key} | fields)
-    shop.operator.change("POST", f"{staging}/flags", {"key": "child", "prerequisites": [{"flag": "prerequisite", "variation": "on"}]})
+    shop.operator.change("POST", f"{staging}/flags", {"key": "child", "prerequisites": [{"flag": "prerequisite", "variations": ["on"]}]})
     assert shop.upload(flags=[SCAN["flags"][0] | {"key": "same"}]).ok
     assert shop.blockers() == {key: [(key, "staging")] for key in in_staging} | {"same": [], "checkout": [("missing", "staging")]}
     assert list(shop.blockers(shop.client("viewer")).values()) == [[("limited_access", "production")]] * 6
