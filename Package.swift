@@ -199,15 +199,21 @@ let package = Package(
         .target(
             name: "Gateway",
             dependencies: [
-                "BanderaClientProtocol", "BanderaPlatform", "BanderaTLS", "Service", nioCore,
-                nioPosix, nioHTTP1, nioHTTP2,
+                "BanderaClientProtocol", "BanderaPlatform", "BanderaTLS", "BanderaUsage", "Service",
+                nioCore, nioPosix, nioHTTP1, nioHTTP2,
             ],
             swiftSettings: memorySafe
         ),
         .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         .target(
             name: "PanelAssets",
-            dependencies: ["BanderaTLS", "CZlib"],
+            dependencies: ["BanderaTLS", "CZlib", "Gateway"],
+            resources: [.embedInCode("Files")],
+            swiftSettings: memorySafe
+        ),
+        .target(
+            name: "BrowserSDK",
+            dependencies: ["BanderaTLS", "Gateway", "PanelAssets"],
             resources: [.embedInCode("Files")],
             swiftSettings: memorySafe
         ),
@@ -225,7 +231,7 @@ let package = Package(
             dependencies: [
                 "Gateway", "Markup", "Panel", "Replica", "RaftStorage", "Ledger", "Service",
                 "BanderaTransport",
-                "BanderaUsage", "Drills", "OpenID",
+                "BanderaUsage", "BrowserSDK", "Drills", "OpenID",
                 lifecycle,
                 logging,
                 nioCore, nioPosix,

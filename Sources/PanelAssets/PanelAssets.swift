@@ -18,7 +18,7 @@ package enum PanelAssets {
     }
 
     package static let stylesheet = "text/css; charset=utf-8"
-    private static let script = "text/javascript; charset=utf-8"
+    package static let script = "text/javascript; charset=utf-8"
 
     /// All files, by name.
     package static let files: [String: File] = [

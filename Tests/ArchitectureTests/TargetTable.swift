@@ -116,11 +116,12 @@ enum TargetTable {
             "Gateway",
             portable.union(nio).union([
                 "BanderaClientProtocol", "BanderaTLS", "BanderaWire", "Flags", "NIOHTTP1",
-                "NIOHTTP2", "Service",
+                "BanderaUsage", "NIOHTTP2", "Service",
             ])
         ),
         TargetRow(2, "CZlib", []),
-        TargetRow(4, "PanelAssets", ["BanderaTLS", "CZlib"]),
+        TargetRow(4, "PanelAssets", ["BanderaTLS", "CZlib", "Gateway"]),
+        TargetRow(4, "BrowserSDK", ["BanderaTLS", "Gateway", "PanelAssets"]),
         TargetRow(
             4,
             "Panel",
@@ -135,7 +136,7 @@ enum TargetTable {
             "Node",
             system.union(nio).union(files).union([
                 "BanderaChecksum", "BanderaClientProtocol", "Gateway", "BanderaPatterns",
-                "BanderaReleases", "Drills", "OpenID", "WebClient",
+                "BanderaReleases", "BrowserSDK", "Drills", "OpenID", "WebClient",
                 "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire", "Flags",
                 "FlagStore", "Ledger", "Logging", "Metrics", "PeerProtocol", "Raft", "RaftStorage",
                 "Markup", "Panel", "Replica", "Service", "ServiceLifecycle", "TimeZones",

@@ -295,7 +295,31 @@ LAST = [
     parameter("from", "query", TEXT, False, "The revision or event that the client has everything up to."),
     parameter("Last-Event-ID", "header", TEXT, False, "The same, as browsers send it."),
 ]
+USAGE_ROW = {
+    "type": "object",
+    "required": ["key", "counts"],
+    "additionalProperties": False,
+    "properties": {"key": TEXT, "variant": {"type": ["string", "null"]}, "counts": OBJECT},
+}
 BY_HAND = {
+    f"{IN_PLACE}/usage": {
+        "post": written(
+            "reportUsage",
+            "Report the usage of one user. A node counts a report that is repeated with the same random id once.",
+            PLACE,
+            {
+                "type": "object",
+                "additionalProperties": False,
+                "properties": {
+                    "context": CONTEXT,
+                    "signature": TEXT,
+                    "id": {"type": "integer", "minimum": 0},
+                    "start": MOMENT,
+                    "flags": {"type": "array", "items": USAGE_ROW},
+                },
+            },
+        )
+    },
     f"{IN_PLACE}/events": {
         "get": written("events", EVENTS, PLACE + LAST, type="text/event-stream"),
         "post": written(

@@ -3,15 +3,18 @@
 /** @typedef {import("./bandera.js").Options} Options */
 /** @typedef {import("./bandera.js").State} State */
 /** @typedef {import("./bandera.js").Evaluation} Evaluation */
-/** @typedef {{status: State["status"], flags?: Evaluation[], error?: string, id?: string}} Update */
+/** @typedef {{status: State["status"], flags?: Evaluation[], error?: string, id?: string, node?: number}} Update */
+/** @typedef {{session: Session, id: number, start: Date, rows: Map<string, any>, node?: number, sending?: Promise<unknown>}} Report */
 /** @typedef {ReturnType<typeof createSession>} Session */
 
 const json = JSON.stringify;
 const page = globalThis.document;
 // Nodes send an event every 10 seconds.
 const SILENCE = 25000;
+const deadline = (/** @type {number} */ time) => /** @type {any} */ (AbortSignal).timeout(time);
 
-/** The requests of one user. @param {Options} options */
+/** The requests of one user.
+ * @param {Options} options */
 function createSession({ url, environment, token, context = {}, signature, timeout = 3000 }) {
   const urls = [url].flat();
   if (!urls[0] || !token || !/^[^/]+\/[^/]+$/.test(environment)) {
@@ -27,9 +30,9 @@ function createSession({ url, environment, token, context = {}, signature, timeo
   }
   return {
     urls, timeout, name: `bandera:${hash}`, node: 0, id: "",
-    /** @param {string} path @param {RequestInit} init */
-    async post(path, init, body = {}) {
-      const base = urls[this.node % urls.length].replace(/\/+$/, "");
+    /** @param {string} path @param {RequestInit} init @param {number} [node] */
+    async post(path, init, body = {}, node) {
+      const base = urls[(node ?? this.node) % urls.length].replace(/\/+$/, "");
       const response = await fetch(`${base}/api/v1/environments/${environment}/${path}`, {
         method: "POST",
         headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
@@ -48,7 +51,7 @@ function createSession({ url, environment, token, context = {}, signature, timeo
 async function fetchOnce(session) {
   for (let left = session.urls.length; ; session.node++) {
     try {
-      const response = await session.post("evaluation", { signal: AbortSignal.timeout(session.timeout) });
+      const response = await session.post("evaluation", { signal: deadline(session.timeout) });
       return { flags: [...(await response.json()).flags] };
     } catch (error) {
       if (!--left) throw error;
@@ -83,7 +86,7 @@ async function read(session, signal, publish) {
         if (values.partial) continue;
         const [revision, epoch] = session.id.split("-");
         if (epoch === id.split("-")[1] && values.revision < +revision) throw new Error("the node is behind");
-        publish({ status: "ready", flags: [...flags.values()], id });
+        publish({ status: "ready", flags: [...flags.values()], id, node: session.node });
       }
       clearTimeout(timer);
       timer = setTimeout(abort, SILENCE);
@@ -159,29 +162,39 @@ function share(session, publish) {
 }
 
 function createUsage() {
-  /** @type {Set<{session: Session, id: number, start: Date, rows: Map<string, any>, sending?: Promise<unknown>}>} */
+  /** @type {Set<Report>} */
   const reports = new Set();
-  /** @type {Parameters<typeof reports.add>[0] | undefined} */
+  /** @type {Report | undefined} */
   let open;
   let timer = 0;
+  /** @param {Report} report */
+  const send = (report) => {
+    const { session, id, start, rows, node = session.node } = report;
+    if (report === open) open = undefined;
+    return (report.sending = report.sending ?? session
+      .post("usage", { keepalive: true, signal: deadline(SILENCE) }, { id, start, flags: [...rows.values()] }, node | 0)
+      .then((response) => response.text())
+      .then(() => reports.delete(report), (error) => {
+        // Two attempts per node: only the same node recognizes a repeated report.
+        report.node = node + 0.5;
+        report.sending = undefined;
+        if (error.rejected) reports.delete(report);
+        schedule();
+      }));
+  };
   const flush = async () => {
     clearTimeout(timer);
     timer = 0;
-    open = undefined;
-    await Promise.all([...reports].map((report) => {
-      const { session, id, start, rows } = report;
-      return (report.sending = report.sending ?? session
-        .post("usage", { keepalive: true, signal: AbortSignal.timeout(SILENCE) }, { id, start, flags: [...rows.values()] })
-        .then((response) => response.text())
-        .then(() => reports.delete(report), (error) => {
-          report.sending = undefined;
-          if (error.rejected) reports.delete(report);
-          else schedule();
-        }));
-    }));
+    await Promise.all([...reports].map(send));
+  };
+  // While the oldest report fails, new usage accumulates in the open one.
+  const tick = async () => {
+    const [oldest] = reports;
+    timer = 0;
+    if (oldest && (await send(oldest))) flush();
   };
   const schedule = () => {
-    if (usage.running && !timer) timer = setTimeout(flush, 5000);
+    if (usage.running && !timer) timer = setTimeout(tick, 5000);
   };
   const usage = {
     running: false,
@@ -191,12 +204,13 @@ function createUsage() {
       if (open?.session !== session || open.rows.size >= 200) {
         if (reports.size >= 100) return;
         reports.add((open = { session, id: Math.ceil(Math.random() * 2 ** 52), start: new Date(), rows: new Map() }));
-        // A hidden page may get no further task.
-        if (page?.hidden) queueMicrotask(flush);
+        // A page that closes runs no more timers.
+        if (/^(pagehide|visibilitychange|unload)$/.test(`${globalThis.event?.type}`)) queueMicrotask(flush);
       }
-      const row = open.rows.get(`${key} ${variant}`) ?? { key, variant };
+      const row = open.rows.get(`${key} ${variant}`) ?? { key, variant, counts: {} };
       open.rows.set(`${key} ${variant}`, row);
-      for (const name in counts) row[name] = (row[name] ?? 0) + counts[name];
+      for (const name in counts) row.counts[name] = (row.counts[name] ?? 0) + counts[name];
+      if (row.counts[Object.keys(counts)[0]] >= 1e6) open = undefined;
       schedule();
     },
   };
@@ -286,7 +300,7 @@ function connect(session, store, flush) {
   const open = () => {
     stop();
     stop = share(session, (update) => {
-      session.id = update.id ?? session.id;
+      if (update.id) Object.assign(session, { id: update.id, node: update.node });
       if (update.status !== "stale") store.save(session, update.flags);
       else if (store.state.flags.size) delete update.flags;
       settle();

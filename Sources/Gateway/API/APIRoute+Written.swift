@@ -9,7 +9,7 @@ extension APIRoute {
         .getEnvironment, .events, .eventsForContext, .restoreFlag, .createToken,
         .createPlatformToken,
         .revokePlatformToken,
-        .revokeCertificates, .correctTime,
+        .revokeCertificates, .correctTime, .reportUsage,
     ]
 
     private static let getEnvironment = APIRoute(

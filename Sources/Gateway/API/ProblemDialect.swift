@@ -75,7 +75,7 @@ extension Status {
 
 extension WebRequest {
     /// Whether the client has the answer with this tag already.
-    func hasTag(_ tag: String) -> Bool {
+    package func hasTag(_ tag: String) -> Bool {
         guard let known = self.header("if-none-match") else { return false }
         return known == "*"
             || known.split(separator: ",").contains { one in

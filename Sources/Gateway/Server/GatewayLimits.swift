@@ -9,6 +9,10 @@ package enum GatewayLimits {
     /// A request to evaluate has much less: it is read in between those of others.
     package static let contextBytesMax = 256 << 10
     static let contextValuesMax = 16_384
+    /// Rows of a usage report, each count of a row, and one latency (an hour).
+    static let usageRowsMax = 500
+    static let usageCountMax: UInt64 = 1_000_000
+    static let latencyMicrosecondsMax: UInt64 = 3_600_000_000
     /// Parameters of an address of the API, and members of a body, which are looked for one by one.
     static let parametersMax = 64
     /// The method, the address and all headers.

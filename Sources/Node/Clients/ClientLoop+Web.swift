@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import BrowserSDK
 internal import FlagStore
 internal import Flags
 internal import Gateway
@@ -31,6 +32,8 @@ extension ClientLoop: GatewayService {
             self.answerPublished(call)
         } else if path.starts(with: PanelAddress.root) {
             self.answerPanel(call)
+        } else if let file = BrowserFiles.response(for: call.request) {
+            call.respond(file)
         } else {
             call.refuse(Status(code: .notFound, message: "there is nothing here; see /api/v1"))
         }

@@ -19,15 +19,7 @@ package enum AssetRoute {
         else { return nil }
         // During an upgrade, pages of another release ask for their files.
         let isCurrent = path.dropFirst().first == PanelAssets.version
-        var response = WebResponse(
-            status: 200,
-            headers: [
-                ("content-type", file.type), ("x-content-type-options", "nosniff"),
-                ("cache-control", "public, max-age=" + (isCurrent ? "31536000, immutable" : "60")),
-            ],
-            body: file.body
-        )
-        response.compress(for: request) { _ in file.compressed }
-        return response
+        let age = isCurrent ? "31536000, immutable" : "60"
+        return file.response(to: request, caching: "public, max-age=" + age)
     }
 }

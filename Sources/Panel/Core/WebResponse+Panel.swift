@@ -1,6 +1,5 @@
 internal import Gateway
 internal import Markup
-internal import PanelAssets
 
 extension WebResponse {
     private static let privateHeaders: [Field] = [
@@ -37,15 +36,5 @@ extension WebResponse {
 
     static func redirect(to link: String, _ headers: [Field] = []) -> Self {
         WebResponse(status: 303, headers: [("location", link)] + self.privateHeaders + headers)
-    }
-
-    /// Replaces the body with its gzip form, if the client accepts that.
-    mutating func compress(for request: WebRequest, _ compressed: ([UInt8]) -> [UInt8]?) {
-        self.headers.append(("vary", "accept-encoding"))
-        guard Gzip.isAccepted(by: request.header("accept-encoding")),
-            let body = compressed(self.body)
-        else { return }
-        self.body = body
-        self.headers.append(("content-encoding", "gzip"))
     }
 }

@@ -20,6 +20,10 @@ extension Caller {
         case .watch(let request):
             text = request.context?.signedText(in: request.environment)
             signature = request.signature
+        case .reportUsage(let report):
+            guard let user = report.user else { return }
+            text = user.context.signedText(in: report.environment)
+            signature = user.signature
         default: return
         }
         guard let text, ContextSignature.isValid(signature, of: text, by: self.contextKey) else {

@@ -1,0 +1,84 @@
+internal import BanderaClientProtocol
+internal import BanderaUsage
+internal import Flags
+internal import Service
+
+extension APIRoute {
+    /// The usage of one user, as a web page reports it.
+    static let reportUsage = APIRoute(
+        .post,
+        [.word("environments"), .pair("environment"), .word("usage")],
+        body: .members,
+        names: ["environment", "context", "signature", "id", "start", "flags"]
+    ) { reader throws(FlagsError) in .read(try UsageReport(ofUser: reader), MethodCall.reportUsage)
+    }
+}
+
+extension UsageReport {
+    fileprivate init(ofUser reader: DocumentReader) throws(FlagsError) {
+        // A page that closes sends reports concurrently, so each one counts as a client of its own.
+        self.init(
+            environment: try reader.environment("environment"),
+            start: try reader.momentIfAny("start") ?? Timestamp(milliseconds: 0),
+            client: try reader.whole("id", default: 0),
+            number: 1
+        )
+        let context = try reader.itemIfAny("context") ?? EvaluationContext()
+        self.user = User(context: context, signature: try reader.text("signature", default: ""))
+        try checkLimit(try reader.values("flags").count, GatewayLimits.usageRowsMax, of: "flags")
+        for row in try reader.parts("flags", ["key", "variant", "counts"]) {
+            let counts: UsageCounts = try row.item("counts")
+            try counts.checkLimits()
+            let key = UsageKey(
+                flag: FlagKey(try row.text("key")),
+                variation: try row.text("variant", default: ""),
+                company: context.company,
+                plan: context.plan,
+                role: context.role,
+                region: context.region
+            )
+            if !counts.isEmpty { self.entries.append(Entry(key, counts)) }
+        }
+        guard !context.targetingKey.isEmpty else { return }
+        let position = HyperLogLog.Position(hash: HyperLogLog.hash(context.targetingKey))
+        self.sketches = self.entries.map { [environment = self.environment] entry in
+            UsageSketch(
+                environment: environment,
+                flag: entry.key.flag,
+                variation: entry.key.variation,
+                registers: [position.sparse]
+            )
+        }
+    }
+}
+
+extension UsageCounts {
+    /// Rejects counts that one user cannot produce, and sums that do not fit their counts.
+    fileprivate func checkLimits() throws(FlagsError) {
+        let counts = [
+            ("evaluations", self.evaluations), ("views", self.views), ("clicks", self.clicks),
+            ("errors", self.errors), ("conversions", self.conversions),
+            ("latencies", self.latencies), ("feedbacks", self.feedbacks),
+        ]
+        for (name, count) in counts { try checkLimit(count, GatewayLimits.usageCountMax, of: name) }
+        try checkLimit(
+            self.latencyMicroseconds,
+            self.latencies * GatewayLimits.latencyMicrosecondsMax,
+            of: "latency_microseconds"
+        )
+        try checkLimit(self.feedbackThousandths, self.feedbacks * 5_000, of: "feedback_thousandths")
+    }
+}
+
+private func checkLimit<Count: BinaryInteger>(
+    _ count: Count,
+    _ limit: Count,
+    of name: String
+) throws(FlagsError) {
+    guard count > limit else { return }
+    throw FlagsError(
+        .limitExceeded,
+        "the report has \(count) \(name); the limit is \(limit)",
+        member: "flags"
+    )
+}
