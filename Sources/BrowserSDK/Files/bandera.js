@@ -4,7 +4,8 @@
 /** @typedef {import("./bandera.js").State} State */
 /** @typedef {import("./bandera.js").Evaluation} Evaluation */
 /** @typedef {{status: State["status"], flags?: Evaluation[], error?: string, id?: string, node?: number}} Update */
-/** @typedef {{session: Session, id: number, start: Date, rows: Map<string, any>, node?: number, sending?: Promise<unknown>}} Report */
+/** @typedef {{session: Session, id: number, start: Date, rows: Map<string, any>,
+ *   node?: number, sending?: Promise<unknown>}} Report */
 /** @typedef {ReturnType<typeof createSession>} Session */
 
 const json = JSON.stringify;
@@ -20,9 +21,8 @@ function createSession({ url, environment, token, context = {}, signature, timeo
   if (!urls[0] || !token || !/^[^/]+\/[^/]+$/.test(environment)) {
     throw new TypeError("Bandera needs url, token and environment (organization/name)");
   }
-  const user = json({ context, signature }, (_, value) =>
-    value?.constructor === Object ? Object.fromEntries(Object.keys(value).sort().map((key) => [key, value[key]])) : value,
-  );
+  const sorted = (/** @type {any} */ map) => Object.fromEntries(Object.keys(map).sort().map((key) => [key, map[key]]));
+  const user = json({ context, signature }, (_, value) => (value?.constructor === Object ? sorted(value) : value));
   // FNV-1a, so that the context is not stored.
   let hash = 0xcbf29ce484222325n;
   for (const byte of new TextEncoder().encode(urls + environment + token + user)) {
@@ -64,11 +64,11 @@ export const fetchFlags = async (options) => fetchOnce(createSession(options));
 
 /** Reads events until the connection fails.
  * @param {Session} session @param {AbortSignal} signal @param {(update: Update) => void} publish */
-async function read(session, signal, publish) {
+async function read(session, signal, publish, patience = 1) {
   const request = new AbortController();
   const abort = () => request.abort(new Error("the node does not answer"));
   const flags = new Map();
-  let timer = setTimeout(abort, session.timeout);
+  let timer = setTimeout(abort, session.timeout * patience);
   let rest = "";
   signal.addEventListener("abort", abort);
   try {
@@ -106,16 +106,21 @@ async function follow(session, signal, publish) {
     /** @type {any[]} */
     let errors = [];
     do {
-      const started = Date.now();
-      const error = await read(session, signal, publish).catch((error) => error);
+      let since = Infinity;
+      // The timeout grows with the pause, for slow networks.
+      const error = await read(session, signal, (update) => {
+        since = Math.min(since, Date.now());
+        publish(update);
+      }, Math.min(pause / 500, 8)).catch((error) => error);
       if (signal.aborted) return;
-      if (Date.now() - started > SILENCE * 2) [errors, pause] = [[], 500];
+      if (Date.now() - since > 1000) [errors, pause] = [[], 500]; // eslint-disable-line require-atomic-updates
       errors.push(error);
       session.node++;
     } while (errors.length < session.urls.length);
     const { rejected, message: error } = errors.find((error) => error.rejected) ?? errors[0];
     // A node without a quorum has no events, but still evaluates.
-    const values = !session.id && errors.some((error) => error.status > 408) && (await fetchOnce(session).catch(() => {}));
+    const isUnavailable = errors.some((error) => error.status > 408);
+    const values = !session.id && isUnavailable && (await fetchOnce(session).catch(() => {}));
     publish({ status: rejected ? "error" : "stale", error, ...(values || {}) });
     if (signal.aborted) return;
     await new Promise((resolve) => {
@@ -246,9 +251,10 @@ function createStore(options) {
       const flags = new Map();
       for (const flag of list ?? old.flags.values()) {
         const known = old.flags.get(flag.key);
-        if (flag.error_code !== "FLAG_NOT_FOUND") flags.set(flag.key, known === flag || json(known) === json(flag) ? known : flag);
+        if (flag.error_code !== "FLAG_NOT_FOUND") flags.set(flag.key, json(known) === json(flag) ? known : flag);
       }
-      const changed = [...new Set([...old.flags.keys(), ...flags.keys()])].filter((key) => old.flags.get(key) !== flags.get(key));
+      const keys = new Set([...old.flags.keys(), ...flags.keys()]);
+      const changed = [...keys].filter((key) => old.flags.get(key) !== flags.get(key));
       if (!changed.length && status === old.status && error === old.error) return;
       store.state = { status, error, flags };
       for (const listener of [...listeners]) {
@@ -295,14 +301,18 @@ function connect(session, store, flush) {
     stop();
     store.set({ status: "stale" });
   };
-  // Without locks, hidden tabs close their connections.
-  const rest = () => page?.hidden && !navigator.locks && store.state.status === "ready" && pause();
+  // A hidden tab disconnects if it cannot share, or if tabs have many different contexts.
+  const rest = async () => {
+    const locks = page?.hidden && (await navigator.locks?.query().catch(() => {}));
+    const isScarce = !locks || locks.held?.filter(({ name }) => name?.startsWith("bandera:"))[3];
+    if (isScarce && page?.hidden && !events.signal.aborted && store.state.status === "ready") pause();
+  };
   const open = () => {
     stop();
     stop = share(session, (update) => {
       if (update.id) Object.assign(session, { id: update.id, node: update.node });
       if (update.status !== "stale") store.save(session, update.flags);
-      else if (store.state.flags.size) delete update.flags;
+      else if (session.id) delete update.flags;
       settle();
       store.set(update);
       rest();
@@ -315,9 +325,7 @@ function connect(session, store, flush) {
     pageshow: (/** @type {any} */ event) => event.persisted && open(),
     visibilitychange: () => (page.hidden ? (flush(), rest()) : open()),
   };
-  for (const [name, listener] of Object.entries(listeners)) {
-    globalThis.addEventListener?.(name, listener, { signal: events.signal });
-  }
+  for (const [name, listener] of Object.entries(listeners)) globalThis.addEventListener?.(name, listener, events);
   open();
   return { ready, close: () => (events.abort(), stop(), settle()) };
 }

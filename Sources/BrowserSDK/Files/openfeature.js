@@ -55,6 +55,7 @@ export class BanderaProvider {
     this.bootstrap = bootstrap;
     /** The number of the latest context change. */
     this.turn = 0;
+    this.latest = Promise.resolve();
     /** Whether the client has the values of OpenFeature's context. */
     this.identified = false;
     /** @type {string | undefined} The status that OpenFeature has; none during a context change. */
@@ -86,18 +87,24 @@ export class BanderaProvider {
   }
 
   /** @param {Context} context */
-  async initialize(context = {}) {
+  initialize(context = {}) {
+    return (this.latest = this.load(context));
+  }
+
+  /** If the context changes again meanwhile, the result is that of the later change.
+   * @param {Context} context @returns {Promise<void>} */
+  async load(context) {
     const { client, bootstrap } = this;
     const turn = ++this.turn;
     this.bootstrap = this.announced = undefined;
     this.identified = false;
     const signature = this.sign && (await this.sign(context));
-    if (turn !== this.turn) return;
+    if (turn !== this.turn) return this.latest;
     client.identify(context, { signature, bootstrap });
     client.start();
     this.identified = true;
     const status = await client.ready();
-    if (turn !== this.turn) return;
+    if (turn !== this.turn) return this.latest;
     if (status === "error" || (status !== "ready" && !client.state.flags.size)) {
       this.announced = status;
       throw new Error(`Bandera cannot load flags: ${client.state.error}`);
@@ -114,11 +121,13 @@ export class BanderaProvider {
 
   onClose() {
     this.turn++;
+    this.latest = Promise.resolve();
     this.announced = undefined;
     return this.client.close();
   }
 
-  /** @param {import("./bandera.js").UsageEvent} name @param {Context} _context @param {{flag?: string, value?: number}} details */
+  /** @param {import("./bandera.js").UsageEvent} name @param {Context} _context
+   * @param {{flag?: string, value?: number}} details */
   track(name, _context, { flag, value } = {}) {
     if (flag && this.identified) this.client.track(name, flag, value);
   }

@@ -23,7 +23,7 @@ extension UsageReport {
             client: try reader.whole("id", default: 0),
             number: 1
         )
-        let context = try reader.itemIfAny("context") ?? EvaluationContext()
+        let context = try reader.itemIfAny("context") ?? EvaluationContext(targetingKey: "")
         self.user = User(context: context, signature: try reader.text("signature", default: ""))
         try checkLimit(try reader.values("flags").count, GatewayLimits.usageRowsMax, of: "flags")
         for row in try reader.parts("flags", ["key", "variant", "counts"]) {
