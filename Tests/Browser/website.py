@@ -1,14 +1,16 @@
-"""A site of its own origin that uses the browser SDK."""
+"""A site of its own origin with a copy of the browser SDK."""
 
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 
-from cluster import HOST, NODES, WEB, wait_until
+from cluster import HOST, NODES, wait_until
 
+FILES = {f"/{path.name}": path for path in Path(__file__).parents[2].glob("Sources/BrowserSDK/Files/*.js")}
 URLS = [f"http://{node}" for node in NODES]
 
-START = """async ([web, options]) => {
-    for (const name of ["bandera", "gate", "openfeature"]) Object.assign(window, await import(`${web}/sdk/${name}.js`))
+START = """async (options) => {
+    for (const name of ["bandera", "gate", "openfeature"]) Object.assign(window, await import(`/${name}.js`))
     window.options = options
     window.flags = createClient(options)
     window.first = [flags.status, flags.isEnabled("menu")]
@@ -22,10 +24,11 @@ class Website:
 
         class Handler(BaseHTTPRequestHandler):
             def do_GET(self):
+                file = FILES.get(self.path)
                 self.send_response(200)
-                self.send_header("Content-Type", "text/html; charset=utf-8")
+                self.send_header("Content-Type", "text/javascript" if file else "text/html; charset=utf-8")
                 self.end_headers()
-                self.wfile.write(site.html.encode())
+                self.wfile.write(file.read_bytes() if file else site.html.encode())
 
         self.server = ThreadingHTTPServer((HOST, 0), Handler)
         threading.Thread(target=self.server.serve_forever, args=[0.02], daemon=True).start()
@@ -49,7 +52,7 @@ class Website:
         """Loads a page with the client `flags`, and waits for a status."""
         page = page or self.context.new_page()
         page.goto(self.origin)
-        page.evaluate(START, [WEB, self.options | options])
+        page.evaluate(START, self.options | options)
         until(page, f"flags.status === '{status}'")
         return page
 
