@@ -15,6 +15,13 @@ package enum BrowserFiles {
         "sdk/gate.d.ts": (declarations, PackageResources.gate_d_ts),
         "sdk/openfeature.js": (script, PackageResources.openfeature_js),
         "sdk/openfeature.d.ts": (declarations, PackageResources.openfeature_d_ts),
+        "sdk/react.js": (script, PackageResources.react_js),
+        "sdk/react.d.ts": (declarations, PackageResources.react_d_ts),
+        "shop": ("text/html; charset=utf-8", PackageResources.shop_html),
+        "shop/shop.css": (PanelAssets.stylesheet, PackageResources.shop_css),
+        "shop/shop.js": (script, PackageResources.shop_js),
+        "shop/shop-data.js": (script, PackageResources.shop_data_js),
+        "shop/shop-switcher.js": (script, PackageResources.shop_switcher_js),
     ]
 
     private static let files = contents.mapValues {

@@ -1,11 +1,12 @@
-"""Measures the panel in a browser: `Tests/Browser/run --measure`."""
+"""Measures the panel and the SDKs in a browser: `Tests/Browser/run --measure`."""
 
 import time
 from concurrent.futures import ThreadPoolExecutor
 from statistics import median
 
-from cluster import NODES
+from cluster import NODES, Client
 from panel import EXAMPLE_PAGES
+from react_app import application, load  # noqa: F401
 
 # Resolves with the time of the first frame in which an element contains a text.
 WATCH = """([query, text]) => {
@@ -40,6 +41,30 @@ def test_change_to_second_browser(tenant, reader):
     watcher = reader(tenant.name, web=f"http://{NODES[1]}")
     for path, query in [("flags", "td.ro"), ("flags/search", ".now b")]:
         report(f"write to visible, {path}", follow(tenant, watcher.open(path), "search", query))
+
+
+def test_change_to_react_component(application, tenant, reader):
+    """From sending a write to one node until the next frame of a component that follows another node."""
+    tenant.create_flag("bulk_mail")
+    application.configure(tenant, NODES[1:])
+    page = application.open(reader, build="production.min")
+    load(page, "main")
+    page.get_by_text("Mail everyone").wait_for()
+    times = []
+    for enabled in [False, True] * 25:
+        page.evaluate(WATCH, ["button", "Mail everyone" if enabled else "Mail one contact"])
+        start = time.time() * 1000
+        tenant.change_flag("bulk_mail", enabled=enabled)
+        times.append(page.evaluate("window.seen") - start)
+    report("write to re-rendered React component", times)
+
+
+def test_sizes_of_the_scripts():
+    print(f"\n{'script':20}  bytes   gzip")
+    for name in ["bandera", "gate", "openfeature", "react"]:
+        response = Client().get(f"/sdk/{name}.js")
+        assert response.headers["Content-Encoding"] == "gzip"
+        print(f"{name + '.js':20} {len(response.content):6} {response.raw.tell():6}")
 
 
 def test_pages_with_an_empty_cache(reader):

@@ -111,7 +111,7 @@ def kill_node(number):
 
 
 def start_dead_nodes():
-    """Starts the nodes that do not run, and waits until all nodes are healthy."""
+    """Starts the nodes that do not run, and waits until all nodes are healthy. Returns the output."""
     up = Path(__file__).parents[2] / "cluster" / "up"
     environment = os.environ | {"BANDERA_PORT_BASE": str(PORT_BASE)}
-    subprocess.run([up], env=environment, check=True, stdout=subprocess.DEVNULL, timeout=60)
+    return subprocess.check_output([up], env=environment, text=True, timeout=60)
