@@ -59,7 +59,7 @@ extension TenancyRequest {
 }
 
 extension SignInLinkRequest {
-    /// Every person has this permission, and no application.
+    /// Every person has this permission, and no application or token with scopes.
     package func question(own: Authority) -> AccessQuestion {
         AccessQuestion(.readCluster, organization: own.organization, environment: own.environment)
     }

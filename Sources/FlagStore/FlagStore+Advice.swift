@@ -9,6 +9,11 @@ extension FlagStore {
     ///
     /// Empty when it is not the role that is missing. Names nobody to programs, nor to other organizations.
     package func advice(on question: AccessQuestion, to authority: Authority) -> String {
+        guard authority.isInScope(question.action) else {
+            let scope = TokenScope.allCases.first { $0.permits(question.action) }
+            return "; this requires "
+                + (scope.map { "the scope \($0.rawValue)" } ?? "a token without scopes")
+        }
         let own = authority.role(in: question.environment)
         guard !own.permits(question.action) else { return "" }
         if own == .clientSDK, question.action == .watchRules {

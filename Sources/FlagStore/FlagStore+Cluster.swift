@@ -67,7 +67,8 @@ extension Command {
         case .putMember(let member):
             member.environmentRoles.isEmpty ? FormatLevel.first : FormatLevel.epochs
         case .createToken(let token):
-            token.contextKey.isEmpty ? FormatLevel.first : FormatLevel.epochs
+            token.contextKey.isEmpty && token.scopes.isEmpty
+                ? FormatLevel.first : FormatLevel.epochs
         case .tenancy: FormatLevel.epochs
         default: FormatLevel.first
         }

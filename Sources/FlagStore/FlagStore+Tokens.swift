@@ -147,7 +147,8 @@ extension FlagStore {
             return Authority(
                 role: token.role,
                 organization: token.organization,
-                environment: token.environment
+                environment: token.environment,
+                scopes: token.scopes
             )
         }
         guard let member = self.tenants[token.organization]?.members[token.member] else {
@@ -162,7 +163,8 @@ extension FlagStore {
                     environment: exception.environment,
                     role: token.role.capped(by: exception.role)
                 )
-            }
+            },
+            scopes: token.scopes
         )
     }
 }

@@ -58,6 +58,10 @@ enum NodeLimits {
     static let followedAnswersPerOrganizationMax = 200
     static let followInterval = TimeAmount.milliseconds(50)
     static let followTimeout = TimeAmount.seconds(2)
+    /// Calls that wait for releases on one loop, in all and of one organization, and how often they are checked.
+    static let waitersMax = 2_000
+    static let waitersPerOrganizationMax = 200
+    static let waiterInterval = TimeAmount.milliseconds(250)
     /// How long the panel waits for one call.
     static let panelCallTimeout = TimeAmount.seconds(10)
     /// How long something long rests between two of its parts, so that the loop reads its sockets.

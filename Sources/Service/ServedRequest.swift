@@ -44,6 +44,8 @@ package enum NodeWork: Sendable {
     case count(UsageReport)
     /// Store a one-time link to the panel for the caller.
     case createSignInLink
+    /// Hold the call until a release reaches a state.
+    case wait(ReleaseWaitRequest, milliseconds: Int64)
     /// Stop recording for a moment, so that all nodes can be compared at one revision.
     case holdRecords
     /// Digest what is recorded at a revision.

@@ -1,5 +1,7 @@
 /// How much is in one answer; the caller asks for the rest.
 package enum ServiceLimits {
+    /// The longest time that one call waits for a release.
+    static let waitMillisecondsMax: Int64 = 86_400_000
     /// Bytes of a list.
     package static let pageBytesMax = 4 << 20
     static let companiesPerAnswerMax = 2_000

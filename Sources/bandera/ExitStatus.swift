@@ -12,4 +12,8 @@ enum ExitStatus: Int32, Sendable {
     case unauthorized = 4
     /// The cluster was unavailable or did not answer in time.
     case unavailable = 5
+    /// The awaited state can no longer be reached.
+    case unreachable = 6
+    /// The awaited state was not reached in time.
+    case waitTimedOut = 7
 }

@@ -1,5 +1,9 @@
 /// The limits for what the program reads and shows.
 enum ProgramLimits {
+    /// The default and the longest timeout of `release wait`, and the time between its requests.
+    static let releaseWait = Duration.seconds(3_600)
+    static let releaseWaitMax = Duration.seconds(30 * 86_400)
+    static let releaseWaitInterval = Duration.milliseconds(500)
     /// Bytes of a file that is applied or compared.
     static let fileBytesMax = 64 << 20
     /// Values of such a file; each use of an alias counts.

@@ -140,7 +140,8 @@ extension Chance {
             createdBy: self.string(),
             revokedAt: self.flip() ? self.time() : nil,
             revision: self.revision(),
-            contextKey: self.string()
+            contextKey: self.string(),
+            scopes: [self.string()]
         )
     }
 }

@@ -181,6 +181,9 @@ struct RoleTableSamples {
         },
         "release list": Self.releases, "release show": Self.releases,
         "release preview": Self.get,
+        "release wait": {
+            [.waitForRelease(ReleaseWaitRequest(environment: $0, key: FlagKey("f")))]
+        },
         "proposal list": Self.proposals, "proposal show": Self.proposals,
         "alert list": { [.alerts(AlertsRequest(organization: $0.organization))] },
         "usage query": { place in

@@ -20,6 +20,7 @@ import Testing
         (.readCluster, "1111100"),
         (.prepare, "1111000"),
         (.release, "1110000"),
+        (.rollBack, "1110000"),
         (.overrideBelow, "1110000"),
         (.overrideOrganization, "1100000"),
         (.overridePlatform, "1000000"),
@@ -191,7 +192,7 @@ import Testing
             (.removeOverride(place, key, .platform, subject: ""), .overridePlatform),
             (.putSegment(place, SegmentDefinition(key: "s")), .prepare),
             (.removeSegment(place, key: "s"), .prepare),
-            (.emergencyRollback(place, key), .release),
+            (.emergencyRollback(place, key), .rollBack),
             (.startRelease(place, key, ReleasePlan(steps: [])), .release),
             (.controlRelease(place, key, .approve, step: 0), .release),
             (

@@ -18,7 +18,7 @@ struct AccessTableTests {
         let reads: Set<ClientMethod> = [
             .getFlag, .listFlags, .staleFlags, .segments, .rules, .history, .audit, .verifyHistory,
             .watch, .codeScans, .codeReferences, .removalList,
-            .releases, .proposals,
+            .releases, .proposals, .waitForRelease,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
@@ -244,6 +244,7 @@ struct AccessTableTests {
             EvaluateAllRequest(environment: environment, context: context).encode()
         case .watch: WatchRequest(environment: environment).encode()
         case .releases: ReleasesRequest(environment: environment).encode()
+        case .waitForRelease: ReleaseWaitRequest(environment: environment, key: key).encode()
         case .proposals: ProposalsRequest(environment: environment).encode()
         case .alerts: AlertsRequest(organization: organization).encode()
         case .reportUsage: UsageReport(environment: environment, start: start).encode()

@@ -48,7 +48,7 @@ WRITTEN = {
         "targetingKey": {"type": "string", "description": "Who asks, such as the id of a user."},
         "company": TEXT,
         "plan": TEXT,
-        "role": TEXT,
+        "role": {"type": "string", "description": "Required unless the token has scopes."},
         "region": TEXT,
     },
 }
@@ -59,7 +59,7 @@ ERRORS = {
     "401": "There is no token, or it is not accepted.",
     "403": "The token does not have the right.",
     "404": "There is no such thing.",
-    "408": "The request did not arrive in time.",
+    "408": "The request did not arrive in time, or a wait timed out.",
     "409": "The change does not fit the state, or a quota of the organization is used up.",
     "412": "What is to be changed has changed since the revision that `If-Match` names.",
     "413": "The body is too large.",
@@ -261,7 +261,7 @@ PLACE = [parameter("organization", "path", TEXT, True), parameter("environment",
 IN_PLACE = "/environments/{organization}/{environment}"
 NEW_TOKEN = {
     "type": "object",
-    "required": ["id", "role"],
+    "required": ["id"],
     "additionalProperties": False,
     "properties": {
         "id": TEXT,
@@ -270,6 +270,7 @@ NEW_TOKEN = {
         "member": TEXT,
         "expires_at": MOMENT,
         "context_key": TEXT,
+        "scopes": {"type": "array", "items": TEXT, "description": "Limits the token to tasks, such as `release`."},
     },
 }
 

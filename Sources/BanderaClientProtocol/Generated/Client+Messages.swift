@@ -4148,6 +4148,149 @@ extension RemovalListResponse: WireMessage {
     }
 }
 
+/// Waits for a release.
+///
+/// The read is always linearizable.
+package struct ReleaseWaitRequest: Hashable, Sendable {
+    /// The environment of the flag.
+    package var environment: EnvironmentID
+    /// The flag.
+    package var key: FlagKey
+    /// The state to wait for; `completed` by default.
+    package var goal: ReleaseGoal
+    /// The revision that started or proposed the release.
+    ///
+    /// 0 = the latest release of the flag.
+    package var release: Revision
+    /// How long to wait, such as `90s` or `2h`; at most a day.
+    ///
+    /// Empty = answer immediately.
+    package var timeout: String
+
+    package init(
+        environment: EnvironmentID,
+        key: FlagKey,
+        goal: ReleaseGoal = .completed,
+        release: Revision = .zero,
+        timeout: String = ""
+    ) {
+        self.environment = environment
+        self.key = key
+        self.goal = goal
+        self.release = release
+        self.timeout = timeout
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.key == rhs.key && lhs.goal == rhs.goal
+            && lhs.release == rhs.release && lhs.timeout.isSame(as: rhs.timeout)
+    }
+}
+
+extension ReleaseWaitRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ReleaseWaitRequest>?) {
+        bandera__v1__release_wait_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ReleaseWaitRequest, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.key = arena.bytes(self.key.rawValue)
+        message.goal = self.goal.raw
+        message.release = self.release.rawValue
+        message.timeout = arena.bytes(self.timeout)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ReleaseWaitRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            key: try FlagKey(raw.key.identifier("key")),
+            goal: try ReleaseGoal(raw.goal),
+            release: Revision(raw.release),
+            timeout: try raw.timeout.identifier("timeout")
+        )
+    }
+}
+
+extension ReleaseWaitRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ReleaseWaitRequest {
+        try arena.unpack(bytes, with: bandera__v1__release_wait_request__unpack) {
+            (message) throws(WireError) -> ReleaseWaitRequest in try ReleaseWaitRequest(message)
+        }
+    }
+}
+
+/// The result of waiting for a release.
+package struct ReleaseWaitResponse: Hashable, Sendable {
+    /// Whether the release reached the state.
+    package var outcome: WaitOutcome
+    /// The revision that started or proposed the release: `release` of the next request.
+    package var id: Revision
+    /// The progress of the release, in one sentence.
+    package var summary: String
+    /// The release; absent while it is only proposed.
+    package var release: Release?
+
+    package init(outcome: WaitOutcome, id: Revision, summary: String, release: Release? = nil) {
+        self.outcome = outcome
+        self.id = id
+        self.summary = summary
+        self.release = release
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.outcome == rhs.outcome && lhs.id == rhs.id && lhs.summary.isSame(as: rhs.summary)
+            && lhs.release == rhs.release
+    }
+}
+
+extension ReleaseWaitResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ReleaseWaitResponse>?) {
+        bandera__v1__release_wait_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ReleaseWaitResponse, in arena: Arena) {
+        message.outcome = self.outcome.raw
+        message.id = self.id.rawValue
+        message.summary = arena.bytes(self.summary)
+        message.release = self.release?.build(in: arena)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ReleaseWaitResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            outcome: try WaitOutcome(raw.outcome),
+            id: Revision(raw.id),
+            summary: try raw.summary.text("summary"),
+            release: try readMessageIfAny(raw.release)
+        )
+    }
+}
+
+extension ReleaseWaitResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ReleaseWaitResponse {
+        try arena.unpack(bytes, with: bandera__v1__release_wait_response__unpack) {
+            (message) throws(WireError) -> ReleaseWaitResponse in try ReleaseWaitResponse(message)
+        }
+    }
+}
+
 /// Asks for the releases of an environment, or of one flag.
 package struct ReleasesRequest: Hashable, Sendable {
     /// Where they run.
@@ -5658,6 +5801,29 @@ extension NodeCondition: TolerantWireEnum {
         case .unknown: BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED
         case .diskFull: BANDERA__V1__NODE_CONDITION__NODE_CONDITION_DISK_FULL
         case .noLeader: BANDERA__V1__NODE_CONDITION__NODE_CONDITION_NO_LEADER
+        }
+    }
+}
+
+extension ReleaseGoal: WireEnum {
+    var raw: Bandera__V1__ReleaseGoal {
+        switch self {
+        case .completed: BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_COMPLETED
+        case .running: BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_RUNNING
+        case .paused: BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_PAUSED
+        case .aborted: BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_ABORTED
+        case .rolledBack: BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_ROLLED_BACK
+        case .finished: BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_FINISHED
+        }
+    }
+}
+
+extension WaitOutcome: WireEnum {
+    var raw: Bandera__V1__WaitOutcome {
+        switch self {
+        case .reached: BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_REACHED
+        case .unreachable: BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_UNREACHABLE
+        case .timedOut: BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_TIMED_OUT
         }
     }
 }

@@ -1306,6 +1306,8 @@ extension Authority: WireStruct {
         message.environment = arena.bytes(self.environment)
         message.n_environment_roles = self.environmentRoles.count
         message.environment_roles = arena.messages(self.environmentRoles)
+        message.n_scopes = self.scopes.count
+        message.scopes = arena.strings(self.scopes)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Authority>) throws(WireError) {
@@ -1319,7 +1321,8 @@ extension Authority: WireStruct {
                 raw.environment_roles,
                 max: ListMax.environmentRole,
                 "environment roles"
-            )
+            ),
+            scopes: try readIdentifiers(raw.n_scopes, raw.scopes, max: 16, "scopes")
         )
     }
 }
@@ -1379,6 +1382,8 @@ extension AccessToken: WireStruct {
         }
         message.revision = self.revision.rawValue
         message.context_key = arena.bytes(self.contextKey)
+        message.n_scopes = self.scopes.count
+        message.scopes = arena.strings(self.scopes)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__AccessToken>) throws(WireError) {
@@ -1397,7 +1402,8 @@ extension AccessToken: WireStruct {
             revokedAt: raw.revoked_case == BANDERA__FLAGS__V1__ACCESS_TOKEN__REVOKED_REVOKED_AT_MS
                 ? Timestamp(milliseconds: raw.revoked_at_ms) : nil,
             revision: Revision(raw.revision),
-            contextKey: try raw.context_key.identifier("context key")
+            contextKey: try raw.context_key.identifier("context key"),
+            scopes: try readIdentifiers(raw.n_scopes, raw.scopes, max: 16, "scopes")
         )
     }
 }

@@ -125,6 +125,13 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``ReleasesRequest`` → ``ReleasesResponse``.
     case releases = "bandera.v1.Releases/List"
+    /// Waits until a release reaches a state.
+    ///
+    /// Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the
+    /// timeout.
+    ///
+    /// ``ReleaseWaitRequest`` → ``ReleaseWaitResponse``.
+    case waitForRelease = "bandera.v1.Releases/Wait"
     /// Changes that wait for approvals, and earlier ones, newest first.
     ///
     /// ``ProposalsRequest`` → ``ProposalsResponse``.
@@ -182,6 +189,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .whoAmI: WhoAmIRequest.self
         case .signInLink: SignInLinkRequest.self
         case .releases: ReleasesRequest.self
+        case .waitForRelease: ReleaseWaitRequest.self
         case .proposals: ProposalsRequest.self
         case .alerts: AlertsRequest.self
         case .reportUsage: UsageReport.self
@@ -229,6 +237,7 @@ package enum MethodCall: Hashable, Sendable {
     case whoAmI(WhoAmIRequest)
     case signInLink(SignInLinkRequest)
     case releases(ReleasesRequest)
+    case waitForRelease(ReleaseWaitRequest)
     case proposals(ProposalsRequest)
     case alerts(AlertsRequest)
     case reportUsage(UsageReport)
@@ -266,6 +275,7 @@ package enum MethodCall: Hashable, Sendable {
         case .whoAmI: self = .whoAmI(try WhoAmIRequest.decode(body))
         case .signInLink: self = .signInLink(try SignInLinkRequest.decode(body))
         case .releases: self = .releases(try ReleasesRequest.decode(body))
+        case .waitForRelease: self = .waitForRelease(try ReleaseWaitRequest.decode(body))
         case .proposals: self = .proposals(try ProposalsRequest.decode(body))
         case .alerts: self = .alerts(try AlertsRequest.decode(body))
         case .reportUsage: self = .reportUsage(try UsageReport.decode(body))
@@ -305,6 +315,7 @@ package enum MethodCall: Hashable, Sendable {
         case .whoAmI(let request): request
         case .signInLink(let request): request
         case .releases(let request): request
+        case .waitForRelease(let request): request
         case .proposals(let request): request
         case .alerts(let request): request
         case .reportUsage(let request): request
@@ -344,6 +355,7 @@ package enum MethodCall: Hashable, Sendable {
         case .whoAmI(let request): request.question(own: own)
         case .signInLink(let request): request.question(own: own)
         case .releases(let request): request.question(own: own)
+        case .waitForRelease(let request): request.question(own: own)
         case .proposals(let request): request.question(own: own)
         case .alerts(let request): request.question(own: own)
         case .reportUsage(let request): request.question(own: own)
@@ -780,6 +792,17 @@ extension ReleasesResponse: Portion {
         self.hasMore = part.hasMore && !part.releases.isEmpty
     }
 }
+
+extension ReleaseWaitRequest: MethodRequest {
+    package typealias Answer = ReleaseWaitResponse
+    package static let method = ClientMethod.waitForRelease
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readReleases, self.environment)
+    }
+}
+
+extension ReleaseWaitRequest: JSONRequest {}
 
 extension ProposalsRequest: MethodRequest {
     package typealias Answer = ProposalsResponse

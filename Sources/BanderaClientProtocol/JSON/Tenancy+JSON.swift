@@ -27,6 +27,7 @@ extension WhoAmIResponse: JSONAnswer {
         if !self.authority.environmentRoles.isEmpty {
             json.member("environment_roles", self.authority.environmentRoles)
         }
+        if !self.authority.scopes.isEmpty { json.member("scopes", self.authority.scopes) }
         if let expiresAt = self.expiresAt { json.member("expires_at", expiresAt) }
         json.endObject()
     }

@@ -62,7 +62,7 @@ extension Command {
         case .removeOverride(_, _, let level, _):
             Override(level: level, variation: "").accessAction
         case .putSegment, .removeSegment: .prepare
-        case .emergencyRollback: .release
+        case .emergencyRollback: .rollBack
         case .startRelease, .controlRelease: .release
         case .acknowledgeAlert: .release
         case .recordSchedule, .advanceRelease, .recordUsage, .cluster: .manageCluster

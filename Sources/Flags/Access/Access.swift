@@ -35,6 +35,8 @@ public enum AccessAction: String, Hashable, Sendable, CaseIterable {
     /// To change what users get: status, switch, rollout, targeting, dates, releases, rollbacks, and
     /// segments that flags ask for which are no drafts.
     case release
+    /// To make an emergency rollback.
+    case rollBack
     /// To override a flag for a plan, a company or a user.
     case overrideBelow
     /// To override a flag for an organization, and to lock what levels below may decide.
@@ -70,6 +72,7 @@ public enum AccessAction: String, Hashable, Sendable, CaseIterable {
         case .readCluster: "read the cluster's state"
         case .prepare: "change drafts, segments and descriptions"
         case .release: "change what users get"
+        case .rollBack: "roll flags back"
         case .overrideBelow: "set overrides"
         case .overrideOrganization: "set overrides of an organization, or locks"
         case .overridePlatform: "set overrides of the platform"
@@ -93,6 +96,7 @@ extension Authority {
         organization: String = "",
         environment: String = ""
     ) -> Bool {
+        guard self.isInScope(action) else { return false }
         // Whoever is known at all may do these, wherever it belongs.
         if action == .introduceOneself || action == .openSession {
             return self.role.permits(action)
@@ -128,6 +132,10 @@ extension Authority {
             case (false, true): self.organization
             case (false, false): "\(self.organization)/\(self.environment)"
             }
+        guard self.isInScope(action) else {
+            return "a token with the scope \(self.scopes.joined(separator: ", ")) in \(place) "
+                + "may not \(action.words)"
+        }
         let role = self.role(in: environment)
         return "the role \(role.rawValue) in \(place) may not \(action.words) here"
     }
@@ -175,7 +183,7 @@ extension Role {
             self.rank <= Role.viewer.rank
         case .openSession, .prepare, .uploadReferences:
             self.rank <= Role.developer.rank
-        case .release, .overrideBelow:
+        case .release, .rollBack, .overrideBelow:
             self.rank <= Role.releaseManager.rank
         case .readAccess, .overrideOrganization, .manageTenancy, .manageAccess:
             self.rank <= Role.organizationAdmin.rank

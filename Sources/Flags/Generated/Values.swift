@@ -2949,33 +2949,37 @@ public struct Authority: Hashable, Sendable {
     public var environment: String
     /// Environments in which another role holds.
     public var environmentRoles: [EnvironmentRole]
+    /// The scopes of the token, which limit the role; empty means no limit.
+    public var scopes: [String]
 
     /// Creates it from its parts, unchecked.
     public init(
         role: Role,
         organization: String = "",
         environment: String = "",
-        environmentRoles: [EnvironmentRole] = []
+        environmentRoles: [EnvironmentRole] = [],
+        scopes: [String] = []
     ) {
         self.role = role
         self.organization = organization
         self.environment = environment
         self.environmentRoles = environmentRoles
+        self.scopes = scopes
     }
 
     /// Compares bytes: texts that only look the same differ.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.role == rhs.role && lhs.organization.isSame(as: rhs.organization)
             && lhs.environment.isSame(as: rhs.environment)
-            && lhs.environmentRoles == rhs.environmentRoles
+            && lhs.environmentRoles == rhs.environmentRoles && lhs.scopes.isSame(as: rhs.scopes)
     }
 }
 
 extension Authority: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 4 + self.organization.packedBytesMax + self.environment.packedBytesMax
-            + self.environmentRoles.packedBytesMax
+        fieldBytesMax * 5 + self.organization.packedBytesMax + self.environment.packedBytesMax
+            + self.environmentRoles.packedBytesMax + self.scopes.packedBytesMax
     }
 }
 
@@ -3084,6 +3088,10 @@ public struct AccessToken: Hashable, Sendable {
     /// The Ed25519 key, in lower-case hexadecimal, by which contexts must be signed; empty when
     /// they need not be.
     public var contextKey: String
+    /// Limits the role to some tasks, such as `release`: see `TokenScope`.
+    ///
+    /// Empty means no limit.
+    public var scopes: [String]
 
     /// Creates it from its parts, unchecked.
     public init(
@@ -3098,7 +3106,8 @@ public struct AccessToken: Hashable, Sendable {
         createdBy: String = "",
         revokedAt: Timestamp? = nil,
         revision: Revision = .zero,
-        contextKey: String = ""
+        contextKey: String = "",
+        scopes: [String] = []
     ) {
         self.id = id
         self.organization = organization
@@ -3112,6 +3121,7 @@ public struct AccessToken: Hashable, Sendable {
         self.revokedAt = revokedAt
         self.revision = revision
         self.contextKey = contextKey
+        self.scopes = scopes
     }
 
     /// Compares bytes: texts that only look the same differ.
@@ -3122,27 +3132,29 @@ public struct AccessToken: Hashable, Sendable {
             && lhs.expiresAt == rhs.expiresAt && lhs.createdAt == rhs.createdAt
             && lhs.createdBy.isSame(as: rhs.createdBy) && lhs.revokedAt == rhs.revokedAt
             && lhs.revision == rhs.revision && lhs.contextKey.isSame(as: rhs.contextKey)
+            && lhs.scopes.isSame(as: rhs.scopes)
     }
 }
 
 extension AccessToken: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 12 + self.id.packedBytesMax + self.organization.packedBytesMax
+        fieldBytesMax * 13 + self.id.packedBytesMax + self.organization.packedBytesMax
             + self.environment.packedBytesMax + self.member.packedBytesMax
             + self.sha256.packedBytesMax + self.createdBy.packedBytesMax
-            + self.contextKey.packedBytesMax
+            + self.contextKey.packedBytesMax + self.scopes.packedBytesMax
     }
 }
 
 extension AccessToken: Documented {
     private static let names = [
         "id", "organization", "environment", "role", "member", "sha256", "expires_at", "created_at",
-        "created_by", "revoked_at", "revision", "context_key",
+        "created_by", "revoked_at", "revision", "context_key", "scopes",
     ]
 
     /// An object of `id`, `organization`, `environment`, `role`, `member`, `sha256`,
-    /// `expires_at`, `created_at`, `created_by`, `revoked_at`, `revision`, `context_key`.
+    /// `expires_at`, `created_at`, `created_by`, `revoked_at`, `revision`, `context_key`,
+    /// `scopes`.
     public var document: Value {
         .document([
             "id": .string(self.id), "organization": .text(self.organization),
@@ -3151,6 +3163,7 @@ extension AccessToken: Documented {
             "expires_at": .moment(self.expiresAt), "created_at": .moment(self.createdAt),
             "created_by": .text(self.createdBy), "revoked_at": .moment(self.revokedAt),
             "revision": .revision(self.revision), "context_key": .text(self.contextKey),
+            "scopes": .texts(self.scopes),
         ])
     }
 
@@ -3173,7 +3186,8 @@ extension AccessToken: Documented {
             createdBy: try reader.text("created_by", default: ""),
             revokedAt: try reader.momentIfAny("revoked_at"),
             revision: try reader.revision("revision"),
-            contextKey: try reader.text("context_key", default: "")
+            contextKey: try reader.text("context_key", default: ""),
+            scopes: try reader.texts("scopes")
         )
     }
 }

@@ -77,6 +77,7 @@ extension AccessToken {
                 "a token of a \(self.role.rawValue) needs its environment"
             )
         }
+        try self.checkScopes()
         if !self.member.isEmpty { try TeamMember.check(name: self.member) }
         guard self.sha256.utf8.count == 64, self.sha256.utf8.allSatisfy(Self.isHexadecimal) else {
             throw FlagsError(

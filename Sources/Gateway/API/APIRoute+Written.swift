@@ -106,6 +106,7 @@ extension APIRoute {
 
     private static let tokenNames = [
         "id", "organization", "environment", "role", "member", "expires_at", "context_key",
+        "scopes",
     ]
 
     /// A token with a new secret, which the answer alone has.
@@ -113,7 +114,9 @@ extension APIRoute {
         _ reader: DocumentReader,
         of organization: String
     ) throws(FlagsError) -> APICall {
-        let role: Role = try reader.choice("role")
+        let scopes = try reader.texts("scopes")
+        let isImplied = try reader.textIfAny("role") == nil && !scopes.isEmpty
+        let role: Role = try isImplied ? TokenScope.leastRole(for: scopes) : reader.choice("role")
         let secret = TokenSecret.random(for: role.rawValue)
         let token = AccessToken(
             id: try reader.text("id"),
@@ -123,7 +126,8 @@ extension APIRoute {
             member: try reader.text("member", default: ""),
             sha256: secret.sha256,
             expiresAt: try reader.momentIfAny("expires_at"),
-            contextKey: try reader.text("context_key", default: "")
+            contextKey: try reader.text("context_key", default: ""),
+            scopes: scopes
         )
         try token.validate()
         var call = APICall.change(.createToken(token))

@@ -62,6 +62,7 @@ struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
         // That of a long text takes time, which others need not wait for here.
         if packed.tag.isEmpty, body.count > 16 << 10 { packed.tag = EntityTag.text(of: body) }
         packed.next = Self.next(after: answer)
+        packed.refusal = (answer as? ReleaseWaitResponse)?.failure
         return packed
     }
 

@@ -10,10 +10,10 @@ extension APIRoute {
         .callCounts, .callCountsPlatform, .verifyHistory, .verifyHistoryPlatform, .status,
         .topology, .revocations, .listOrganizations, .getOrganization, .listEnvironments,
         .listPlans, .getPlan, .getCompany, .getMember, .getToken, .listCompanys, .listMembers,
-        .listTokens, .listTokensPlatform, .whoAmI, .releases, .proposals, .alerts, .alertsPlatform,
-        .queryUsage, .metrics, .overview, .overviewPlatform, .putOrganization, .putEnvironment,
-        .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember, .removeMember,
-        .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
+        .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .proposals, .alerts,
+        .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform, .putOrganization,
+        .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember,
+        .removeMember, .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
         .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
         .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
         .erasePerson, .putCodeScan, .removeCodeScan, .addNode, .promoteNode, .removeNode,
@@ -677,6 +677,27 @@ extension APIRoute {
                 after: try reader.revision("after")
             ),
             MethodCall.releases
+        )
+    }
+
+    private static let waitForRelease = APIRoute(
+        .get,
+        [
+            .word("environments"), .pair("environment"), .word("flags"), .name("key"),
+            .word("release"), .word("wait"),
+        ],
+        body: .none,
+        names: ["environment", "key", "for", "release", "timeout"]
+    ) { reader throws(FlagsError) in
+        .read(
+            ReleaseWaitRequest(
+                environment: try reader.environment("environment"),
+                key: try FlagKey(reader.text("key")),
+                goal: try reader.choiceIfAny("for") ?? .completed,
+                release: try reader.revision("release"),
+                timeout: try reader.text("timeout", default: "")
+            ),
+            MethodCall.waitForRelease
         )
     }
 

@@ -52,6 +52,8 @@ package final class WebCall: ServiceCall {
     }
     /// Whether the call is a stream of events.
     package private(set) var isWatching = false
+    /// Whether the answer is delayed on purpose.
+    private(set) var isHeld = false
     /// Whether somebody still waits.
     package var isOpen: Bool { self.exchange != nil }
 
@@ -88,6 +90,12 @@ package final class WebCall: ServiceCall {
         var response = response
         response.headers += self.headers
         exchange.respond(response, to: self)
+    }
+
+    /// Allows the answer to take longer by `time`.
+    package func hold(for time: TimeAmount) {
+        self.isHeld = true
+        self.exchange?.extendDeadline(by: time)
     }
 
     /// Nobody waits any more.

@@ -274,6 +274,8 @@ final class WebExchange: ChannelInboundHandler {
 
     // MARK: Time and trouble
 
+    func extendDeadline(by time: TimeAmount) { self.deadline = self.deadline + time }
+
     /// Gives the connection up if it is past its time.
     func tick(_ now: NIODeadline) {
         guard self.deadline < now, let context = self.context else { return }
@@ -303,7 +305,7 @@ final class WebExchange: ChannelInboundHandler {
         switch self.state {
         case .idle where self.isHTTP1: self.context?.close(promise: nil)
         case .answering:
-            guard let call = self.call, call.isWatching else { return }
+            guard let call = self.call, call.isWatching || call.isHeld else { return }
             self.loop.service.stopping(call)
         default: break
         }

@@ -35,7 +35,7 @@ extension Status {
     /// The status of HTTP that says the same.
     package var httpStatus: Int {
         switch self.detail?.reason {
-        case "REQUEST_TIMEOUT": return 408
+        case "REQUEST_TIMEOUT", "TIMED_OUT": return 408
         case "BODY_TOO_LARGE": return 413
         case "HEADERS_TOO_LARGE": return 431
         case "METHOD_NOT_ALLOWED": return 405

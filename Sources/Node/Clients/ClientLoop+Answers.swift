@@ -39,7 +39,7 @@ extension Status {
         )
     )
 
-    fileprivate static let answersStopped = Status(
+    static let answersStopped = Status(
         code: .unavailable,
         message: "this node is stopping; ask another",
         detail: ErrorDetail(reason: "SHUTTING_DOWN")

@@ -149,6 +149,8 @@ extension ClientLoop {
             let dropped = self.surroundings.usage.report(report, self.store, now: self.now)
             call.answer(UsageReceipt(dropped: dropped))
         case .createSignInLink: try self.createSignInLink(for: call, caller)
+        case .wait(let request, let milliseconds):
+            try self.wait(for: request, milliseconds: milliseconds, call)
         case .inject(let request): try self.inject(request, for: call, caller)
         case .holdRecords: try self.holdRecords(call)
         case .digestRecords(let revision): self.digestRecords(call, at: revision)

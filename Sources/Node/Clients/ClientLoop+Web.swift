@@ -147,6 +147,7 @@ extension ClientLoop: GatewayService {
 
     func stopping(_ call: WebCall) {
         self.cancelled(call)
-        call.endStream()
+        // Ends a stream, and sends a held call to another node.
+        call.refuse(.answersStopped)
     }
 }

@@ -63,6 +63,8 @@ final class ClientLoop: TransportService {
     /// Answers that clients of HTTP follow, by their calls.
     var followed: [ObjectIdentifier: FollowedAnswer] = [:]
     var isFollowing = false
+    /// Calls that wait for releases.
+    var waiters: [ReleaseWaiter] = []
     /// Requests that the panel works on, by their calls.
     var panelJobs: [ObjectIdentifier: PanelJob] = [:]
     /// Whether the watch hub gets a turn by itself.
@@ -138,6 +140,7 @@ final class ClientLoop: TransportService {
         }
         // Usage, clocks and the health of nodes change without a write.
         self.repeats(every: NodeLimits.followTimeout) { $0.updatePages(of: nil) }
+        self.repeats(every: NodeLimits.waiterInterval) { $0.checkWaiters() }
         // The nodes of a cluster that was started at once report at different times.
         let jitter = Int64.random(in: 0..<NodeLimits.usageInterval.nanoseconds)
         if self.index == 0 {

@@ -27,6 +27,7 @@ struct FieldWords: PanelView {
         "plan": ("Plan", "Plan"),
         "prerequisites": ("Prerequisites", "Prerrequisitos"), "primary_color": ("Colour", "Color"),
         "quotas": ("Quotas", "Cuotas"), "region": ("Region", "Región"), "role": ("Role", "Rol"),
+        "scopes": ("Scopes", "Alcances"),
         "rollout_percentage": ("Percentage", "Porcentaje"), "rules": ("Rules", "Reglas"),
         "schema": ("Schema", "Esquema"), "start_date": ("From", "Desde"),
         "status": ("State", "Estado"),

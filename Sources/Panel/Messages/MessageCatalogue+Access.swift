@@ -13,6 +13,9 @@ extension MessageCatalogue {
         "a token of a super_admin belongs to no environment":
             "un token de super_admin no pertenece a ningún entorno",
         "a token of a {0} needs its environment": "un token de {0} necesita un entorno",
+        "a token with scopes needs its environment": "un token con alcance necesita un entorno",
+        "the scope {0} requires the role {1}, not {2}":
+            "el alcance {0} requiere el rol {1}, no {2}",
         "the key for contexts must be an Ed25519 key in 64 lower-case hexadecimal digits":
             "la clave para contextos debe ser una clave Ed25519 de 64 dígitos hexadecimales en minúsculas",
         "the token's expiry {0} must be after its creation {1}":
@@ -27,6 +30,7 @@ extension MessageCatalogue {
         "read the cluster's state": "ver el estado del clúster",
         "change drafts, segments and descriptions": "cambiar borradores, segmentos y descripciones",
         "change what users get": "cambiar lo que reciben los usuarios",
+        "roll flags back": "hacer rollback de flags",
         "set overrides": "definir overrides",
         "set overrides of an organization, or locks":
             "definir overrides de organización ni bloqueos",

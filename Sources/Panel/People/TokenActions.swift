@@ -25,6 +25,9 @@ struct CreateTokenAction: PanelAction {
             "La persona que entra con él. Déjalo vacío para un programa."
         )
         let inherited = ("", self.say("The member's role", "El del miembro"))
+        let scopes =
+            [("", self.say("No limit", "Sin límite"))]
+            + TokenScope.allCases.map { ($0.rawValue, $0.rawValue) }
         let fields: HTML = """
             \(HTML.field(self.say("Name", "Nombre"), "token", "", "required maxlength=\"128\" placeholder=\"billing-api\""))
             \(HTML.field(self.say("Member", "Miembro"), "member", "", "maxlength=\"128\" list=\"member-names\"", hint: owner))
@@ -32,6 +35,7 @@ struct CreateTokenAction: PanelAction {
             <div class="row">\(RoleGuide(context: self.context).field(RoleGuide.tokenRoles, after: [inherited]))
             \(HTML.choice(self.say("Environment", "Entorno"), "environment", [("", self.say("All", "Todos"))] + environments, chosen: ""))
             \(HTML.field(self.say("Expires (empty: never)", "Vence (vacío: nunca)"), "expires", day, "type=\"date\""))</div>
+            \(HTML.choice(self.say("Scope, for a pipeline", "Alcance, para un pipeline"), "scope", scopes, chosen: ""))
             """
         return self.dialog(
             Self.name,
@@ -43,7 +47,10 @@ struct CreateTokenAction: PanelAction {
 
     /// Each step makes a new secret; only that of the commit is stored and shown.
     func change(_ form: PanelForm) throws -> PanelChange {
-        let role = try self.role(in: form)
+        let scopes = form["scope"].isEmpty ? [] : [form["scope"]]
+        let implied =
+            scopes.isEmpty || !form["role"].isEmpty ? nil : try? TokenScope.leastRole(for: scopes)
+        let role = try implied ?? self.role(in: form)
         guard role.isHuman || !form["environment"].isEmpty else {
             throw InputError(
                 self.say(
@@ -60,7 +67,8 @@ struct CreateTokenAction: PanelAction {
             role: role,
             member: form["member"],
             sha256: secret.sha256,
-            expiresAt: try self.expiry(form["expires"])
+            expiresAt: try self.expiry(form["expires"]),
+            scopes: scopes
         )
         return PanelChange(
             title: self.say("New token \(token.id)", "Nuevo token \(token.id)"),

@@ -18,7 +18,9 @@ struct TokenList: PanelView {
         self.hasAny = !tokens.isEmpty
         self.found = tokens.filter { token in
             (showsAll || context.store.authority(of: token, now: context.now) != nil)
-                && search.matches([token.id, token.member, token.role.rawValue, token.environment])
+                && search.matches(
+                    [token.id, token.member, token.role.rawValue, token.environment] + token.scopes
+                )
         }
     }
 
@@ -27,12 +29,12 @@ struct TokenList: PanelView {
             let times: [Timestamp?] = [token.createdAt, token.expiresAt, token.revokedAt]
             return [
                 token.id, token.member, token.role.rawValue, token.environment, token.createdBy,
-            ] + times.map { $0?.rfc3339 ?? "" }
+            ] + times.map { $0?.rfc3339 ?? "" } + [token.scopes.joined(separator: " ")]
         }
         return CSVTable(
             columns: [
                 "token", "member", "role", "environment", "created_by", "created_at", "expires_at",
-                "revoked_at",
+                "revoked_at", "scopes",
             ],
             rows: rows
         )
@@ -69,8 +71,10 @@ struct TokenList: PanelView {
     }
 
     private func row(_ token: AccessToken) -> HTML {
+        let scopes: HTML =
+            " <small>\(self.say("only", "solo")) \(token.scopes.joined(separator: ", "))</small>"
         let cells: [HTML] = [
-            "<code>\(token.role.rawValue)</code>",
+            "<code>\(token.role.rawValue)</code>\(if: !token.scopes.isEmpty, scopes)",
             token.environment.isEmpty
                 ? "<span class=\"any\">\(self.say("All", "Todos"))</span>" : "\(token.environment)",
             self.expiry(of: token),

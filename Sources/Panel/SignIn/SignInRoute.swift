@@ -82,7 +82,7 @@ struct SignInRoute {
             in: state.store,
             now: state.now
         )
-        guard let caller, caller.authority.role.isHuman else {
+        guard let caller, caller.authority.role.isHuman, caller.authority.scopes.isEmpty else {
             self.backend.countDenied(
                 caller?.actor ?? "anonymous",
                 in: caller?.authority.organization ?? ""

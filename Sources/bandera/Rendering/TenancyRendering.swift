@@ -119,7 +119,7 @@ enum TenancyRendering {
             ],
             rows: tokens.map { token in
                 [
-                    token.id, token.role.rawValue, token.environment, token.member,
+                    token.id, Self.text(token.role, token.scopes), token.environment, token.member,
                     "\(token.createdAt.rfc3339) \(token.createdBy)",
                     token.expiresAt.map { RemainingTime.marked($0, now: now) } ?? "",
                     token.revokedAt?.rfc3339 ?? "",
@@ -139,7 +139,7 @@ enum TenancyRendering {
         let table = Table(
             [.words("FIELD"), .words("VALUE")],
             rows: [
-                ["ACTOR", caller.actor], ["ROLE", authority.role.rawValue],
+                ["ACTOR", caller.actor], ["ROLE", Self.text(authority.role, authority.scopes)],
                 [
                     "ORGANIZATION",
                     authority.organization.isEmpty ? "all" : authority.organization,
@@ -154,6 +154,10 @@ enum TenancyRendering {
                 } + (expiry ?? [])
         )
         return Document(table: table, json: caller)
+    }
+
+    private static func text(_ role: Role, _ scopes: [String]) -> String {
+        role.rawValue + (scopes.isEmpty ? "" : " (only \(scopes.joined(separator: ", ")))")
     }
 
     private static func text(_ quotas: Quotas) -> String {

@@ -129,6 +129,8 @@ enum EveryMethod {
         case .verifyHistory: _ = try await client.verifyHistory(of: owner)
         case .releases:
             _ = try await client.releases(ReleasesRequest(environment: place, flag: subject))
+        case .waitForRelease:
+            _ = try await client.call(ReleaseWaitRequest(environment: place, key: FlagKey(subject)))
         case .proposals: _ = try await client.call(ProposalsRequest(environment: place))
         case .alerts: _ = try await client.alerts(AlertsRequest(organization: owner))
         case .reportUsage:

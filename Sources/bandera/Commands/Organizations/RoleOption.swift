@@ -2,12 +2,11 @@ internal import ArgumentParser
 internal import BanderaClient
 internal import Flags
 
-/// The role of a member or token.
+/// The role of a member.
 struct RoleOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The role: organization_admin, release_manager, developer or viewer; for tokens also "
-                + "server_sdk, client_sdk or super_admin.",
+            "The role: organization_admin, release_manager, developer or viewer.",
             valueName: "role"
         ),
         completion: .list(Role.allCases.map(\.rawValue))

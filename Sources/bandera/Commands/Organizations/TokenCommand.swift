@@ -19,12 +19,13 @@ struct TokenCommand: AsyncParsableCommand {
             abstract: "Create a token and print its secret. The secret is shown only once.",
             discussion: """
                 The secret is generated on your machine; the cluster stores only its SHA-256 hash. \
-                SDK tokens are valid in the environment of --environment. Other tokens are valid \
-                in the whole organization, unless you use --only-environment:
+                SDK tokens and tokens with --scope are valid in the environment of --environment. \
+                Other tokens are valid in the whole organization, unless you use --only-environment:
 
                   bandera token create panel-ana --role release_manager \\
                     --member ana@acme.example --expires 90d
                   bandera token create web --role client_sdk --no-expiry
+                  bandera token create deploy --scope release --expires 90d
 
                 JSON fields: action, kind, id, revision, secret.
                 """
@@ -33,7 +34,7 @@ struct TokenCommand: AsyncParsableCommand {
         @Argument(help: "The name of the token, such as web.")
         var id: String
 
-        @OptionGroup var role: RoleOption
+        @OptionGroup var role: TokenRoleOptions
 
         @Option(
             help: ArgumentHelp(
@@ -121,9 +122,27 @@ struct TokenCommand: AsyncParsableCommand {
                     try await mutation.run(in: session, on: terms)
                     return
                 }
+                if !token.scopes.isEmpty { try await Self.checkScopes(of: token, session.client) }
                 let change = mutation.answer(try await mutation.write(in: session, on: terms))
                 session.answer(WriteRendering.document(TokenAnswer(change: change, secret: secret)))
             }
+        }
+
+        /// Nodes of an earlier release would ignore the scopes, and give the token its whole role.
+        private static func checkScopes(
+            of token: AccessToken,
+            _ client: AdministrationClient
+        ) async throws {
+            let trial = try await client.write(.createToken(token), on: WriteTerms(isDryRun: true))
+            for case .object(let fields) in trial.previews.map(\.after)
+            where fields.contains(where: { $0.name == "scopes" }) {
+                return
+            }
+            throw CommandFailure(
+                .failed,
+                "cannot create token \(token.id): the cluster does not support scopes",
+                next: "upgrade all nodes first"
+            )
         }
 
         /// The public key of --context-key; the file is created if there is none.
@@ -162,7 +181,7 @@ struct TokenCommand: AsyncParsableCommand {
             _ settings: ConnectionSettings
         ) throws(CommandFailure) -> AccessToken {
             var environment = ""
-            if role == .serverSDK || role == .clientSDK || self.isOnlyEnvironment {
+            if !role.isHuman || !self.role.scopes.isEmpty || self.isOnlyEnvironment {
                 environment = try settings.requiredEnvironment().environment
             }
             let token = AccessToken(
@@ -172,7 +191,8 @@ struct TokenCommand: AsyncParsableCommand {
                 role: role,
                 member: self.member,
                 sha256: secret.sha256,
-                expiresAt: expiry
+                expiresAt: expiry,
+                scopes: self.role.scopes
             )
             do throws(FlagsError) {
                 try token.validate()
@@ -189,7 +209,7 @@ struct TokenCommand: AsyncParsableCommand {
             abstract: "List the tokens of an organization, without their secrets.",
             discussion:
                 "JSON fields: tokens (id, organization, environment, role, member, expires_at, "
-                + "created_at, created_by, revoked_at, revision)."
+                + "created_at, created_by, revoked_at, revision, scopes)."
         )
 
         @ArgumentParser.Flag(help: "List the platform's tokens, those of super admins.")

@@ -8,7 +8,8 @@ struct ReleaseCommand: AsyncParsableCommand {
         abstract: "Manage releases: gradual rollouts of a flag in steps.",
         subcommands: [
             ReleaseStartCommand.self, ReleasePreviewCommand.self, ReleaseListCommand.self,
-            ReleaseShowCommand.self, ReleaseControlCommand<ReleaseControls.Approve>.self,
+            ReleaseShowCommand.self, ReleaseWaitCommand.self,
+            ReleaseControlCommand<ReleaseControls.Approve>.self,
             ReleaseControlCommand<ReleaseControls.Pause>.self,
             ReleaseControlCommand<ReleaseControls.Resume>.self,
             ReleaseControlCommand<ReleaseControls.Skip>.self,

@@ -4642,6 +4642,96 @@ void   bandera__v1__remove_code_scan__free_unpacked
   assert(message->base.descriptor == &bandera__v1__remove_code_scan__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__release_wait_request__init
+                     (Bandera__V1__ReleaseWaitRequest         *message)
+{
+  static const Bandera__V1__ReleaseWaitRequest init_value = BANDERA__V1__RELEASE_WAIT_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__release_wait_request__get_packed_size
+                     (const Bandera__V1__ReleaseWaitRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__release_wait_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__release_wait_request__pack
+                     (const Bandera__V1__ReleaseWaitRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__release_wait_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__release_wait_request__pack_to_buffer
+                     (const Bandera__V1__ReleaseWaitRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__release_wait_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ReleaseWaitRequest *
+       bandera__v1__release_wait_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ReleaseWaitRequest *)
+     protobuf_c_message_unpack (&bandera__v1__release_wait_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__release_wait_request__free_unpacked
+                     (Bandera__V1__ReleaseWaitRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__release_wait_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__release_wait_response__init
+                     (Bandera__V1__ReleaseWaitResponse         *message)
+{
+  static const Bandera__V1__ReleaseWaitResponse init_value = BANDERA__V1__RELEASE_WAIT_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__release_wait_response__get_packed_size
+                     (const Bandera__V1__ReleaseWaitResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__release_wait_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__release_wait_response__pack
+                     (const Bandera__V1__ReleaseWaitResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__release_wait_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__release_wait_response__pack_to_buffer
+                     (const Bandera__V1__ReleaseWaitResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__release_wait_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ReleaseWaitResponse *
+       bandera__v1__release_wait_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ReleaseWaitResponse *)
+     protobuf_c_message_unpack (&bandera__v1__release_wait_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__release_wait_response__free_unpacked
+                     (Bandera__V1__ReleaseWaitResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__release_wait_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__releases_request__init
                      (Bandera__V1__ReleasesRequest         *message)
 {
@@ -12734,6 +12824,173 @@ const ProtobufCMessageDescriptor bandera__v1__remove_code_scan__descriptor =
   (ProtobufCMessageInit) bandera__v1__remove_code_scan__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor bandera__v1__release_wait_request__field_descriptors[5] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleaseWaitRequest, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleaseWaitRequest, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "goal",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleaseWaitRequest, goal),
+    &bandera__v1__release_goal__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "release",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleaseWaitRequest, release),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "timeout",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleaseWaitRequest, timeout),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__release_wait_request__field_indices_by_name[] = {
+  0,   /* field[0] = environment */
+  2,   /* field[2] = goal */
+  1,   /* field[1] = key */
+  3,   /* field[3] = release */
+  4,   /* field[4] = timeout */
+};
+static const ProtobufCIntRange bandera__v1__release_wait_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__v1__release_wait_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ReleaseWaitRequest",
+  "ReleaseWaitRequest",
+  "Bandera__V1__ReleaseWaitRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__ReleaseWaitRequest),
+  5,
+  bandera__v1__release_wait_request__field_descriptors,
+  bandera__v1__release_wait_request__field_indices_by_name,
+  1,  bandera__v1__release_wait_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__release_wait_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__release_wait_response__field_descriptors[4] =
+{
+  {
+    "outcome",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleaseWaitResponse, outcome),
+    &bandera__v1__wait_outcome__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "id",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleaseWaitResponse, id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "summary",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleaseWaitResponse, summary),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "release",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleaseWaitResponse, release),
+    &bandera__flags__v1__release__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__release_wait_response__field_indices_by_name[] = {
+  1,   /* field[1] = id */
+  0,   /* field[0] = outcome */
+  3,   /* field[3] = release */
+  2,   /* field[2] = summary */
+};
+static const ProtobufCIntRange bandera__v1__release_wait_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__release_wait_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ReleaseWaitResponse",
+  "ReleaseWaitResponse",
+  "Bandera__V1__ReleaseWaitResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__ReleaseWaitResponse),
+  4,
+  bandera__v1__release_wait_response__field_descriptors,
+  bandera__v1__release_wait_response__field_indices_by_name,
+  1,  bandera__v1__release_wait_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__release_wait_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor bandera__v1__releases_request__field_descriptors[5] =
 {
   {
@@ -14941,6 +15198,76 @@ const ProtobufCEnumDescriptor bandera__v1__node_condition__descriptor =
   bandera__v1__node_condition__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
+static const ProtobufCEnumValue bandera__v1__release_goal__enum_values_by_number[7] =
+{
+  { "RELEASE_GOAL_UNSPECIFIED", "BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_UNSPECIFIED", 0 },
+  { "RELEASE_GOAL_COMPLETED", "BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_COMPLETED", 1 },
+  { "RELEASE_GOAL_RUNNING", "BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_RUNNING", 2 },
+  { "RELEASE_GOAL_PAUSED", "BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_PAUSED", 3 },
+  { "RELEASE_GOAL_ABORTED", "BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_ABORTED", 4 },
+  { "RELEASE_GOAL_ROLLED_BACK", "BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_ROLLED_BACK", 5 },
+  { "RELEASE_GOAL_FINISHED", "BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_FINISHED", 6 },
+};
+static const ProtobufCIntRange bandera__v1__release_goal__value_ranges[] = {
+{0, 0},{0, 7}
+};
+static const ProtobufCEnumValueIndex bandera__v1__release_goal__enum_values_by_name[7] =
+{
+  { "RELEASE_GOAL_ABORTED", 4 },
+  { "RELEASE_GOAL_COMPLETED", 1 },
+  { "RELEASE_GOAL_FINISHED", 6 },
+  { "RELEASE_GOAL_PAUSED", 3 },
+  { "RELEASE_GOAL_ROLLED_BACK", 5 },
+  { "RELEASE_GOAL_RUNNING", 2 },
+  { "RELEASE_GOAL_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor bandera__v1__release_goal__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "bandera.v1.ReleaseGoal",
+  "ReleaseGoal",
+  "Bandera__V1__ReleaseGoal",
+  "bandera.v1",
+  7,
+  bandera__v1__release_goal__enum_values_by_number,
+  7,
+  bandera__v1__release_goal__enum_values_by_name,
+  1,
+  bandera__v1__release_goal__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue bandera__v1__wait_outcome__enum_values_by_number[4] =
+{
+  { "WAIT_OUTCOME_UNSPECIFIED", "BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_UNSPECIFIED", 0 },
+  { "WAIT_OUTCOME_REACHED", "BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_REACHED", 1 },
+  { "WAIT_OUTCOME_UNREACHABLE", "BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_UNREACHABLE", 2 },
+  { "WAIT_OUTCOME_TIMED_OUT", "BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_TIMED_OUT", 3 },
+};
+static const ProtobufCIntRange bandera__v1__wait_outcome__value_ranges[] = {
+{0, 0},{0, 4}
+};
+static const ProtobufCEnumValueIndex bandera__v1__wait_outcome__enum_values_by_name[4] =
+{
+  { "WAIT_OUTCOME_REACHED", 1 },
+  { "WAIT_OUTCOME_TIMED_OUT", 3 },
+  { "WAIT_OUTCOME_UNREACHABLE", 2 },
+  { "WAIT_OUTCOME_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor bandera__v1__wait_outcome__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "bandera.v1.WaitOutcome",
+  "WaitOutcome",
+  "Bandera__V1__WaitOutcome",
+  "bandera.v1",
+  4,
+  bandera__v1__wait_outcome__enum_values_by_number,
+  4,
+  bandera__v1__wait_outcome__enum_values_by_name,
+  1,
+  bandera__v1__wait_outcome__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
 static const ProtobufCEnumValue bandera__v1__usage_resolution__enum_values_by_number[4] =
 {
   { "USAGE_RESOLUTION_UNSPECIFIED", "BANDERA__V1__USAGE_RESOLUTION__USAGE_RESOLUTION_UNSPECIFIED", 0 },
@@ -15325,16 +15652,18 @@ void bandera__v1__tenancy__init (Bandera__V1__Tenancy_Service *service,
                                      &bandera__v1__tenancy__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }
-static const ProtobufCMethodDescriptor bandera__v1__releases__method_descriptors[3] =
+static const ProtobufCMethodDescriptor bandera__v1__releases__method_descriptors[4] =
 {
   { "List", &bandera__v1__releases_request__descriptor, &bandera__v1__releases_response__descriptor },
+  { "Wait", &bandera__v1__release_wait_request__descriptor, &bandera__v1__release_wait_response__descriptor },
   { "Proposals", &bandera__v1__proposals_request__descriptor, &bandera__v1__proposals_response__descriptor },
   { "Alerts", &bandera__v1__alerts_request__descriptor, &bandera__v1__alerts_response__descriptor },
 };
 const unsigned bandera__v1__releases__method_indices_by_name[] = {
-  2,        /* Alerts */
+  3,        /* Alerts */
   0,        /* List */
-  1         /* Proposals */
+  2,        /* Proposals */
+  1         /* Wait */
 };
 const ProtobufCServiceDescriptor bandera__v1__releases__descriptor =
 {
@@ -15343,7 +15672,7 @@ const ProtobufCServiceDescriptor bandera__v1__releases__descriptor =
   "Releases",
   "Bandera__V1__Releases",
   "bandera.v1",
-  3,
+  4,
   bandera__v1__releases__method_descriptors,
   bandera__v1__releases__method_indices_by_name
 };
@@ -15355,13 +15684,21 @@ void bandera__v1__releases__list(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__releases__descriptor);
   service->invoke(service, 0, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__releases__wait(ProtobufCService *service,
+                                 const Bandera__V1__ReleaseWaitRequest *input,
+                                 Bandera__V1__ReleaseWaitResponse_Closure closure,
+                                 void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__releases__descriptor);
+  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__releases__proposals(ProtobufCService *service,
                                       const Bandera__V1__ProposalsRequest *input,
                                       Bandera__V1__ProposalsResponse_Closure closure,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__releases__descriptor);
-  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__releases__alerts(ProtobufCService *service,
                                    const Bandera__V1__AlertsRequest *input,
@@ -15369,7 +15706,7 @@ void bandera__v1__releases__alerts(ProtobufCService *service,
                                    void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__releases__descriptor);
-  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__releases__init (Bandera__V1__Releases_Service *service,
                                   Bandera__V1__Releases_ServiceDestroy destroy)

@@ -7454,7 +7454,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__environment_role__descripto
   (ProtobufCMessageInit) bandera__flags__v1__environment_role__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__authority__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__authority__field_descriptors[5] =
 {
   {
     "role",
@@ -7504,17 +7504,30 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__authority__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "scopes",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__Authority, n_scopes),
+    offsetof(Bandera__Flags__V1__Authority, scopes),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__authority__field_indices_by_name[] = {
   2,   /* field[2] = environment */
   3,   /* field[3] = environment_roles */
   1,   /* field[1] = organization */
   0,   /* field[0] = role */
+  4,   /* field[4] = scopes */
 };
 static const ProtobufCIntRange bandera__flags__v1__authority__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__authority__descriptor =
 {
@@ -7524,7 +7537,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__authority__descriptor =
   "Bandera__Flags__V1__Authority",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Authority),
-  4,
+  5,
   bandera__flags__v1__authority__field_descriptors,
   bandera__flags__v1__authority__field_indices_by_name,
   1,  bandera__flags__v1__authority__number_ranges,
@@ -7621,7 +7634,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__team_member__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__team_member__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__access_token__field_descriptors[12] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__access_token__field_descriptors[13] =
 {
   {
     "id",
@@ -7767,6 +7780,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__access_token__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "scopes",
+    13,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__AccessToken, n_scopes),
+    offsetof(Bandera__Flags__V1__AccessToken, scopes),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__access_token__field_indices_by_name[] = {
   11,   /* field[11] = context_key */
@@ -7780,12 +7805,13 @@ static const unsigned bandera__flags__v1__access_token__field_indices_by_name[] 
   10,   /* field[10] = revision */
   9,   /* field[9] = revoked_at_ms */
   3,   /* field[3] = role */
+  12,   /* field[12] = scopes */
   5,   /* field[5] = sha256 */
 };
 static const ProtobufCIntRange bandera__flags__v1__access_token__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__access_token__descriptor =
 {
@@ -7795,7 +7821,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__access_token__descriptor =
   "Bandera__Flags__V1__AccessToken",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__AccessToken),
-  12,
+  13,
   bandera__flags__v1__access_token__field_descriptors,
   bandera__flags__v1__access_token__field_indices_by_name,
   1,  bandera__flags__v1__access_token__number_ranges,

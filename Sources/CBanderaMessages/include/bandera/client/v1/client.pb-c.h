@@ -119,6 +119,8 @@ typedef struct Bandera__V1__CodeReferencesResponse Bandera__V1__CodeReferencesRe
 typedef struct Bandera__V1__RemovalListRequest Bandera__V1__RemovalListRequest;
 typedef struct Bandera__V1__RemovalListResponse Bandera__V1__RemovalListResponse;
 typedef struct Bandera__V1__RemoveCodeScan Bandera__V1__RemoveCodeScan;
+typedef struct Bandera__V1__ReleaseWaitRequest Bandera__V1__ReleaseWaitRequest;
+typedef struct Bandera__V1__ReleaseWaitResponse Bandera__V1__ReleaseWaitResponse;
 typedef struct Bandera__V1__ReleasesRequest Bandera__V1__ReleasesRequest;
 typedef struct Bandera__V1__ReleasesResponse Bandera__V1__ReleasesResponse;
 typedef struct Bandera__V1__ProposalsRequest Bandera__V1__ProposalsRequest;
@@ -193,6 +195,23 @@ typedef enum _Bandera__V1__NodeCondition {
   BANDERA__V1__NODE_CONDITION__NODE_CONDITION_NO_LEADER = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__NODE_CONDITION)
 } Bandera__V1__NodeCondition;
+typedef enum _Bandera__V1__ReleaseGoal {
+  BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_UNSPECIFIED = 0,
+  BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_COMPLETED = 1,
+  BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_RUNNING = 2,
+  BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_PAUSED = 3,
+  BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_ABORTED = 4,
+  BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_ROLLED_BACK = 5,
+  BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_FINISHED = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__RELEASE_GOAL)
+} Bandera__V1__ReleaseGoal;
+typedef enum _Bandera__V1__WaitOutcome {
+  BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_UNSPECIFIED = 0,
+  BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_REACHED = 1,
+  BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_UNREACHABLE = 2,
+  BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_TIMED_OUT = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__WAIT_OUTCOME)
+} Bandera__V1__WaitOutcome;
 typedef enum _Bandera__V1__UsageResolution {
   BANDERA__V1__USAGE_RESOLUTION__USAGE_RESOLUTION_UNSPECIFIED = 0,
   BANDERA__V1__USAGE_RESOLUTION__USAGE_RESOLUTION_MINUTE = 1,
@@ -2656,6 +2675,66 @@ struct  Bandera__V1__RemoveCodeScan
 #define BANDERA__V1__REMOVE_CODE_SCAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__remove_code_scan__descriptor) \
     , NULL, {0,NULL} }
+
+
+/*
+ * Waits for a release. The read is always linearizable.
+ */
+struct  Bandera__V1__ReleaseWaitRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The environment of the flag.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * The flag.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The state to wait for; `completed` by default.
+   */
+  Bandera__V1__ReleaseGoal goal;
+  /*
+   * The revision that started or proposed the release. 0 = the latest release of the flag.
+   */
+  uint64_t release;
+  /*
+   * How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.
+   */
+  ProtobufCBinaryData timeout;
+};
+#define BANDERA__V1__RELEASE_WAIT_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__release_wait_request__descriptor) \
+    , NULL, {0,NULL}, BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_UNSPECIFIED, 0, {0,NULL} }
+
+
+/*
+ * The result of waiting for a release.
+ */
+struct  Bandera__V1__ReleaseWaitResponse
+{
+  ProtobufCMessage base;
+  /*
+   * Whether the release reached the state.
+   */
+  Bandera__V1__WaitOutcome outcome;
+  /*
+   * The revision that started or proposed the release: `release` of the next request.
+   */
+  uint64_t id;
+  /*
+   * The progress of the release, in one sentence.
+   */
+  ProtobufCBinaryData summary;
+  /*
+   * The release; absent while it is only proposed.
+   */
+  Bandera__Flags__V1__Release *release;
+};
+#define BANDERA__V1__RELEASE_WAIT_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__release_wait_response__descriptor) \
+    , BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_UNSPECIFIED, 0, {0,NULL}, NULL }
 
 
 /*
@@ -5297,6 +5376,44 @@ Bandera__V1__RemoveCodeScan *
 void   bandera__v1__remove_code_scan__free_unpacked
                      (Bandera__V1__RemoveCodeScan *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__ReleaseWaitRequest methods */
+void   bandera__v1__release_wait_request__init
+                     (Bandera__V1__ReleaseWaitRequest         *message);
+size_t bandera__v1__release_wait_request__get_packed_size
+                     (const Bandera__V1__ReleaseWaitRequest   *message);
+size_t bandera__v1__release_wait_request__pack
+                     (const Bandera__V1__ReleaseWaitRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__release_wait_request__pack_to_buffer
+                     (const Bandera__V1__ReleaseWaitRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ReleaseWaitRequest *
+       bandera__v1__release_wait_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__release_wait_request__free_unpacked
+                     (Bandera__V1__ReleaseWaitRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ReleaseWaitResponse methods */
+void   bandera__v1__release_wait_response__init
+                     (Bandera__V1__ReleaseWaitResponse         *message);
+size_t bandera__v1__release_wait_response__get_packed_size
+                     (const Bandera__V1__ReleaseWaitResponse   *message);
+size_t bandera__v1__release_wait_response__pack
+                     (const Bandera__V1__ReleaseWaitResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__release_wait_response__pack_to_buffer
+                     (const Bandera__V1__ReleaseWaitResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ReleaseWaitResponse *
+       bandera__v1__release_wait_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__release_wait_response__free_unpacked
+                     (Bandera__V1__ReleaseWaitResponse *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__ReleasesRequest methods */
 void   bandera__v1__releases_request__init
                      (Bandera__V1__ReleasesRequest         *message);
@@ -6026,6 +6143,12 @@ typedef void (*Bandera__V1__RemovalListResponse_Closure)
 typedef void (*Bandera__V1__RemoveCodeScan_Closure)
                  (const Bandera__V1__RemoveCodeScan *message,
                   void *closure_data);
+typedef void (*Bandera__V1__ReleaseWaitRequest_Closure)
+                 (const Bandera__V1__ReleaseWaitRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ReleaseWaitResponse_Closure)
+                 (const Bandera__V1__ReleaseWaitResponse *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__ReleasesRequest_Closure)
                  (const Bandera__V1__ReleasesRequest *message,
                   void *closure_data);
@@ -6385,6 +6508,10 @@ struct Bandera__V1__Releases_Service
                const Bandera__V1__ReleasesRequest *input,
                Bandera__V1__ReleasesResponse_Closure closure,
                void *closure_data);
+  void (*wait)(Bandera__V1__Releases_Service *service,
+               const Bandera__V1__ReleaseWaitRequest *input,
+               Bandera__V1__ReleaseWaitResponse_Closure closure,
+               void *closure_data);
   void (*proposals)(Bandera__V1__Releases_Service *service,
                     const Bandera__V1__ProposalsRequest *input,
                     Bandera__V1__ProposalsResponse_Closure closure,
@@ -6402,11 +6529,16 @@ void bandera__v1__releases__init (Bandera__V1__Releases_Service *service,
 #define BANDERA__V1__RELEASES__INIT(function_prefix__) \
     { BANDERA__V1__RELEASES__BASE_INIT,\
       function_prefix__ ## list,\
+      function_prefix__ ## wait,\
       function_prefix__ ## proposals,\
       function_prefix__ ## alerts  }
 void bandera__v1__releases__list(ProtobufCService *service,
                                  const Bandera__V1__ReleasesRequest *input,
                                  Bandera__V1__ReleasesResponse_Closure closure,
+                                 void *closure_data);
+void bandera__v1__releases__wait(ProtobufCService *service,
+                                 const Bandera__V1__ReleaseWaitRequest *input,
+                                 Bandera__V1__ReleaseWaitResponse_Closure closure,
                                  void *closure_data);
 void bandera__v1__releases__proposals(ProtobufCService *service,
                                       const Bandera__V1__ProposalsRequest *input,
@@ -6472,6 +6604,8 @@ extern const ProtobufCEnumDescriptor    bandera__v1__schedule_edge__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__node_role__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__node_health__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__node_condition__descriptor;
+extern const ProtobufCEnumDescriptor    bandera__v1__release_goal__descriptor;
+extern const ProtobufCEnumDescriptor    bandera__v1__wait_outcome__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__usage_resolution__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor;
@@ -6576,6 +6710,8 @@ extern const ProtobufCMessageDescriptor bandera__v1__code_references_response__d
 extern const ProtobufCMessageDescriptor bandera__v1__removal_list_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__removal_list_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_code_scan__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__release_wait_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__release_wait_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__releases_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__releases_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__proposals_request__descriptor;

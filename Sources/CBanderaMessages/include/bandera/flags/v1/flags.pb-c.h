@@ -1873,10 +1873,15 @@ struct  Bandera__Flags__V1__Authority
    */
   size_t n_environment_roles;
   Bandera__Flags__V1__EnvironmentRole **environment_roles;
+  /*
+   * The scopes of the token, which limit the role; empty means no limit.
+   */
+  size_t n_scopes;
+  ProtobufCBinaryData *scopes;
 };
 #define BANDERA__FLAGS__V1__AUTHORITY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__authority__descriptor) \
-    , BANDERA__FLAGS__V1__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL }
+    , BANDERA__FLAGS__V1__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL }
 
 
 /*
@@ -1970,6 +1975,11 @@ struct  Bandera__Flags__V1__AccessToken
    * The Ed25519 key, in lower-case hexadecimal, by which contexts must be signed; empty when they need not be.
    */
   ProtobufCBinaryData context_key;
+  /*
+   * Limits the role to some tasks, such as `release`: see `TokenScope`. Empty means no limit.
+   */
+  size_t n_scopes;
+  ProtobufCBinaryData *scopes;
   Bandera__Flags__V1__AccessToken__ExpiresCase expires_case;
   union {
     int64_t expires_at_ms;
@@ -1981,7 +1991,7 @@ struct  Bandera__Flags__V1__AccessToken
 };
 #define BANDERA__FLAGS__V1__ACCESS_TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__access_token__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__FLAGS__V1__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, {0,NULL}, 0, {0,NULL}, BANDERA__FLAGS__V1__ACCESS_TOKEN__EXPIRES__NOT_SET, {0}, BANDERA__FLAGS__V1__ACCESS_TOKEN__REVOKED__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__FLAGS__V1__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, {0,NULL}, 0, {0,NULL}, 0,NULL, BANDERA__FLAGS__V1__ACCESS_TOKEN__EXPIRES__NOT_SET, {0}, BANDERA__FLAGS__V1__ACCESS_TOKEN__REVOKED__NOT_SET, {0} }
 
 
 /*

@@ -1,0 +1,64 @@
+package import BanderaClientProtocol
+internal import BanderaReleases
+package import BanderaWire
+package import FlagStore
+internal import Flags
+
+extension ReleaseWaitRequest: ServedRequest {
+    package func answer(
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<ReleaseWaitResponse> {
+        let milliseconds = try self.timeoutMilliseconds()
+        let progress = try self.progress(in: context.store)
+        guard progress.outcome == .timedOut, milliseconds > 0 else { return .state(progress) }
+        // A later release of the flag must not end this wait.
+        var pinned = self
+        pinned.release = progress.id
+        return .node(.wait(pinned, milliseconds: milliseconds))
+    }
+
+    /// The answer if the wait ends now.
+    package func progress(in store: FlagStore) throws(Status) -> ReleaseWaitResponse {
+        let isLatest = self.release == .zero
+        let id =
+            isLatest ? store.latestReleaseAttempt(of: self.key, in: self.environment) : self.release
+        guard let id, let attempt = store.releaseAttempt(id, of: self.key, in: self.environment)
+        else {
+            throw Status(
+                code: .notFound,
+                message: isLatest
+                    ? "there is no release of flag \(self.key) in \(self.environment)"
+                    : "there is no release \(self.release) of flag \(self.key) in \(self.environment)"
+            )
+        }
+        switch attempt {
+        case .started(let release):
+            return ReleaseWaitResponse(
+                outcome: self.goal.outcome(for: release),
+                id: release.id,
+                summary: "release \(release.id) of flag \(self.key) is \(release.state.rawValue) "
+                    + "at step \(Int(release.step) + 1) of \(release.plan.steps.count)",
+                release: release
+            )
+        case .proposed(let proposal):
+            return ReleaseWaitResponse(
+                outcome: proposal.state == .open ? .timedOut : .unreachable,
+                id: id,
+                summary: "proposal \(id) to release flag \(self.key) is \(proposal.state.rawValue)"
+            )
+        }
+    }
+
+    private func timeoutMilliseconds() throws(Status) -> Int64 {
+        guard !self.timeout.isEmpty else { return 0 }
+        guard let milliseconds = try? HoldText.milliseconds(self.timeout),
+            milliseconds <= ServiceLimits.waitMillisecondsMax
+        else {
+            throw Status(
+                code: .invalidArgument,
+                message: "timeout must be a duration such as 90s or 2h, of at most 1d"
+            )
+        }
+        return milliseconds
+    }
+}
