@@ -227,11 +227,16 @@ let package = Package(
             swiftSettings: memorySafe
         ),
         .target(
+            name: "Assistants",
+            dependencies: ["BanderaClientProtocol", "BanderaWire", "Flags", "Gateway", "Service"],
+            swiftSettings: memorySafe
+        ),
+        .target(
             name: "Node",
             dependencies: [
                 "Gateway", "Markup", "Panel", "Replica", "RaftStorage", "Ledger", "Service",
                 "BanderaTransport",
-                "BanderaUsage", "BrowserSDK", "Drills", "OpenID",
+                "BanderaUsage", "BrowserSDK", "Drills", "OpenID", "Assistants",
                 lifecycle,
                 logging,
                 nioCore, nioPosix,
@@ -275,7 +280,7 @@ let package = Package(
             name: "bandera",
             dependencies: [
                 "BanderaClient", "BanderaChecksum", "DrillRunner", "Drills", "LocalCluster",
-                "FlagStore", "Markup", "Node",
+                "FlagStore", "Markup", "Node", "Assistants",
                 "BanderaReleases",
                 "Sheets", "BanderaTLS",
                 "TimeZones", "BanderaUsage", arguments, lifecycle, unixSignals, logging, yaml,
@@ -309,7 +314,9 @@ let package = Package(
 
         .executableTarget(
             name: "bandera-fuzz",
-            dependencies: ["Gateway", "Ledger", "Linearizability", "Panel", "Simulation"],
+            dependencies: [
+                "Assistants", "Gateway", "Ledger", "Linearizability", "Panel", "Simulation",
+            ],
             swiftSettings: memorySafe
         ),
 
@@ -445,6 +452,7 @@ let package = Package(
             ],
             swiftSettings: strict
         ),
+        .testTarget(name: "AssistantsTests", dependencies: ["Assistants"], swiftSettings: strict),
         .testTarget(
             name: "PanelTests",
             dependencies: [

@@ -44,6 +44,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("snapshot", bytesMax: 64 << 10) { SnapshotFuzz.run($0) },
         FuzzTarget("history") { HistoryFuzz.run($0) },
         FuzzTarget("web-request") { WebFuzz.run($0) },
+        FuzzTarget("mcp") { MCPFuzz.run($0) },
         FuzzTarget("form") { FormFuzz.run($0) },
     ]
 

@@ -44,7 +44,7 @@ struct Bandera: AsyncParsableCommand {
             PlanCommand.self, CompanyCommand.self, MemberCommand.self, TokenCommand.self,
             WhoAmICommand.self, ApplyCommand.self, DiffCommand.self, ExportCommand.self,
             HistoryCommand.self, AuditCommand.self, UsageCommand.self, MetricsCommand.self,
-            OverviewCommand.self, PanelCommand.self,
+            OverviewCommand.self, PanelCommand.self, MCPCommand.self,
             ExampleCommand.self, VersionCommand.self,
         ]
     )

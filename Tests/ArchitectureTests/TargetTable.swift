@@ -119,6 +119,11 @@ enum TargetTable {
                 "BanderaUsage", "NIOHTTP2", "Service",
             ])
         ),
+        TargetRow(
+            4,
+            "Assistants",
+            ["BanderaClientProtocol", "BanderaWire", "Flags", "Gateway", "Service"]
+        ),
         TargetRow(2, "CZlib", []),
         TargetRow(4, "PanelAssets", ["BanderaTLS", "CZlib", "Gateway"]),
         TargetRow(4, "BrowserSDK", ["BanderaTLS", "Gateway", "PanelAssets"]),
@@ -136,7 +141,7 @@ enum TargetTable {
             "Node",
             system.union(nio).union(files).union([
                 "BanderaChecksum", "BanderaClientProtocol", "Gateway", "BanderaPatterns",
-                "BanderaReleases", "BrowserSDK", "Drills", "OpenID", "WebClient",
+                "BanderaReleases", "BrowserSDK", "Drills", "OpenID", "WebClient", "Assistants",
                 "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire", "Flags",
                 "FlagStore", "Ledger", "Logging", "Metrics", "PeerProtocol", "Raft", "RaftStorage",
                 "Markup", "Panel", "Replica", "Service", "ServiceLifecycle", "TimeZones",
@@ -174,7 +179,7 @@ enum TargetTable {
                 "ArgumentParser", "BanderaChecksum", "BanderaPatterns", "BanderaReleases",
                 "BanderaTLS", "BanderaUsage", "DrillRunner", "Drills", "LocalCluster", "Logging",
                 "Markup", "Node", "ServiceLifecycle", "Sheets", "TimeZones", "UnixSignals", "Yams",
-                "FlagStore",
+                "FlagStore", "Assistants",
             ])
         ),
         TargetRow(5, "bandera-sim", ["ArgumentParser", "Glibc", "Linearizability", "Simulation"]),
@@ -189,7 +194,7 @@ enum TargetTable {
             [
                 "BanderaChecksum", "BanderaClientProtocol", "BanderaReleases", "BanderaWire",
                 "Flags", "FlagStore", "Gateway", "Glibc", "Ledger", "Linearizability", "Panel",
-                "PeerProtocol", "Raft", "RaftStorage", "Replica", "Simulation",
+                "PeerProtocol", "Raft", "RaftStorage", "Replica", "Simulation", "Assistants",
             ]
         ),
         TargetRow(5, "CMallocCount", []),

@@ -149,6 +149,7 @@ struct RoleTableSamples {
 
     private static let reads: [String: Calls] = [
         "panel": { _ in [.signInLink(SignInLinkRequest())] },
+        "mcp": Self.proposals,
         "whoami": { _ in [.whoAmI(WhoAmIRequest())] },
         "evaluate": { place in
             let context = EvaluationContext(targetingKey: "u")

@@ -28,6 +28,8 @@ class Operation:
     method: Method | None
     # The Swift expression of what a `DocumentReader` named `reader` has.
     call: str
+    # Its name and description for coding assistants; empty when they cannot call it.
+    tool: str
 
     @property
     def variables(self) -> list[str]:
@@ -64,6 +66,7 @@ def operations(contract: Contract, found: list[Method], case) -> list[Operation]
     made = []
     for method in found:
         message = contract.messages[method.request]
+        tool = method.options.get("tool", "")
         for said in method.options.get("http", []):
             verb, path, part = [*said.split(), ""][:3]
             request = f"{contract.swift_type(method.request)}({arguments(contract, message)})"
@@ -85,7 +88,7 @@ def operations(contract: Contract, found: list[Method], case) -> list[Operation]
             if any(one.name == name for one in made):
                 # The same of no organization.
                 name += "Platform"
-            made.append(Operation(name, verb, path, part, message, method.doc, method, call))
+            made.append(Operation(name, verb, path, part, message, method.doc, method, call, tool))
     commands = contract.messages["bandera.v1.WriteRequest"].choices[0]
     made += changes(contract, commands.members, lambda command: f".change({command})")
     kinds = contract.messages["bandera.v1.TenancyCommand"].choices[0]
@@ -120,7 +123,8 @@ def changes(contract: Contract, members: list[Field], wrap) -> list[Operation]:
         name = camel(item.name)
         if wrap("").startswith(".administer"):
             name += "Node"
-        made.append(Operation(name, verb, path, "", payload, item.doc or payload.doc, None, call))
+        tool = item.options.get("change_tool", "")
+        made.append(Operation(name, verb, path, "", payload, item.doc or payload.doc, None, call, tool))
     return made
 
 

@@ -62,7 +62,7 @@ extension Status {
     }
 
     /// What HTTP says of a failure in headers.
-    var headers: [WebResponse.Field] {
+    package var headers: [WebResponse.Field] {
         var headers: [WebResponse.Field] = []
         if let seconds = self.retryAfterSeconds { headers.append(("retry-after", "\(seconds)")) }
         if self.httpStatus == 401 { headers.append(("www-authenticate", "Bearer")) }

@@ -21,6 +21,8 @@ extension ClientLoop {
     struct PanelShare: Hashable {
         let organization: String
         let isLive: Bool
+        /// Coding assistants have their own limit, so that they never block people.
+        var isAssistant = false
     }
 
     func answerPanel(_ call: WebCall) {

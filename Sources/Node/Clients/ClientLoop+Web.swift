@@ -1,3 +1,4 @@
+internal import Assistants
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import BrowserSDK
@@ -28,6 +29,8 @@ extension ClientLoop: GatewayService {
             self.answerAPI(call)
         } else if path.starts(with: OFREPRouter.root) {
             self.answerOFREP(call)
+        } else if path == MCPEndpoint.path {
+            self.answerAssistant(call)
         } else if path.starts(with: PublishedRouter.root) {
             self.answerPublished(call)
         } else if path.starts(with: PanelAddress.root) {

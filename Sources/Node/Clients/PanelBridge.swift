@@ -13,6 +13,8 @@ internal import TimeZones
 struct PanelBridge: PanelBackend {
     let bound: NIOLoopBound<(loop: ClientLoop, web: WebCall)>
     let surroundings: ClientLoop.Surroundings
+    /// Whether the audit log counts each call.
+    var countsReads = false
 
     init(_ loop: ClientLoop, _ web: WebCall) {
         self.bound = NIOLoopBound((loop, web), eventLoop: loop.eventLoop)
@@ -91,10 +93,9 @@ struct PanelBridge: PanelBackend {
             self.bound.eventLoop.execute {
                 let loop = self.bound.value.loop
                 loop.collect()
-                loop.dispatch(
-                    PanelCall(credentials, on: loop, continuation),
-                    method: method.rawValue
-                ) { _ throws(Status) in
+                let call = PanelCall(credentials, on: loop, continuation)
+                call.isRepeated = !self.countsReads
+                loop.dispatch(call, method: method.rawValue) { _ throws(Status) in
                     (asked, request)
                 } watch: { _ throws(Status) in
                     preconditionFailure("the panel opens no watches")

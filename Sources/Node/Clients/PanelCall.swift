@@ -4,11 +4,13 @@ internal import Gateway
 internal import NIOCore
 internal import Service
 
-/// A call of the service layer that the panel makes for a person.
+/// A call of the service layer that the panel makes for a person, or a tool for a coding assistant.
 final class PanelCall: ServiceCall {
     typealias Continuation = CheckedContinuation<Result<[UInt8], Status>, Never>
 
     let credentials: Credentials
+    /// The audit log counts the visit of a page, not each call that renders it.
+    var isRepeated = true
     var userState: AnyObject?
     private let deadline = NIODeadline.now() + NodeLimits.panelCallTimeout
     private var continuation: Continuation?
@@ -29,8 +31,6 @@ final class PanelCall: ServiceCall {
     var answerBytesMax: Int { GatewayLimits.answerBytesMax }
     var millisecondsRemaining: Int64 { (self.deadline - .now()).nanoseconds / 1_000_000 }
     var isWatching: Bool { false }
-    /// The audit log counts the visit of a page, not each call that renders it.
-    var isRepeated: Bool { true }
     var packer: any AnswerPacker { MessagePacker() }
 
     func answer(_ packed: PackedAnswer) { self.end(.success(packed.body)) }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Flags
+internal import Node
 
 /// The command `bandera version`.
 struct VersionCommand: ParsableCommand {
@@ -17,7 +18,7 @@ struct VersionCommand: ParsableCommand {
 
 /// The version of the program.
 enum ProgramVersion {
-    static let text = "0.2.0"
+    static let text = ProductVersion.text
 
     /// The version and the protocols that it speaks.
     static var document: Document {

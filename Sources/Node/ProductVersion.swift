@@ -1,0 +1,5 @@
+/// The version of Bandera, which nodes and the command line share.
+package enum ProductVersion {
+    /// A semantic version.
+    package static let text = "0.2.0"
+}
