@@ -18,7 +18,7 @@ PING = {"jsonrpc": "2.0", "id": 1, "method": "ping"}
 
 
 class Team(Organization):
-    """An organization with a flag, an assistant, and a person who approves."""
+    """An organization with a flag and an assistant."""
 
     def __init__(self):
         super().__init__()
@@ -26,13 +26,16 @@ class Team(Organization):
         self.flag = {"environment": self.production, "key": KEY}
         self.operator.change("PUT", f"/api/v1/environments/{self.staging}", {})
         self.create_flag(KEY, rollout_percentage=10)
-        self.token, self.person = self.add("assistant"), self.add("ana")
+        role = {"role": "release_manager"}
+        self.operator.change("PUT", f"{self.path}/members/bot", role)
+        self.token = self.operator.change("POST", f"{self.path}/tokens", role | {"id": "bot", "member": "bot"})["secret"]
 
     def run(self, command, token=None):
         words = command.replace("acme", self.name).split()
         return bandera(*words, BANDERA_ENVIRONMENT=self.production, BANDERA_TOKEN=token)
 
     def add(self, name):
+        """Adds a release manager with the commands of the page, and returns the token."""
         self.run(ADD_MEMBER.replace("assistant", name))
         return self.run(CREATE_TOKEN.replace("assistant", name))["secret"]
 
@@ -101,8 +104,9 @@ def test_production_waits_for_a_person(team, assistant, requires_approvals):
     with pytest.raises(subprocess.CalledProcessError):
         team.run(approve, team.token)
     assert assistant.data("get_flag", **team.flag)["rollout_percentage"] == 10
-    team.run(show, team.person)
-    team.run(approve, team.person)
+    person = team.add("ana")
+    team.run(show, person)
+    team.run(approve, person)
     row = assistant.data("get_flag_history", **team.flag)["history"][0]
     assert row["differences"] == changes[0]["differences"]
     assert re.match("Assistant: first half .*approved by .*ana", row["reason"])
