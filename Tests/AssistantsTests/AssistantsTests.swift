@@ -19,8 +19,8 @@ import Testing
     @Test func escapedTextsKeepTheirValue() throws {
         let scalars = stride(from: UInt32(0), to: 0x11_0000, by: 61).compactMap(Unicode.Scalar.init)
         let value = Value.string(String(String.UnicodeScalarView(scalars)))
-        #expect(try JSONReader.value(ToolResult.text(of: value)) == value)
-        #expect(ToolResult.text(of: "ñ<\u{202E}\u{E0041}") == #""ñ\u003c\u202e\udb40\udc41""#)
+        #expect(try JSONReader.value(value.promptJSON) == value)
+        #expect(Value.string("ñ<\u{202E}\u{E0041}").promptJSON == #""ñ\u003c\u202e\udb40\udc41""#)
     }
 
     @Test(arguments: 1...12) func linesDoNotDependOnChunks(size: Int) {

@@ -18,7 +18,7 @@ struct ResultPage {
         var (bytes, hasMore) = (0, self.hasMore)
         for whole in self.items {
             let item = ToolResult.fitting(whole, keeping: self.cursor.member)
-            bytes += ToolResult.text(of: item).utf8.count
+            bytes += item.promptJSON.utf8.count
             guard bytes <= AssistantLimits.resultBytesMax, page.count < AssistantLimits.pageItemsMax
             else {
                 hasMore = true

@@ -21,7 +21,7 @@ struct ToolResult {
     ///
     /// It has no `structuredContent`, which clients would show to the model without the escapes.
     var document: Value {
-        let text = Self.text(of: self.content.setting("notice", to: .string(Self.notice)))
+        let text = self.content.setting("notice", to: .string(Self.notice)).promptJSON
         return [
             "content": [["type": "text", "text": .string(text)]],
             "isError": .bool(self.content["error"] != .null),
@@ -32,33 +32,9 @@ struct ToolResult {
     ///
     /// It is never shortened: a model might write the shortened value back.
     static func fitting(_ value: Value, keeping name: String = "") -> Value {
-        guard self.text(of: value).utf8.count > AssistantLimits.resultBytesMax else { return value }
+        guard value.promptJSON.utf8.count > AssistantLimits.resultBytesMax else { return value }
         let note =
             "larger than \(AssistantLimits.resultBytesMax) bytes: use the panel or the command line"
         return value.keeping { $0 == name }.setting("omitted", to: .string(note))
-    }
-
-    /// JSON with escapes for characters that people cannot see, or that could end a prompt's tag or code block.
-    static func text(of value: Value) -> String {
-        var text = ""
-        for scalar in value.json.unicodeScalars {
-            guard self.needsEscape(scalar) else {
-                text.unicodeScalars.append(scalar)
-                continue
-            }
-            for unit in scalar.utf16 {
-                let digits = String(unit, radix: 16)
-                text += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
-            }
-        }
-        return text
-    }
-
-    private static func needsEscape(_ scalar: Unicode.Scalar) -> Bool {
-        if scalar.value < 0x7F { return scalar == "<" || scalar == ">" || scalar == "`" }
-        return switch scalar.properties.generalCategory {
-        case .control, .format, .lineSeparator, .paragraphSeparator, .privateUse: true
-        default: scalar.properties.isDefaultIgnorableCodePoint
-        }
     }
 }

@@ -1,3 +1,4 @@
+internal import Assistants
 internal import Flags
 
 /// The removal list as Markdown.
@@ -63,23 +64,5 @@ enum RemovalListRendering {
     private static func quoted(_ text: String) -> String { self.literal(.string(text)) }
 
     /// JSON in a code span, with escapes for markup, line breaks and invisible characters.
-    static func literal(_ value: Value) -> String {
-        var writer = JSONWriter()
-        writer.value(value)
-        var text = ""
-        for scalar in writer.text.unicodeScalars {
-            let isLetter =
-                scalar.properties.isAlphabetic && !scalar.properties.isDefaultIgnorableCodePoint
-            let isPlain =
-                (0x20..<0x7F).contains(scalar.value) && !"`<>".unicodeScalars.contains(scalar)
-            if isLetter || isPlain {
-                text.unicodeScalars.append(scalar)
-            } else {
-                for unit in scalar.utf16 {
-                    text += "\\u" + ("000" + String(unit, radix: 16)).suffix(4)
-                }
-            }
-        }
-        return "`\(text)`"
-    }
+    static func literal(_ value: Value) -> String { "`\(value.promptJSON)`" }
 }
