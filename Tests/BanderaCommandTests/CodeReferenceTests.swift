@@ -17,9 +17,10 @@ import Testing
     }
 
     @Test(arguments: [
-        ("a a", "a:1"), ("aa a_ -a A a1 b-cd", ""), ("flags.a.", "a:1"), ("a.b", "a.b:1"),
+        ("a a", "a:1"), ("aa a_ x-a A a1 b-cd", ""), ("flags.a.", "a:1"), ("a.b", "a.b:1"),
         ("a.b.c.a", "a:1 a.b:1"), ("..a.b.c.d", "a.b.c.d:1"), ("\r\n\n\r“b-c”", "b-c:4"),
-        ("a a\0", ""), ("", ""),
+        ("a a\0", ""), ("", ""), ("<!--b-c-->", "b-c:1"), ("a->x", "a:1"), (#"x\na"#, "a:1"),
+        ("--", ""),
     ])
     func matchesWholeKeys(text: String, expected: String) {
         #expect(self.found(Array(text.utf8)).joined(separator: " ") == expected)

@@ -26,6 +26,7 @@ import Testing
     @Test func controlCharactersDoNotReachTheTerminal() {
         let table = Table([.words("KEY")], rows: [["a\u{1b}[2Jb\n"]])
         #expect(table.text == "KEY\na\u{fffd}[2Jb\u{fffd}")
+        #expect(Table.printable("a\u{202e}\u{e0041}ñ") == "a\u{fffd}\u{fffd}ñ")
     }
 }
 #endif

@@ -184,3 +184,11 @@ def test_scans_survive_a_killed_leader_and_a_restart(shop):
     for node in NODES:
         assert [one["repository"] for one in shop.references(node=node)["repositories"]] == ["first", "second"]
     bandera("cluster", "verify")
+
+
+def test_a_partial_checkout_is_not_uploaded(shop):
+    shop.write({"kept.py": b"pass", "absent.py": b"checkout"})
+    shop.commit()
+    (shop.folder / "absent.py").unlink()
+    shop.run("flag references . --upload shop", status=2)
+    shop.run("flag references . --upload shop --exclude absent.py")

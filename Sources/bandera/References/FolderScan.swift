@@ -6,6 +6,8 @@ struct FolderScan {
     private(set) var scannedFiles = 0
     /// Binary files, symbolic links, devices, submodules, and files that are not checked out.
     private(set) var skippedFiles = 0
+    /// A file that git tracks but that is not in the folder, as in a sparse checkout.
+    private(set) var missingFile: String?
     private var scanner: KeyScanner
 
     /// Fails if a file cannot be read: a partial scan would report used flags as unused.
@@ -37,6 +39,7 @@ struct FolderScan {
         guard unsafe lstat(path, &status) == 0 else {
             guard errno == ENOENT || errno == ENOTDIR else { throw Self.unreadable(shown) }
             StandardStreams.warn("skipped \(shown): git tracks it, but it is not in the folder")
+            self.missingFile = shown
             return false
         }
         if status.st_mode & S_IFMT == S_IFDIR {

@@ -20,6 +20,8 @@ struct KeyScanner {
     /// The part before each dot of each key.
     private var prefixes: Set<ArraySlice<UInt8>> = []
     private var word: [UInt8] = []
+    /// Whether the word begins with the letter of an escape, such as `\n`.
+    private var beginsWithEscape = false
     private var foundInLine: Set<Int> = []
     private var location = CodeLocation(path: "", line: 1)
 
@@ -76,6 +78,9 @@ struct KeyScanner {
 
     private mutating func take(_ byte: UInt8, after previous: UInt8) {
         if byte < 128, Self.isKeyCharacter[Int(byte)] {
+            if self.word.isEmpty {
+                self.beginsWithEscape = previous == UInt8(ascii: "\\") && "nrt".utf8.contains(byte)
+            }
             if self.word.count <= Self.wordBytesMax { self.word.append(byte) }
             return
         }
@@ -88,14 +93,26 @@ struct KeyScanner {
         self.foundInLine = []
     }
 
+    /// Also matches without the syntax around a key, as in `key->value`, `<!--key-->` and `"\nkey"`.
     private mutating func endWord() {
+        self.matchWord()
+        let hyphen = UInt8(ascii: "-")
+        if self.beginsWithEscape || self.word.first == hyphen || self.word.last == hyphen {
+            let start = self.word.dropFirst(self.beginsWithEscape ? 1 : 0).drop { $0 == hyphen }
+            self.word = Array(start)
+            while self.word.last == hyphen { self.word.removeLast() }
+            self.matchWord()
+        }
+        self.word.removeAll(keepingCapacity: true)
+    }
+
+    private mutating func matchWord() {
         var start = 0
         while start < self.word.count, self.word.count <= Self.wordBytesMax {
             let (index, end) = self.longestKey(at: start)
             if let index { self.record(index) }
             start = end + 1
         }
-        self.word.removeAll(keepingCapacity: true)
     }
 
     /// The longest key that starts at a part of the word, and its end; without a key, the part's end.

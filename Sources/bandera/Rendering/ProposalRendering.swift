@@ -30,13 +30,13 @@ enum ProposalRendering {
     /// A proposal and what it changes.
     static func document(_ proposal: Proposal, _ difference: Difference) -> Document {
         let reason = proposal.reason.isEmpty ? "" : ": \(proposal.reason)"
-        var heading = "proposal \(proposal.id) of \(proposal.proposedBy)\(reason)\n"
-        heading += proposal.state.rawValue
+        let title = "proposal \(proposal.id) of \(proposal.proposedBy)\(reason)"
+        var heading = proposal.state.rawValue
         if !proposal.finishedBy.isEmpty { heading += " by \(proposal.finishedBy)" }
         if !proposal.finishedReason.isEmpty { heading += ": \(proposal.finishedReason)" }
         let changes = [difference].filter { !$0.isEmpty }
         return Document(
-            text: heading.split(separator: "\n").map { Table.printable(String($0)) }
+            text: [title, heading].map(Table.printable)
                 .joined(separator: "\n") + "\n\(DifferenceRendering.text(changes))"
         ) { json in
             json.beginObject()

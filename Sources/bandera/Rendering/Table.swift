@@ -48,10 +48,16 @@ struct Table: Equatable, Sendable {
     }
 
     /// Names of flags can contain control characters, which could move the terminal's cursor.
+    ///
+    /// Characters that reorder a line or hide a text in it are replaced, too.
     static func printable(_ cell: String) -> String {
         var text = ""
         for scalar in cell.unicodeScalars {
-            let isControl = scalar.properties.generalCategory == .control
+            let isControl =
+                switch scalar.value {
+                case 0x2028...0x202E, 0x2066...0x2069, 0xE0000...0xE007F: true
+                default: scalar.properties.generalCategory == .control
+                }
             text.unicodeScalars.append(isControl ? "\u{fffd}" : scalar)
         }
         return text

@@ -70,6 +70,12 @@ struct FlagReferencesCommand: AsyncParsableCommand {
         try Self.check(scan)
         let listed = try await session.client.portions(ScanKeysRequest(environment: environment))
         let found = try FolderScan(folder, keys: listed.keys.map { FlagKey($0) })
+        if let file = found.missingFile {
+            throw CommandFailure.usage(
+                "\(file) is not checked out, so an upload could report used flags as unused",
+                next: "check out the whole repository, or skip the file with --exclude"
+            )
+        }
         guard found.scannedFiles > 0 else {
             throw CommandFailure.usage(
                 "\(folder.path) has no text files, so an upload would report all flags as unused",
