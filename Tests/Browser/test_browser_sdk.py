@@ -244,3 +244,17 @@ def test_killed_node(site, tenant):
         assert sent.value.status == 200
     finally:
         start_dead_nodes()
+
+
+def test_mistakes_of_a_newcomer(site, tenant):
+    tenant.create_flag("layout", on={"columns": [2, 1]}, off={})
+    page = site.open()
+    until(page, "flags.value('layout', {}).columns")
+    assert page.evaluate("Object.isFrozen(flags.value('layout', {}).columns)")
+    assert page.evaluate("flags.identify(null)") == "ready"
+    page.evaluate("defineFeatureGate(flags), defineFeatureGate(flags)")
+    create = "(wrong) => { try { createClient({ ...options, ...wrong, start: false }) } catch (error) { return error.message } }"
+    for name, value in {"url": URLS[0].removeprefix("http://"), "token": "bandera_client_sdk_…", "environment": "acme"}.items():
+        assert name in page.evaluate(create, {name: value})
+    with page.expect_console_message(lambda message: "only a client_sdk token" in message.text):
+        page.evaluate(create, {"token": tenant.operator.token})

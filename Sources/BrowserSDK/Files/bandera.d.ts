@@ -39,7 +39,7 @@ export interface Options {
   environment: string;
   /** A token of the role `client_sdk`. */
   token: string;
-  context?: Context;
+  context?: Context | null;
   /** The signature of `context`, if the token requires one. */
   signature?: string;
   /** Values of `context` to use until a node answers. */
@@ -99,7 +99,7 @@ export interface Client {
   /** Resolves when a node has answered, all nodes have failed, or the client is not running. Never rejects. */
   ready(): Promise<Status>;
   /** Switches to another user and discards the previous values at once. An equal context changes nothing. */
-  identify(context: Context, options?: Pick<Options, "signature" | "bootstrap">): Promise<Status>;
+  identify(context: Context | null, options?: Pick<Options, "signature" | "bootstrap">): Promise<Status>;
   /** Counts an event for the current variant. `latency` takes milliseconds, `feedback` a score from 0 to 5. */
   track(event: UsageEvent, key: string, amount?: number): void;
   /** Sends the usage that was counted. Never rejects. */

@@ -9,6 +9,7 @@
 /** @typedef {ReturnType<typeof createSession>} Session */
 
 const json = JSON.stringify;
+const frozen = (/** @type {unknown} */ value) => JSON.parse(json(value), (_, part) => Object.freeze(part));
 const page = globalThis.document;
 // Nodes send an event every 10 seconds.
 const SILENCE = 25000;
@@ -16,13 +17,17 @@ const deadline = (/** @type {number} */ time) => /** @type {any} */ (AbortSignal
 
 /** The requests of one user.
  * @param {Options} options */
-function createSession({ url, environment, token, context = {}, signature, timeout = 3000 }) {
+function createSession({ url, environment, token, context, signature, timeout = 3000 }) {
   const urls = [url].flat();
-  if (!urls[0] || !token || !/^[^/]+\/[^/]+$/.test(environment)) {
-    throw new TypeError("Bandera needs url, token and environment (organization/name)");
-  }
+  const need = (/** @type {unknown} */ valid, /** @type {string} */ what) => {
+    if (!valid) throw new TypeError(`Bandera needs ${what}`);
+  };
+  need(urls[0] && urls.every((url) => /^(https?:)?\//i.test(url)), "url (https://host)");
+  need(/^[^/]+\/[^/]+$/.test(environment), "environment (organization/name)");
+  need(token && /^[!-~]+\s*$/.test(token), "the secret of a token");
+  if (page && !token.startsWith("bandera_client_sdk_")) console.warn("Bandera: only a client_sdk token may be public");
   const sorted = (/** @type {any} */ map) => Object.fromEntries(Object.keys(map).sort().map((key) => [key, map[key]]));
-  const user = json({ context, signature }, (_, value) => (value?.constructor === Object ? sorted(value) : value));
+  const user = json({ context: context ?? {}, signature }, (_, value) => (value?.constructor === Object ? sorted(value) : value));
   // FNV-1a, so that the context is not stored.
   let hash = 0xcbf29ce484222325n;
   for (const byte of new TextEncoder().encode(urls + environment + token + user)) {
@@ -251,7 +256,7 @@ function createStore(options) {
       const flags = new Map();
       for (const flag of list ?? old.flags.values()) {
         const known = old.flags.get(flag.key);
-        if (flag.error_code !== "FLAG_NOT_FOUND") flags.set(flag.key, json(known) === json(flag) ? known : flag);
+        if (flag.error_code !== "FLAG_NOT_FOUND") flags.set(flag.key, json(known) === json(flag) ? known : frozen(flag));
       }
       const keys = new Set([...old.flags.keys(), ...flags.keys()]);
       const changed = [...keys].filter((key) => old.flags.get(key) !== flags.get(key));
@@ -359,7 +364,7 @@ export function createClient(options) {
       if (/^(view|click|error|conversion)$/.test(event)) count(key, { [`${event}s`]: 1 });
       else if (event === "latency" && sum >= 0 && sum <= 36e8) count(key, { latencies: 1, latency_microseconds: sum });
       else if (event === "feedback" && sum >= 0 && sum <= 5000) count(key, { feedbacks: 1, feedback_thousandths: sum });
-      else console.warn("Bandera cannot track", event, amount);
+      else console.warn("Bandera tracks view, click, error, conversion, latency (ms) and feedback (0-5), not", event, amount);
     },
     async ready() {
       for (let last; last !== connection; ) await (last = connection)?.ready;

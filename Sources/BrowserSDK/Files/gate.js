@@ -38,6 +38,11 @@ function copyTemplates(gate, slot, copies) {
 
 /** @param {Client} client */
 export function defineFeatureGate(client, name = "feature-gate") {
+  // Hot reloading runs a module again, but an element is defined once per page.
+  if (globalThis.customElements?.get(name)) {
+    console.warn(`Bandera: <${name}> is already defined, and keeps its first client`);
+    return;
+  }
   globalThis.customElements?.define(name, class extends HTMLElement {
     static get observedAttributes() {
       return ["feature", "variant"];
