@@ -34,7 +34,7 @@ def test_a_second_browser_follows_the_slider_and_its_undo(tenant, reader):
     typed.fill("half a na")
 
     ana.main.get_by_role("slider").fill("60")
-    expect(ana.main.locator("#touch")).to_contain_text("Will get it: about 50 % of users")
+    expect(ana.main.locator("#touch")).to_contain_text("Will also get it: about 50 % of users")
     ana.press("Review and save")
     expect(ana.review).to_be_visible()
     ana.check("state-review")
@@ -256,3 +256,14 @@ def test_numbers_are_never_changed_silently(tenant, reader):
     for kind, on, off in [("number", "9007199254740993", "0"), ("json", "[9007199254740993]", "[]")]:
         form = {"key": "big", "type": kind, "on": on, "off": off}
         assert ana.page.request.post(f"{ana.root}/do/flag-create", form=form).status == 400
+
+
+def test_the_save_bar_leaves_the_slider_visible(tenant, reader):
+    tenant.create_flag("search", rollout_percentage=10)
+    ana = reader(tenant.name).open("flags/search")
+    slider, bar = ana.main.get_by_role("slider"), ana.main.locator(".savebar")
+    box = slider.bounding_box()
+    ana.page.set_viewport_size({**ana.page.viewport_size, "height": int(box["y"] + box["height"] + 8)})
+    ana.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+    expect(bar).to_be_in_viewport(ratio=0.95)
+    assert slider.bounding_box()["y"] + box["height"] <= bar.bounding_box()["y"]

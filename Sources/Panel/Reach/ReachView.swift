@@ -113,7 +113,7 @@ struct ReachView: PanelView {
         return """
             <p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\
             \(if: changed.isEmpty, self.tell("Nobody in the sample gets a different result.", "Nadie de la muestra recibe otro resultado."))
-            \(if: gain.users > 0, "\(self.say("Will get it", "Lo recibirán")): \(self.words(gain)).")
+            \(if: gain.users > 0, "\(self.say("Will also get it", "También lo recibirán")): \(self.words(gain)).")
             \(if: loss.users > 0, "<span class=\"loses\">\(self.say("Will lose it", "Lo perderán")): \(self.words(loss)).</span>")
             \(if: other.users > 0, "\(self.say("Will get another value", "Recibirán otro valor")): \(self.words(other)).")</p>
             \(if: !examples.isEmpty, "<ul class=\"pins\">\(examples)</ul>")

@@ -147,6 +147,3 @@ on('input', '[data-name]', (/** @type {HTMLInputElement} */ name) => {
   const words = name.value.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().match(/[a-z0-9]+/g) ?? []
   key.value = suggested = words.join('_').slice(0, 64)
 })
-
-// The save bar appears over a slider at the lower edge of the window.
-on('change', '[type=range]', (slider) => slider.scrollIntoView({ block: 'nearest' }))

@@ -101,3 +101,6 @@ on('change panel:update', 'body', (_, { target }) => {
 on('input', '.slide input', (/** @type {HTMLInputElement} */ input) => {
   for (const other of input.parentElement?.querySelectorAll('input') ?? []) if (other !== input) other.value = input.value
 })
+
+// The save bar appears over a slider at the lower edge of the window.
+on('change', '[type=range]', (slider) => slider.scrollIntoView({ block: 'nearest' }))
