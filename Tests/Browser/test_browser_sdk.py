@@ -230,6 +230,7 @@ def test_server_rendering_in_node(site, tmp_path):
     bootstrap, *results = json.loads(output)
     assert results == [True, "ready"]
     assert site.open(bootstrap=bootstrap).evaluate("first") == ["stale", True]
+    assert site.open(bootstrap=bootstrap, context=LUIS).evaluate("first") == ["loading", False]
 
 
 def test_killed_node(site, tenant):

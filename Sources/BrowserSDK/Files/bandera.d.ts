@@ -29,6 +29,8 @@ export interface Evaluation {
 
 /** The values of one user, as plain JSON. `fetchFlags` returns them. */
 export interface Bootstrap {
+  /** Whom the values are for. A client for another user or company ignores them. */
+  user?: string;
   flags: Evaluation[];
 }
 

@@ -64,8 +64,12 @@ async function fetchOnce(session) {
   }
 }
 
+const userOf = (/** @type {Options["context"]} */ context) => json([context?.targetingKey, context?.company]);
+
 /** @param {Options} options */
-export const fetchFlags = async (options) => fetchOnce(createSession(options));
+export async function fetchFlags(options) {
+  return { user: userOf(options.context), ...(await fetchOnce(createSession(options))) };
+}
 
 /** Reads events until the connection fails.
  * @param {Session} session @param {AbortSignal} signal @param {(update: Update) => void} publish */
@@ -261,6 +265,7 @@ function createStore(options) {
       const keys = new Set([...old.flags.keys(), ...flags.keys()]);
       const changed = [...keys].filter((key) => old.flags.get(key) !== flags.get(key));
       if (!changed.length && status === old.status && error === old.error) return;
+      if (status === "error") console.warn("Bandera:", error);
       store.state = { status, error, flags };
       for (const listener of [...listeners]) {
         try {
@@ -270,8 +275,11 @@ function createStore(options) {
         }
       }
     },
-    /** @param {Pick<Options, "bootstrap">} options */
-    reset: ({ bootstrap }) => store.set({ status: bootstrap ? "stale" : "loading", flags: bootstrap?.flags ?? [] }),
+    /** @param {Pick<Options, "bootstrap" | "context">} options */
+    reset({ bootstrap, context }) {
+      const flags = !bootstrap?.user || bootstrap.user === userOf(context) ? bootstrap?.flags : undefined;
+      store.set({ status: flags ? "stale" : "loading", flags: flags ?? [] });
+    },
     /** @param {(key: string) => void} use */
     storage(use) {
       try {
@@ -377,7 +385,7 @@ export function createClient(options) {
         session = next;
         connection?.close();
         connection = connection && connect(session, store, usage.flush);
-        store.reset({ bootstrap });
+        store.reset({ bootstrap, context });
         if (connection) store.load(session);
       }
       return client.ready();
