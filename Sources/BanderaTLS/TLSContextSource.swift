@@ -65,6 +65,9 @@ package final class RenewableTLSContext: TLSContextSource {
         }
     }
 
+    /// Makes the next refresh read the files, even if they look unchanged.
+    package func invalidate() { self.state.withLock { $0.files = [] } }
+
     private static func files(_ configuration: TLSConfiguration) -> [FileMark] {
         let sources = [configuration.certificate, configuration.key, configuration.authority]
         return sources.compactMap { source in

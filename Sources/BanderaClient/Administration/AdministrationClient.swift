@@ -20,7 +20,7 @@ package final class AdministrationClient: Sendable {
 
     private let configuration: AdministrationConfiguration
     private let endpoints: [Endpoint]
-    private let pool: ConnectionPool
+    let pool: ConnectionPool
     private let state = Mutex(State())
 
     /// Reads the certificates; connects when the first call is made.

@@ -3,6 +3,12 @@ package import Flags
 extension StatusResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
+        self.writeMembers(to: &json)
+        json.endObject()
+    }
+
+    /// Writes the members of the status into an open object.
+    package func writeMembers(to json: inout JSONWriter) {
         json.member("cluster", self.cluster)
         json.member("leader", self.leader)
         json.member("answered_by", self.answeredBy)
@@ -13,7 +19,6 @@ extension StatusResponse: JSONAnswer {
         json.name("replicated_time")
         json.time(self.clusterTime == nil ? nil : self.replicated)
         json.member("nodes", self.nodes)
-        json.endObject()
     }
 
     /// The cluster's time; `nil` if the node does not report it.

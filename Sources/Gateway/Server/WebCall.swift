@@ -53,7 +53,9 @@ package final class WebCall: ServiceCall {
     /// Whether the call is a stream of events.
     package private(set) var isWatching = false
     /// Whether the answer is delayed on purpose.
-    private(set) var isHeld = false
+    package private(set) var isHeld = false
+    /// Receives the HTTP status before the response is sent, except for streams.
+    package var willRespond: ((WebCall, Int) -> Void)?
     /// Whether somebody still waits.
     package var isOpen: Bool { self.exchange != nil }
 
@@ -88,6 +90,7 @@ package final class WebCall: ServiceCall {
         guard let exchange = self.exchange else { return }
         self.exchange = nil
         var response = response
+        self.willRespond?(self, Int(response.status))
         response.headers += self.headers
         exchange.respond(response, to: self)
     }

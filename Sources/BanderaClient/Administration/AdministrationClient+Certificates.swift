@@ -1,0 +1,24 @@
+package import BanderaClientProtocol
+internal import BanderaTLS
+internal import BanderaTransport
+package import Flags
+
+extension AdministrationClient {
+    /// When the certificate expires that a node presents on a new connection.
+    ///
+    /// - Returns: `nil` if the node accepts no connection within `milliseconds`.
+    package func certificateExpiry(
+        of node: NodeStatus,
+        within milliseconds: Int64
+    ) async -> Timestamp? {
+        // An open connection still has the certificate from before a renewal.
+        guard let endpoint = Endpoint(node.clientAddress, region: node.region),
+            let client = try? self.only(endpoint)
+        else { return nil }
+        defer { client.shutdown() }
+        let connection = try? await client.pool.connection(to: endpoint, within: milliseconds)
+        guard let certificate = connection?.certificate, certificate.identity.name == .node(node.id)
+        else { return nil }
+        return Timestamp(milliseconds: certificate.expiresAt * 1_000)
+    }
+}
