@@ -34,6 +34,7 @@ package final class Node: Sendable {
     package var webPort: Int? { self.webServer?.port }
 
     private let logger: Logger
+    private let certificates: NodeCertificates
     private let consensus: NIOLoopBound<ConsensusLoop>
     private let clients: [NIOLoopBound<ClientLoop>]
     private let clientServer: TransportServer
@@ -64,6 +65,7 @@ package final class Node: Sendable {
 
     init(
         start: NodeStart,
+        certificates: NodeCertificates,
         consensus: NIOLoopBound<ConsensusLoop>,
         clients: [NIOLoopBound<ClientLoop>],
         clientServer: TransportServer,
@@ -74,6 +76,7 @@ package final class Node: Sendable {
     ) {
         self.configuration = start.configuration
         self.logger = start.logger
+        self.certificates = certificates
         self.consensus = consensus
         self.clients = clients
         self.clientServer = clientServer
@@ -99,6 +102,9 @@ package final class Node: Sendable {
         }
         throw error
     }
+
+    /// Loads changed certificate files now and logs the result; connections stay open.
+    package func reloadCertificates() { self.certificates.reload() }
 
     /// Lets another node lead before this one stops, so that no write waits for an election.
     private func handOver() async {

@@ -39,6 +39,8 @@ package struct NodeEnvironment: Sendable {
     var linkSwitch: (@Sendable (_ peer: UInt64) -> LinkSwitch)?
     /// By what the process can be ended; `nil` when the node shares it with others.
     package var process: NodeProcess?
+    /// Requests that take this long are logged as slow.
+    package var slowMilliseconds: UInt32 = 1_000
 
     package init(
         clock: NodeClock = .system,

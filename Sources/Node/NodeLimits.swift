@@ -32,6 +32,10 @@ enum NodeLimits {
     static let causesLoggedMax = 8
     /// How often it is looked whether the files of the certificate have changed.
     static let certificateInterval = TimeAmount.seconds(2)
+    /// Warnings about slow and failed requests that a node logs in one second.
+    static let requestWarningsPerSecondMax = 10
+    /// Bytes of a request's path in the log.
+    static let loggedPathBytesMax = 200
     /// How often what was counted is replicated.
     static let usageInterval = TimeAmount.seconds(5)
     /// How often it is when there was more than one batch holds.

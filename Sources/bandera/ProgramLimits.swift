@@ -26,6 +26,10 @@ enum ProgramLimits {
     static let attemptsMax = 20
     /// Rows in one request when a command reads all of them.
     static let pageRows: UInt32 = 1_000
+    /// Milliseconds that 'cluster status' waits for the certificate of a node.
+    static let certificateTimeout: Int64 = 1_000
+    /// The time between two requests of 'history export --follow'.
+    static let historyInterval = Duration.seconds(1)
     /// The smallest clock difference in milliseconds that 'cluster status' warns about.
     static let clockDifferenceMin: Int64 = 3_000
     /// How many milliseconds before its end the program says that a token expires.

@@ -22,7 +22,7 @@ import BanderaWire
     /// Commands that ask no cluster, or another one than they change.
     private static let local: Set<String> = [
         "node", "demo", "version", "certificates init", "certificates issue",
-        "certificates show", "drill list", "drill report",
+        "certificates renew", "certificates show", "drill list", "drill report",
     ]
 
     private static let folder: String =

@@ -2,6 +2,8 @@
 package struct ExpiryNotices: Sendable {
     private static let secondsPerDay: Int64 = 86_400
     private static let days: [Int64] = [30, 7, 1, 0]
+    /// How long before the expiry the first notice is due.
+    package static let firstNoticeSeconds = Self.days[0] * Self.secondsPerDay
 
     /// When the certificate expires that the last notice was about.
     private var end: Int64?

@@ -11,6 +11,8 @@ internal import Synchronization
 final class NodeCertificates: Sendable {
     private struct State {
         var notices = ExpiryNotices()
+        var webNotices = ExpiryNotices()
+        var authorityNotices = ExpiryNotices()
         /// Why the changed files could not be used, since they last could.
         var troubles = KnownCauses()
         var isExposureReported = false
@@ -30,6 +32,8 @@ final class NodeCertificates: Sendable {
     private let time: ClusterTime
     private let logger: Logger
     private let state = Mutex(State())
+    /// Held while files are read, so that an older version never replaces a newer one.
+    private let reading = Mutex(())
 
     /// Reads and checks the files that the configuration names.
     init(
@@ -97,17 +101,36 @@ final class NodeCertificates: Sendable {
     /// Looks after the files on a thread where nobody waits.
     func lookSoon() {
         NIOThreadPool.singleton.submit { state in
-            if case .active = state { self.look() }
+            if case .active = state { self.reading.withLock { _ in self.look() } }
+        }
+    }
+
+    /// Reads all files again, and logs the result even if it was logged before.
+    func reload() {
+        NIOThreadPool.singleton.submit { state in
+            guard case .active = state else { return }
+            self.reading.withLock { _ in
+                self.state.withLock { $0.troubles.clear() }
+                for source in [self.peerServer, self.peerClient, self.clientServer, self.webServer]
+                {
+                    source?.invalidate()
+                }
+                self.look(isReload: true)
+            }
         }
     }
 
     /// Takes over files that were renewed, and says what the operator should know of them.
-    private func look() {
+    private func look(isReload: Bool = false) {
         var isUsable = true
         var renewed: TLSContext?
         let revocations = self.state.withLock { $0.revocations }
+        func check(_ certificate: CertificateDescription?) throws(TLSError) {
+            try revocations.check(certificate)
+            try certificate?.rejectIfExpired(self.paths.certificate, now: self.time.now)
+        }
         for source in [self.peerServer, self.peerClient, self.clientServer] {
-            switch source.refresh(check: revocations.check) {
+            switch source.refresh(check: check) {
             case .unchanged: break
             case .renewed(let context): renewed = context
             case .failed(let error):
@@ -119,24 +142,29 @@ final class NodeCertificates: Sendable {
                 )
             }
         }
-        isUsable = self.lookAfterWeb() && isUsable
-        if isUsable { self.state.withLock { $0.troubles.clear() } }
+        if self.lookAfterWeb(), isUsable { self.state.withLock { $0.troubles.clear() } }
         if isUsable, let certificate = renewed?.certificate {
             self.judge(by: revocations)
             self.logger.notice(
-                "certificate renewed: new connections use it",
+                isReload ? "certificate reloaded" : "certificate renewed: new connections use it",
                 metadata: Self.metadata(certificate)
             )
         }
         self.warnOfExpiry()
+        self.warnOfOtherExpiries()
         self.warnOfExposure()
     }
 
     /// Takes over a renewed certificate for HTTPS; returns whether its files can be used.
     private func lookAfterWeb() -> Bool {
-        switch self.webServer?.refresh() {
+        let previous = self.webServer?.current.certificate
+        let renewal = self.webServer?.refresh { certificate throws(TLSError) in
+            try certificate?.rejectIfExpired("for HTTPS", now: self.time.now)
+        }
+        switch renewal {
         case nil, .unchanged: return true
         case .renewed(let context):
+            guard context.certificate != previous else { return true }
             self.logger.notice(
                 "certificate for HTTPS renewed: new connections use it",
                 metadata: context.certificate.map(Self.metadata) ?? [:]
@@ -172,6 +200,26 @@ final class NodeCertificates: Sendable {
                 : "the certificate of this node expires soon: replace its files",
             metadata: Self.metadata(certificate)
         )
+    }
+
+    private func warnOfOtherExpiries() {
+        let (now, end) = (self.time.now.milliseconds / 1_000, self.authorityExpiresAt)
+        if self.state.withLock({
+            $0.authorityNotices.isDue(start: 0, end: end.milliseconds / 1_000, now: now)
+        }) {
+            self.logger.warning(
+                "the certificate authority needs replacement",
+                metadata: ["valid_until": "\(end.rfc3339)"]
+            )
+        }
+        guard let web = self.webServer?.current.certificate else { return }
+        let (first, last) = (web.validity.notBeforeSeconds, web.validity.notAfterSeconds)
+        if self.state.withLock({ $0.webNotices.isDue(start: first, end: last, now: now) }) {
+            self.logger.warning(
+                "the certificate for HTTPS needs renewal",
+                metadata: Self.metadata(web)
+            )
+        }
     }
 
     private func warnOfExposure() {

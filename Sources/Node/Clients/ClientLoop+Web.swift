@@ -20,6 +20,7 @@ extension ClientLoop: GatewayService {
             call.refuse(error)
             return
         }
+        self.surroundings.requestLog.observe(call)
         guard call.request.verb != "OPTIONS" else {
             let environment = self.environment(at: path)
             call.respond(CrossOrigin.preflight(call.request, for: environment))

@@ -22,6 +22,7 @@ final class ClientLoop: TransportService {
         let incarnation: UInt64
         let access: AccessPolicy
         let web: NodeConfiguration.Web?
+        let requestLog: RequestLog
         let signIn: SignInSettings
         let signInRate = SignInRateLimit()
         let certificates: NodeCertificates
@@ -104,6 +105,7 @@ final class ClientLoop: TransportService {
     /// The reference by which a cancelled call is found again.
     final class PendingTicket {
         let id: CallID
+        let startedAt = NIODeadline.now()
 
         init(_ id: CallID) { self.id = id }
     }
@@ -228,6 +230,7 @@ final class ClientLoop: TransportService {
 
     private func finish(_ reply: Reply, leader: NodeID?) {
         guard let pending = self.pendingCalls.removeValue(forKey: reply.call) else { return }
+        self.surroundings.requestLog.finished(pending)
         pending.call?.userState = nil
         switch (pending, reply.result) {
         case (.usage, _):
@@ -315,7 +318,8 @@ final class ClientLoop: TransportService {
         if let watch = call.userState as? WatchConnections.Watch {
             self.endWatch(watch)
         } else if let ticket = call.userState as? PendingTicket {
-            if self.pendingCalls.removeValue(forKey: ticket.id) != nil {
+            if let pending = self.pendingCalls.removeValue(forKey: ticket.id) {
+                self.surroundings.requestLog.finished(pending)
                 self.gather(.abandon(ticket.id))
             }
         } else if let ticket = call.userState as? WaitingTicket {

@@ -179,6 +179,7 @@ struct NodeStart {
         }.get()
         return Node(
             start: self,
+            certificates: certificates,
             consensus: consensus,
             clients: clients.map(\.loop),
             clientServer: servers.client,
@@ -204,6 +205,10 @@ struct NodeStart {
             incarnation: incarnation,
             access: access,
             web: self.configuration.web,
+            requestLog: RequestLog(
+                logger: self.logger,
+                slowMilliseconds: Int64(self.environment.slowMilliseconds)
+            ),
             signIn: SignInSettings(
                 address: self.configuration.web?.address ?? "",
                 origin: self.configuration.web?.origin ?? "",

@@ -45,11 +45,7 @@ enum CertificateFiles {
                     : "choose another --directory, or replace it with --replace"
             )
         }
-        try Files.makeFolder(directory)
-        if Files.exist(certificate) {
-            try Files.rename(certificate, to: self.previousPath(name, in: directory))
-        }
-        try issued.write(certificatePath: certificate, keyPath: key)
+        try self.store(issued, name, in: directory)
         let document = Document(text: "wrote \(certificate)\nwrote \(key)") { json in
             json.beginObject()
             json.member("certificate", certificate)
@@ -57,6 +53,16 @@ enum CertificateFiles {
             json.endObject()
         }
         StandardStreams.output(document.rendered(format))
+    }
+
+    /// Writes the certificate and its key, and keeps an existing certificate under another name.
+    static func store(_ issued: IssuedCertificate, _ name: String, in directory: String) throws {
+        let (certificate, key) = self.paths(name, in: directory)
+        try Files.makeFolder(directory)
+        if Files.exist(certificate) {
+            try Files.rename(certificate, to: self.previousPath(name, in: directory))
+        }
+        try issued.write(certificatePath: certificate, keyPath: key)
     }
 
     /// Where a certificate that is replaced is kept: none that was kept before is lost.

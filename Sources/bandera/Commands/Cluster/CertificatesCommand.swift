@@ -5,9 +5,10 @@ struct CertificatesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "certificates",
         abstract:
-            "Create, show and revoke the TLS certificates of nodes, operators and SDKs.",
+            "Create, renew, show and revoke the TLS certificates of nodes, operators and SDKs.",
         subcommands: [
             CertificatesInitCommand.self, CertificatesIssueCommand.self,
+            CertificatesRenewCommand.self,
             CertificatesShowCommand.self, CertificatesRevokeCommand.self,
             CertificatesRevokedCommand.self,
         ]

@@ -53,22 +53,16 @@ struct CertificatesIssueCommand: ParsableCommand {
         let validity = try CertificateFiles.validity(days: self.days)
         let name = try self.holder.identityName()
         try CertificateFiles.run {
-            let paths = CertificateFiles.paths("ca", in: self.directory)
-            let authority = try CertificateAuthority.load(
-                certificatePath: paths.certificate,
-                keyPath: paths.key
-            )
-            let cluster = try self.cluster(paths.certificate)
-            let issued = try authority.issue(
-                try PeerIdentity(cluster: cluster, name: name),
+            let issuer = try CertificateIssuer(directory: self.directory)
+            let issued = try issuer.authority.issue(
+                try PeerIdentity(cluster: issuer.cluster, name: name),
                 dnsNames: self.hosts.filter { !Self.isAddress($0) },
                 ipAddresses: self.hosts.filter(Self.isAddress),
                 validity: validity
             )
-            let file = "\(self.kind.rawValue)-\(self.name)".replacing("/", with: "-")
             try CertificateFiles.write(
                 issued,
-                file,
+                name.fileName,
                 in: self.directory,
                 replacing: self.isReplacing,
                 format
@@ -78,20 +72,6 @@ struct CertificatesIssueCommand: ParsableCommand {
 
     /// Who the arguments name.
     var holder: CertificateHolder { CertificateHolder(kind: self.kind, name: self.name) }
-
-    /// The cluster's name in the CA certificate.
-    private func cluster(_ path: String) throws -> String {
-        let prefix = "URI:spiffe://"
-        let names = try CertificateDescription.load(path: path).alternativeNames
-        guard let name = names.first(where: { $0.hasPrefix(prefix) }) else {
-            throw CommandFailure(
-                .failed,
-                "cannot find the cluster's name in \(path): use a CA certificate from 'bandera "
-                    + "certificates init'"
-            )
-        }
-        return String(name.dropFirst(prefix.count))
-    }
 
     private static func isAddress(_ host: String) -> Bool {
         host.contains(":") || host.allSatisfy { $0.isASCII && ($0.isNumber || $0 == ".") }

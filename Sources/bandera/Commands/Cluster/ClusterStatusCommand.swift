@@ -9,7 +9,9 @@ struct ClusterStatusCommand: AsyncParsableCommand {
         discussion:
             "JSON fields: cluster, leader, answered_by, time, replicated_time, nodes (id, name, "
             + "region, zone, role, term, commit, applied, health, condition, client_address, "
-            + "peer_address, last_heard_ms, heard, clock_ahead_ms).\n\n"
+            + "peer_address, last_heard_ms, heard, clock_ahead_ms), certificates (node, "
+            + "not_after, expires_soon).\n\n"
+            + "Operators see a warning for each certificate that expires within 30 days.\n\n"
             + "Health is healthy, lagging, unreachable or unknown. Condition is the cause if it is "
             + "known: 'disk full' or 'no leader'. Heard is false if the node that answered has "
             + "never received a message from that node; last_heard_ms is then "
@@ -23,7 +25,7 @@ struct ClusterStatusCommand: AsyncParsableCommand {
             self.connection,
             doing: Texts.cannot("show", "the cluster's status")
         ) { session in
-            session.answer(ClusterRendering.document(try await session.client.status()))
+            session.answer(await session.document(try await session.client.status()))
         }
     }
 }

@@ -30,7 +30,7 @@ struct NodeCommand: AsyncParsableCommand {
 
             Relative paths are relative to the file's folder. "members" is only used to start the \
             cluster; later changes are made with 'bandera cluster'. Logs are written to standard \
-            error.
+            error. SIGHUP reloads the certificates; connections stay open.
             """
     )
 
@@ -47,8 +47,10 @@ struct NodeCommand: AsyncParsableCommand {
     )
     var initialize = false
 
-    @Option(help: "The log level: trace, debug, info, notice, warning, error or critical.")
-    var logLevel: String = "notice"
+    @Flag(help: "Check the configuration, certificates and keys, and exit. Changes nothing.")
+    var check = false
+
+    @OptionGroup var log: LogOptions
 
     @Flag(
         help: ArgumentHelp("Stop when the process that started the node ends.", visibility: .hidden)
@@ -56,32 +58,41 @@ struct NodeCommand: AsyncParsableCommand {
     var withParent = false
 
     func run() async throws {
-        guard let level = Logger.Level(rawValue: self.logLevel) else {
-            throw CommandFailure.usage(
-                "'\(self.logLevel)' is not a log level: expected trace, debug, info, notice, "
-                    + "warning, error or critical"
-            )
+        // A reload during the start must not end the process.
+        signal(SIGHUP, SIG_IGN)
+        let logger = try self.log.logger()
+        do {
+            let configuration = try NodeConfiguration.load(path: self.config)
+            guard self.check else { return try await self.serve(configuration, logger: logger) }
+            try NodeCheck.run(configuration, logger: logger)
+            StandardStreams.output("\(self.config) is valid\n")
+        } catch let error as NodeError {
+            guard self.log.logFormat == .json else { throw CommandFailure(.failed, error.message) }
+            logger.critical("node failed", metadata: ["error": "\(error.message)"])
+            Glibc.exit(ExitStatus.failed.rawValue)
         }
+    }
+
+    private func serve(_ configuration: NodeConfiguration, logger: Logger) async throws {
+        try NodeCheck.rejectExpiredCertificate(of: configuration, now: SystemClock.now)
         OpenFiles.raiseLimit()
-        var logger = Logger(label: "bandera") { StreamLogHandler(label: $0, stream: LogOutput()) }
-        logger.logLevel = level
         if self.withParent { ParentProcess.endsThisOne() }
         let isStartedAgain = Atomic(false)
         let process = NodeProcess {
             isStartedAgain.store(true, ordering: .relaxed)
             kill(getpid(), SIGTERM)
         }
-        let node: Node
-        do {
-            node = try await Node.start(
-                NodeConfiguration.load(path: self.config),
-                mayInitialize: self.initialize,
-                in: NodeEnvironment(process: process),
-                logger: logger
-            )
-        } catch let error as NodeError {
-            throw CommandFailure(.failed, error.message)
-        }
+        var environment = NodeEnvironment(process: process)
+        environment.slowMilliseconds = self.log.slowMilliseconds
+        let hangups = await UnixSignalsSequence(trapping: .sighup)
+        let node = try await Node.start(
+            configuration,
+            mayInitialize: self.initialize,
+            in: environment,
+            logger: logger
+        )
+        let reloads = Task { for await _ in hangups { node.reloadCertificates() } }
+        defer { reloads.cancel() }
         logger.notice(
             "node serves",
             metadata: [
@@ -89,22 +100,18 @@ struct NodeCommand: AsyncParsableCommand {
                 "client_port": "\(node.clientPort)", "peer_port": "\(node.peerPort)",
             ]
         )
-        do {
-            // A node that was removed from its cluster stops, which is not an error.
-            let service = ServiceGroupConfiguration.ServiceConfiguration(
-                service: NodeService(node: node),
-                successTerminationBehavior: .gracefullyShutdownGroup
+        // A node that was removed from its cluster stops, which is not an error.
+        let service = ServiceGroupConfiguration.ServiceConfiguration(
+            service: NodeService(node: node),
+            successTerminationBehavior: .gracefullyShutdownGroup
+        )
+        try await ServiceGroup(
+            configuration: ServiceGroupConfiguration(
+                services: [service],
+                gracefulShutdownSignals: [.sigterm, .sigint],
+                logger: logger
             )
-            try await ServiceGroup(
-                configuration: ServiceGroupConfiguration(
-                    services: [service],
-                    gracefulShutdownSignals: [.sigterm, .sigint],
-                    logger: logger
-                )
-            ).run()
-        } catch let error as NodeError {
-            throw CommandFailure(.failed, error.message)
-        }
+        ).run()
         if isStartedAgain.load(ordering: .relaxed) { NodeProcess.startAgain() }
     }
 }

@@ -44,6 +44,9 @@ struct HistoryCommand: AsyncParsableCommand {
         @Option(help: ArgumentHelp("Only rows after the row with this ID.", valueName: "id"))
         var after: UInt64?
 
+        @ArgumentParser.Flag(help: "Keep running, and print new rows as they are recorded.")
+        var follow = false
+
         @OptionGroup var owner: HistoryOwnerOption
         @OptionGroup var connection: ConnectionOptions
 
@@ -76,8 +79,11 @@ struct HistoryCommand: AsyncParsableCommand {
                     for row in part.rows {
                         StandardStreams.output(row.json + "\n")
                     }
-                    guard part.hasMore, let last = part.rows.last else { return }
-                    request.after = last.id
+                    if !part.hasMore || part.rows.isEmpty {
+                        guard self.follow else { return }
+                        try await Task.sleep(for: ProgramLimits.historyInterval)
+                    }
+                    request.after = part.rows.last?.id ?? request.after
                     // Another node may answer the next request, and must not be behind this one.
                     request.atLeast = max(request.atLeast, part.revision)
                 }

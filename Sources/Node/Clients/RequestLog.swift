@@ -1,0 +1,96 @@
+internal import Gateway
+internal import Logging
+internal import NIOCore
+internal import Service
+internal import Synchronization
+
+/// Logs HTTP requests and slow operations.
+final class RequestLog: Sendable {
+    private let logger: Logger
+    private let slowMilliseconds: Int64
+    private let warnings = Mutex(LogRateLimit())
+
+    init(logger: Logger, slowMilliseconds: Int64) {
+        self.logger = logger
+        self.slowMilliseconds = slowMilliseconds
+    }
+
+    /// Logs the call when it is answered.
+    func observe(_ call: WebCall) {
+        let start = NIODeadline.now()
+        call.willRespond = { self.answered($0, status: $1, since: start) }
+    }
+
+    /// Logs an operation that waited for other nodes or the disk, if it was slow.
+    func finished(_ pending: ClientLoop.PendingCall) {
+        guard let ticket = pending.call?.userState as? ClientLoop.PendingTicket else { return }
+        let duration = Self.milliseconds(since: ticket.startedAt)
+        guard duration >= self.slowMilliseconds else { return }
+        var metadata: Logger.Metadata = [
+            "operation": "\(pending.name)", "duration_ms": .stringConvertible(duration),
+        ]
+        if let call = pending.call as? WebCall { metadata["request_id"] = "\(call.requestID)" }
+        self.warn("slow operation", metadata)
+    }
+
+    private func answered(_ call: WebCall, status: Int, since start: NIODeadline) {
+        let duration = Self.milliseconds(since: start)
+        func metadata() -> Logger.Metadata {
+            [
+                "request_id": "\(call.requestID)", "method": "\(call.request.verb)",
+                "path": "\(Self.redacted(call.request.address.path))",
+                "status": .stringConvertible(status), "duration_ms": .stringConvertible(duration),
+            ]
+        }
+        if status >= 500 {
+            self.warn("request failed", metadata())
+        } else if status == 401 || status == 403 {
+            self.logger.info("request denied", metadata: metadata())
+        } else if duration >= self.slowMilliseconds, !call.isHeld {
+            self.warn("slow request", metadata())
+        } else {
+            self.logger.debug("request answered", metadata: metadata())
+        }
+    }
+
+    private func warn(_ message: Logger.Message, _ metadata: Logger.Metadata) {
+        let second = NIODeadline.now().uptimeNanoseconds / 1_000_000_000
+        guard let suppressed = self.warnings.withLock({ $0.admit(in: second) }) else { return }
+        var metadata = metadata
+        if suppressed > 0 { metadata["suppressed"] = .stringConvertible(suppressed) }
+        self.logger.warning(message, metadata: metadata)
+    }
+
+    private static func milliseconds(since start: NIODeadline) -> Int64 {
+        (NIODeadline.now() - start).nanoseconds / 1_000_000
+    }
+
+    /// The start of a path, in printable ASCII: later parts can be tickets or names of people.
+    private static func redacted(_ path: [String]) -> String {
+        var count = 1
+        if path.starts(with: APIRouter.root) {
+            // Up to the kind of object, as in /api/v1/organizations/acme/members.
+            let scope = path.dropFirst(APIRouter.root.count).first
+            count =
+                APIRouter.root.count
+                + (scope == "environments" ? 4 : scope == "organizations" ? 3 : 1)
+        }
+        let bytes = path.prefix(count).joined(separator: "/").utf8
+            .prefix(NodeLimits.loggedPathBytesMax)
+            .map { (0x21...0x7e).contains($0) ? $0 : UInt8(ascii: "?") }
+        return "/" + String(decoding: bytes, as: UTF8.self) + (path.count > count ? "/*" : "")
+    }
+}
+
+extension ClientLoop.PendingCall {
+    /// The name of the operation in the log.
+    fileprivate var name: String {
+        switch self {
+        case .write, .usage, .signIn: "write"
+        case .routed: "routed_evaluation"
+        case .nodes: "status"
+        case .administer: "cluster_change"
+        case .read, .basis: "linearizable_read"
+        }
+    }
+}

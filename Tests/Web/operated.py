@@ -1,0 +1,112 @@
+"""A private cluster for tests that replace certificates, send signals and read logs."""
+
+import hashlib
+import json
+import os
+import secrets
+import shutil
+import signal
+import subprocess
+
+from cluster import HOST, PORT_BASE, Client, wait_until
+
+
+class Node:
+    """A node with its own copies of the certificate files. It logs JSON."""
+
+    def __init__(self, folder, number):
+        self.number = number
+        self.folder = folder / f"node-{number}"
+        self.config = self.folder / "node.json"
+        self.client, self.peer, self.web = (f"{HOST}:{PORT_BASE + offset + number}" for offset in (60, 160, 260))
+        self.process = None
+        self.folder.mkdir()
+
+    def install(self, pki):
+        for name in (f"node-{self.number}-key.pem", f"node-{self.number}.pem"):
+            shutil.copy(pki / name, self.folder)
+
+    def start(self, *options):
+        with open(self.folder / "log", "w") as log:
+            command = ["bandera", "node", "--config", self.config, "--initialize", "--log-format", "json", *options]
+            self.process = subprocess.Popen(command, stderr=log)
+
+    def logged(self, message, **fields):
+        """The log events with this message and these fields."""
+        events = map(json.loads, (self.folder / "log").read_text().split("\n")[:-1])
+        return [event for event in events if event["message"] == message and fields.items() <= event.items()]
+
+    def reload(self, message="certificate reloaded"):
+        """Sends SIGHUP, and returns the log event that follows."""
+        count = len(self.logged(message))
+        self.process.send_signal(signal.SIGHUP)
+        return wait_until(lambda: self.logged(message)[count:], 30)[-1]
+
+
+class Cluster:
+    def __init__(self, folder, size):
+        self.folder = folder
+        self.nodes = [Node(folder, number) for number in range(1, size + 1)]
+        self.http = Client(secrets.token_hex(24))
+        self.api = f"http://{self.nodes[0].web}/api/v1"
+        self.variables = {name: value for name, value in os.environ.items() if not name.startswith("BANDERA_")} | {
+            "BANDERA_ENDPOINTS": ",".join(node.client for node in self.nodes),
+            "BANDERA_CLUSTER": "acme-flags",
+            "BANDERA_CA": "ca.pem",
+            "BANDERA_CERTIFICATE": "pki/operator-ana.pem",
+            "BANDERA_KEY": "pki/operator-ana-key.pem",
+        }
+        self.json("certificates init --cluster acme-flags --directory pki")
+        self.json("certificates issue operator ana --directory pki")
+        self.trust("pki")
+        token = {"sha256": hashlib.sha256(self.http.token.encode()).hexdigest(), "identity": "spiffe://acme-flags/operator/web"}
+        for node in self.nodes:
+            self.json(f"certificates issue node {node.number} --host {HOST} --host localhost --host ::1 --directory pki")
+            node.install(folder / "pki")
+            settings = {
+                "cluster": "acme-flags",
+                "node": node.number,
+                "data": "data",
+                "members": [{"id": n.number, "region": "MX", "peer": n.peer, "client": n.client} for n in self.nodes],
+                "tls": {"ca": "../ca.pem", "certificate": f"node-{node.number}.pem", "key": f"node-{node.number}-key.pem"},
+                "web": {"address": node.web},
+                "tokens": [token],
+            }
+            node.config.write_text(json.dumps(settings))
+
+    def trust(self, *folders):
+        """Replaces the CA file of all nodes and clients."""
+        draft = self.folder / "ca.draft"
+        draft.write_text("".join((self.folder / name / "ca.pem").read_text() for name in folders))
+        draft.replace(self.folder / "ca.pem")
+
+    def run(self, command):
+        arguments = ["bandera", *command.split()]
+        return subprocess.run(arguments, cwd=self.folder, env=self.variables, capture_output=True, text=True, timeout=60)
+
+    def json(self, command):
+        result = self.run(f"{command} -o json")
+        assert result.returncode == 0, result.stderr
+        return json.loads(result.stdout)
+
+    def start(self, *options):
+        for node in self.nodes:
+            node.start(*options)
+        wait_until(lambda: all(node.logged("node serves") for node in self.nodes), 60)
+        self.wait_until_healthy()
+
+    def wait_until_healthy(self):
+        def is_healthy():
+            status = self.http.get(f"{self.api}/cluster").json()
+            return status["leader"] and all(node["health"] == "healthy" for node in status["nodes"])
+
+        wait_until(is_healthy, 60)
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        for node in self.nodes:
+            if node.process:
+                node.process.kill()
+                node.process.wait()
