@@ -280,6 +280,7 @@ struct RoleTableSamples {
             .cluster(.revoke(.holder("operator/eva"), CertificateRevocationTerms()))
         },
         "certificates revoked": { _ in [.revocations(RevocationsRequest())] },
+        "cluster health": { _ in [.status(StatusRequest())] },
         "cluster correct-time": Self.write { _ in .cluster(.correctTime) },
         "drill run": { _ in [.inject(InjectRequest(fault: .none))] },
     ]

@@ -41,10 +41,12 @@ certificate() {
     "$program" certificates "$@" --directory "$home/certificates" --days 3650 >/dev/null
 }
 
-# The secret that HTTP clients of this machine show; they may do what the operator may.
-make_web_token() {
-    [[ -s "$home/web-token" ]] || (umask 077 && head -c 32 /dev/urandom | sha256sum | cut -d " " -f 1 >"$home/web-token")
+# Creates a secret for HTTP clients: "web" has the operator's permissions, "metrics" only reads /metrics.
+make_token() {
+    [[ -s "$home/$1-token" ]] || (umask 077 && head -c 32 /dev/urandom | sha256sum | cut -d " " -f 1 >"$home/$1-token")
 }
+
+token_hash() { tr -d '\n' <"$home/$1-token" | sha256sum | cut -d ' ' -f 1; }
 
 # MARK: Configuration
 
@@ -63,8 +65,9 @@ print_config() {
     printf '],\n "tls": {"ca": "certificates/ca.pem", "certificate": "certificates/node-%d.pem",' "$id"
     printf ' "key": "certificates/node-%d-key.pem"},\n' "$id"
     printf ' "tokens": [{"sha256": "%s", "identity": "spiffe://%s/operator/dev"}],\n' \
-        "$(tr -d '\n' <"$home/web-token" | sha256sum | cut -d ' ' -f 1)" "$cluster_name"
-    printf ' "web": {"address": "%s", "drill_reports": "drills"},\n "drills": true}\n' "$(web_address "$id")"
+        "$(token_hash web)" "$cluster_name"
+    printf ' "web": {"address": "%s", "drill_reports": "drills", "metrics_token_sha256": "%s"},\n "drills": true}\n' \
+        "$(web_address "$id")" "$(token_hash metrics)"
 }
 
 # Nodes that run must not be configured differently from those that are about to join them.
@@ -174,7 +177,8 @@ start_cluster() {
     local id
     check_ports
     make_certificates
-    make_web_token
+    make_token web
+    make_token metrics
     write_configs
     link_drill_reports
     write_environment

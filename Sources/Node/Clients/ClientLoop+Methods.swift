@@ -24,6 +24,7 @@ extension ClientLoop {
         var known: Caller?
         var organization = ""
         var name = name
+        self.metrics.count { $0.requests += 1 }
         do throws(Status) {
             let caller = try self.caller(of: call)
             known = caller
@@ -34,6 +35,10 @@ extension ClientLoop {
             try caller.checkContext(of: asked)
             if !call.isRepeated, let read = caller.read(by: asked, at: format) {
                 self.surroundings.usage.read(read)
+            }
+            switch asked {
+            case .evaluate, .evaluateAll: self.metrics.count { $0.evaluations += 1 }
+            default: break
             }
             switch asked {
             case .watch(let request): try watch(request)
@@ -55,6 +60,7 @@ extension ClientLoop {
             }
         } catch {
             if error.code == .permissionDenied || error.code == .unauthenticated {
+                self.metrics.count { $0.denied += 1 }
                 self.surroundings.usage.denied(
                     known?.counted(name, of: organization, at: format)
                         ?? CallCount(actor: "anonymous", organization: "", method: name, count: 1)

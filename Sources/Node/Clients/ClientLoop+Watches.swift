@@ -58,6 +58,7 @@ extension ClientLoop {
             isPerson: isPerson
         )
         client.call.userState = watch
+        self.measureStart(of: watch)
         self.scheduleTurn()
         self.updateWatching()
         self.confirmBasis(of: watch)
@@ -117,6 +118,9 @@ extension ClientLoop {
             }
             if self.hub.hasDeliveries { self.hub.now = self.now }
             self.hub.acknowledge(watch.slot, revision: acknowledgement.revision)
+            if let committed = watch.pushes?.advance(to: acknowledgement.revision) {
+                self.metrics.pushes.record(since: committed)
+            }
             (watch.client as? ServerCall)?.grantCredit(1)
         } catch {
             watch.client?.call.refuse(
@@ -132,6 +136,7 @@ extension ClientLoop {
     func endWatch(_ watch: WatchConnections.Watch) {
         guard watch.client != nil else { return }
         self.hub.unsubscribe(watch.slot)
+        self.measureEnd(of: watch)
         self.sink.remove(watch)
         if let organization = watch.counted { self.surroundings.watches.giveBack(organization) }
         self.updateWatching()

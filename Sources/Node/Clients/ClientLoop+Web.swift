@@ -36,6 +36,8 @@ extension ClientLoop: GatewayService {
             self.answerPublished(call)
         } else if path.starts(with: PanelAddress.root) {
             self.answerPanel(call)
+        } else if path.count == 1, let monitoring = MonitoringPath(rawValue: path[0]) {
+            self.answerMonitoring(call, at: monitoring)
         } else if let file = BrowserFiles.response(for: call.request) {
             call.respond(file)
         } else {

@@ -30,6 +30,8 @@ final class ClientLoop: TransportService {
         let answers: AnswerThread
         let usage: UsageCounter
         let watches: WatchCounts
+        let metrics: NodeMetrics
+        let dataFolder: String
         let time: ClusterTime
         let startedAt: NIODeadline
         let drills: DrillFaults?
@@ -51,6 +53,8 @@ final class ClientLoop: TransportService {
     private var pendingCalls: [CallID: PendingCall] = [:]
     var hub: WatchHub<WatchFrame>
     var sink = WatchConnections()
+    let metrics: ClientMetrics
+    var commitTimes = CommitTimes()
     private var tasks: [RepeatedTask] = []
     /// Holds of the record store that a digest has not ended yet, oldest first.
     var recordHolds: [UInt64] = []
@@ -115,6 +119,7 @@ final class ClientLoop: TransportService {
         self.eventLoop = eventLoop
         self.surroundings = surroundings
         self.hub = WatchHub(store: store)
+        self.metrics = surroundings.metrics.addLoop()
     }
 
     /// The cluster's time.
@@ -206,6 +211,9 @@ final class ClientLoop: TransportService {
         if let publication = delivery.publication {
             self.hub.now = self.now
             self.hub.adopt(publication)
+            if let time = delivery.committedAt {
+                self.commitTimes.record(publication.changes, at: time)
+            }
             self.updatePages(of: publication.organizations)
             // The answers of this turn go out before the fan-out, which may take long.
             if publication.changes.contains(where: \.isUrgent) {
@@ -229,6 +237,7 @@ final class ClientLoop: TransportService {
     }
 
     private func finish(_ reply: Reply, leader: NodeID?) {
+        self.measureWrite(self.pendingCalls[reply.call], reply)
         guard let pending = self.pendingCalls.removeValue(forKey: reply.call) else { return }
         self.surroundings.requestLog.finished(pending)
         pending.call?.userState = nil
@@ -315,6 +324,9 @@ final class ClientLoop: TransportService {
 
     /// Nobody waits for a call any more.
     func abandon(_ call: any ServiceCall) {
+        if let ticket = call.userState as? PendingTicket {
+            self.measureWrite(self.pendingCalls[ticket.id], nil)
+        }
         if let watch = call.userState as? WatchConnections.Watch {
             self.endWatch(watch)
         } else if let ticket = call.userState as? PendingTicket {
@@ -328,6 +340,7 @@ final class ClientLoop: TransportService {
     }
 
     func connectionRefused(_ reason: TransportError, from address: SocketAddress?) {
+        self.metrics.count { $0.handshakeFailures += 1 }
         // What else fails is mostly somebody who only looks whether the port is open.
         guard (reason.cause as? TLSError)?.code == .revoked,
             self.refusedCertificates.isNews("\(reason)")

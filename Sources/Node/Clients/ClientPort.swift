@@ -72,6 +72,7 @@ extension ClientDelivery {
         if let publication = later.publication {
             if self.publication == nil {
                 self.publication = publication
+                self.committedAt = later.committedAt
             } else {
                 self.publication?.store = publication.store
                 self.publication?.organizations.formUnion(publication.organizations)

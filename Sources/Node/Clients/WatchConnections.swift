@@ -16,6 +16,8 @@ struct WatchConnections: WatchSink {
         let counted: String?
         /// Whether a person watches, who may know who changed things.
         let isPerson: Bool
+        /// `nil` if push latency is not measured for this watch.
+        var pushes: CommitTimes.Cursor?
         /// `nil` once the watch has ended.
         fileprivate(set) var client: (any WatchClient)?
 

@@ -117,6 +117,7 @@ extension ConsensusLoop {
                 "a snapshot took the place of log and records",
                 metadata: ["position": "\(snapshot.position)"]
             )
+            self.metrics.snapshotsInstalled += 1
             self.replica.installed(snapshot, store: store, now: self.now)
         case .failed(let description):
             self.fail(NodeError(.ledger, description))

@@ -4,6 +4,7 @@ internal import PeerProtocol
 internal import Raft
 internal import Replica
 internal import Service
+internal import Synchronization
 
 // MARK: - What is done about it
 
@@ -24,6 +25,7 @@ extension ConsensusLoop {
         }
         let turn = self.replica.turn(now)
         self.followClock()
+        self.metrics.observe(leader: self.replica.raft.leader)
         if let topology = turn.topology { self.follow(topology) }
         if turn.publication != nil { self.followRevocations() }
         for batch in turn.persists { surroundings.log.submit(.persist(batch)) }
@@ -73,8 +75,13 @@ extension ConsensusLoop {
     }
 
     private func deliver(_ turn: Turn, to clients: [ClientPort], now: Tick) {
+        let committedAt = turn.publication == nil ? nil : DurationRecorder.now
         var deliveries = clients.map { _ in
-            ClientDelivery(publication: turn.publication, isBehind: turn.isBehind)
+            ClientDelivery(
+                publication: turn.publication,
+                isBehind: turn.isBehind,
+                committedAt: committedAt
+            )
         }
         let replies = turn.replies + self.refusals
         self.refusals.removeAll(keepingCapacity: true)
@@ -84,6 +91,8 @@ extension ConsensusLoop {
         }
         if !self.views.isEmpty {
             let nodes = self.replica.nodes(now)
+            self.metrics.voters = self.replica.topology.voters
+            self.surroundings?.metrics.consensus.withLock { [metrics] in $0 = metrics }
             for call in self.views where clients.indices.contains(call.loop) {
                 deliveries[call.loop].views.append(
                     NodesReply(call: call, report: NodesReport(nodes: nodes, log: self.logWork))

@@ -29,6 +29,7 @@ final class ConsensusLoop {
         /// Receives a copy from another.
         let sink: SnapshotSink
         let clients: [ClientPort]
+        let metrics: NodeMetrics
         /// Those that the cluster revoked are refused on all connections.
         let certificates: NodeCertificates
         /// A link to a member; `nil` when its address is none.
@@ -58,6 +59,7 @@ final class ConsensusLoop {
     var views: [CallID] = []
     /// What was written to the log since the start.
     var logWork = LogWork()
+    var metrics = ConsensusMetrics()
     /// Answers that need no decision of the replica.
     var refusals: [Reply] = []
     /// What waits for room on a full disk: the log, the record store.

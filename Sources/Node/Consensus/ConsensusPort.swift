@@ -24,6 +24,8 @@ struct ClientDelivery: Sendable {
     var leader: NodeID?
     /// Whether this node is cut off from the cluster or behind it, when that changed.
     var isBehind: Bool?
+    /// When the oldest part of the publication was committed here, by `DurationRecorder.now`.
+    var committedAt: UInt64?
 
     var isEmpty: Bool {
         self.publication == nil && self.replies.isEmpty && self.views.isEmpty

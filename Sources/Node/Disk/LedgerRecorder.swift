@@ -12,6 +12,7 @@ internal import Synchronization
 final class LedgerRecorder: @unchecked Sendable {
     private let current: Mutex<Ledger>
     private let folder: LedgerFolder
+    private let durations: DurationRecorder
     private let report: @Sendable (LedgerThread.Event) -> Void
     private var recorded: Revision
     /// Handed over and not yet recorded: more than one lot only on a full disk, or while held.
@@ -27,10 +28,12 @@ final class LedgerRecorder: @unchecked Sendable {
         ledger: Ledger,
         folder: LedgerFolder,
         recorded: Revision,
+        durations: DurationRecorder = DurationRecorder(),
         report: @escaping @Sendable (LedgerThread.Event) -> Void
     ) {
         self.current = Mutex(ledger)
         self.folder = folder
+        self.durations = durations
         self.recorded = recorded
         self.backlogThrough = recorded
         self.report = report
@@ -106,7 +109,9 @@ final class LedgerRecorder: @unchecked Sendable {
         let count = self.backlog.firstIndex { $0.revision > revision } ?? self.backlog.count
         let batch = self.backlog[..<count].map { LedgerRecord($0.applied) }
         do throws(LedgerError) {
+            let start = DurationRecorder.now
             try self.ledger.record(batch, applied: revision)
+            self.durations.record(since: start)
         } catch {
             self.fail(error)
             return false

@@ -79,12 +79,14 @@ final class LedgerThread: Sendable {
         ledger: Ledger,
         folder: LedgerFolder,
         applied: Revision,
+        durations: DurationRecorder,
         report: @escaping @Sendable (Event) -> Void
     ) {
         let recorder = LedgerRecorder(
             ledger: ledger,
             folder: folder,
             recorded: applied,
+            durations: durations,
             report: report
         )
         self.recorder = recorder

@@ -38,8 +38,12 @@ final class LogThread: Sendable {
     private let writer: LogWriter
 
     /// - Parameter report: called on the log thread.
-    init(storage: LogStorage<PosixFileSystem>, report: @escaping @Sendable (Event) -> Void) {
-        let writer = LogWriter(storage: storage, report: report)
+    init(
+        storage: LogStorage<PosixFileSystem>,
+        durations: DurationRecorder,
+        report: @escaping @Sendable (Event) -> Void
+    ) {
+        let writer = LogWriter(storage: storage, durations: durations, report: report)
         self.writer = writer
         self.worker = SerialWorker { jobs in writer.perform(jobs) }
     }
@@ -59,6 +63,7 @@ final class LogThread: Sendable {
 /// never runs it twice at once.
 private final class LogWriter: @unchecked Sendable {
     private let storage: LogStorage<PosixFileSystem>
+    private let durations: DurationRecorder
     private let report: @Sendable (LogThread.Event) -> Void
     /// Handed over and not yet durable, in order: more than one turn's worth only on a full disk.
     private var backlog: [PersistBatch] = []
@@ -68,9 +73,11 @@ private final class LogWriter: @unchecked Sendable {
 
     init(
         storage: LogStorage<PosixFileSystem>,
+        durations: DurationRecorder,
         report: @escaping @Sendable (LogThread.Event) -> Void
     ) {
         self.storage = storage
+        self.durations = durations
         self.report = report
     }
 
@@ -164,7 +171,9 @@ private final class LogWriter: @unchecked Sendable {
                 count += 1
             }
             do throws(StorageError) {
+                let start = DurationRecorder.now
                 try self.storage.append(hardState: hardState, entries: entries)
+                self.durations.record(since: start)
             } catch {
                 self.fail(error)
                 return

@@ -6,6 +6,7 @@ internal import WebClient
 extension NodeConfiguration.Web {
     static let names = [
         "address", "certificate", "key", "drill_reports", "url", "identity_providers",
+        "metrics_token_sha256",
     ]
 
     /// Reads the part `web` of the configuration file.
@@ -20,6 +21,12 @@ extension NodeConfiguration.Web {
                 key: resolve(try web.text("key"))
             )
         }
+        self.metricsTokenHash = try web.textIfAny("metrics_token_sha256")?.lowercased()
+        try NodeConfiguration.require(
+            self.metricsTokenHash.map { $0.utf8.count == 64 && $0.allSatisfy(\.isHexDigit) }
+                ?? true,
+            "\"web.metrics_token_sha256\" must be the SHA-256 of the token: 64 hexadecimal digits"
+        )
         self.url = try web.textIfAny("url")
         try NodeConfiguration.require(
             self.url.map { RemoteURL($0)?.isOrigin == true } ?? true,

@@ -70,6 +70,8 @@ package struct NodeConfiguration: Sendable {
         package var url: String?
         /// The folder of the drill reports that the panel shows to operators.
         package var drillReports: String?
+        /// The SHA-256 of a token that may only read `/metrics`, in lowercase hexadecimal.
+        package var metricsTokenHash: String?
         /// The OpenID Connect providers, by organization.
         package var providers: [String: ProviderSettings] = [:]
 

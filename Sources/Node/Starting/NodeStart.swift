@@ -29,6 +29,7 @@ struct NodeStart {
     /// What the node can be asked to suffer; `nil` unless its configuration allows drills.
     var drills: DrillFaults?
     let logger: Logger
+    let metrics = NodeMetrics()
 
     /// What the data folder held.
     struct Recovery {
@@ -89,14 +90,16 @@ struct NodeStart {
         )
         let drills = self.drills
         drills?.logCompacted(through: recovery.storage.base.index)
-        let log = LogThread(storage: recovery.storage) { event in
+        let log = LogThread(storage: recovery.storage, durations: self.metrics.logAppends) {
+            event in
             if case .compacted(let base) = event { drills?.logCompacted(through: base.index) }
             consensusEventLoop.execute { consensus.value.received(event) }
         }
         let ledger = LedgerThread(
             ledger: recovery.ledger,
             folder: recovery.folder,
-            applied: recovery.store.applied
+            applied: recovery.store.applied,
+            durations: self.metrics.recordTransactions
         ) { event in
             if case .installed = event { drills?.countSnapshot() }
             consensusEventLoop.execute { consensus.value.received(event) }
@@ -171,6 +174,7 @@ struct NodeStart {
                     source: threads.source,
                     sink: threads.sink,
                     clients: clients.map { $0.port },
+                    metrics: self.metrics,
                     certificates: certificates,
                     makeLink: self.linkMaker(consensus.value, certificates),
                     fail: { failure.fail($0) }
@@ -223,6 +227,8 @@ struct NodeStart {
                 loopCount: max(1, self.configuration.clientThreads)
             ),
             watches: WatchCounts(),
+            metrics: self.metrics,
+            dataFolder: self.configuration.data,
             time: self.time,
             startedAt: self.time.clock.moment,
             drills: self.drills,

@@ -27,7 +27,7 @@ enum ClusterRendering {
     }
 
     /// The cause if it is known, because it is more useful than `lagging`.
-    private static func health(_ node: NodeStatus) -> String {
+    static func health(_ node: NodeStatus) -> String {
         node.condition == .unknown ? node.health.rawValue : node.condition.rawValue
     }
 

@@ -7,7 +7,8 @@ struct ClusterCommand: AsyncParsableCommand {
         commandName: "cluster",
         abstract: "Show the cluster's status and manage its nodes.",
         subcommands: [
-            ClusterStatusCommand.self, ClusterAddCommand.self, ClusterPromoteCommand.self,
+            ClusterStatusCommand.self, ClusterHealthCommand.self,
+            ClusterAddCommand.self, ClusterPromoteCommand.self,
             ClusterRemoveCommand.self, ClusterReplaceCommand.self, ClusterTransferCommand.self,
             ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self,
         ]

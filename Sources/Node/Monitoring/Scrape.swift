@@ -1,0 +1,199 @@
+internal import BanderaTLS
+internal import PeerProtocol
+internal import Raft
+internal import Replica
+internal import Service
+internal import Synchronization
+
+/// One response of `/metrics`.
+///
+/// No label depends on tenants or clients: size and cost grow only with nodes and client loops.
+struct Scrape: Sendable {
+    let node: ClientLoop.Surroundings
+    let report: NodesReport
+    let readiness: Readiness.State
+
+    /// Reads files, so it must not run on an event loop.
+    func render() -> String {
+        var text = PrometheusText()
+        self.addNode(to: &text)
+        self.addConsensus(to: &text)
+        self.addPeers(to: &text)
+        self.addStorage(to: &text)
+        self.addClients(to: &text)
+        text.addDisk(of: self.node.dataFolder)
+        text.addProcess()
+        return text.text
+    }
+
+    private var own: NodeView? { self.report.view(of: self.node.local.id) }
+
+    private func addNode(to text: inout PrometheusText) {
+        let local = self.node.local
+        let labels: PrometheusText.Labels = [
+            ("cluster_name", self.node.cluster), ("node_id", "\(local.id.rawValue)"),
+            ("region", local.region), ("version", ProductVersion.text),
+        ]
+        text.add("bandera_node_info", "Identity of the node.", samples: [(labels, 1)])
+        text.add("bandera_ready", "Whether /readyz succeeds.", self.readiness == .ready ? 1 : 0)
+        text.add(
+            "process_start_time_seconds",
+            "Start of the node, in Unix time.",
+            Double(self.node.metrics.startedAtMilliseconds) / 1e3
+        )
+        text.add(
+            "bandera_clock_offset_seconds",
+            "How far the node's clock is ahead of the cluster time.",
+            self.own?.clockAheadMilliseconds.map { Double($0) / 1e3 }
+        )
+        let tls = self.node.certificates.clientServer.current
+        let expiries: [(String, Int64?)] = [
+            ("node", tls.certificate?.validity.notAfterSeconds), ("ca", tls.authorities.expiresAt),
+            (
+                "web",
+                self.node.certificates.webServer?.current.certificate?.validity.notAfterSeconds
+            ),
+        ]
+        text.add(
+            "bandera_certificate_expiry_timestamp_seconds",
+            "Expiry of the certificates in use, in Unix time.",
+            by: "certificate",
+            expiries.map { name, time in (name, time.map { Double($0) }) }
+        )
+    }
+
+    private func addConsensus(to text: inout PrometheusText) {
+        guard let vitals = self.own?.vitals else { return }
+        let consensus = self.node.metrics.consensus.withLock { $0 }
+        let reachable = self.report.nodes.count {
+            $0.isReachable && consensus.voters.contains($0.member.id)
+        }
+        text.add(
+            "bandera_raft_has_leader",
+            "Whether a leader is known.",
+            vitals.leader == nil ? 0 : 1
+        )
+        text.add(
+            "bandera_raft_is_leader",
+            "Whether this node leads.",
+            vitals.role == .leader ? 1 : 0
+        )
+        text.add("bandera_raft_term", "Current term.", Double(vitals.term.rawValue))
+        text.add(
+            "bandera_raft_commit_index",
+            "Last committed entry.",
+            Double(vitals.commit.rawValue)
+        )
+        text.add(
+            "bandera_raft_applied_index",
+            "Last applied entry.",
+            Double(vitals.applied.rawValue)
+        )
+        text.add("bandera_raft_voters", "Voting members.", Double(consensus.voters.count))
+        text.add("bandera_raft_reachable_voters", "Voters that are reachable.", Double(reachable))
+        text.add(
+            "bandera_raft_leader_changes_total",
+            "Changes of the leader.",
+            Double(consensus.leaderChanges)
+        )
+        text.add(
+            "bandera_raft_snapshots_installed_total",
+            "Snapshots received and installed.",
+            Double(consensus.snapshotsInstalled)
+        )
+    }
+
+    private func addPeers(to text: inout PrometheusText) {
+        func peers(_ value: (NodeView) -> Double?) -> [(String, Double?)] {
+            self.report.nodes.filter { $0.member.id != self.node.local.id }.map {
+                ("\($0.member.id.rawValue)", value($0))
+            }
+        }
+        text.add(
+            "bandera_peer_reachable",
+            "Whether another node is reachable.",
+            by: "peer",
+            peers { $0.isReachable ? 1 : 0 }
+        )
+        text.add(
+            "bandera_peer_round_trip_seconds",
+            "Round-trip time to another node.",
+            by: "peer",
+            peers { $0.isReachable ? $0.roundTripMicroseconds.map { Double($0) / 1e6 } : nil }
+        )
+    }
+
+    private func addStorage(to text: inout PrometheusText) {
+        text.add("bandera_log_entries_total", "Entries appended.", Double(self.report.log.entries))
+        text.add(
+            "bandera_log_fsync_duration_seconds",
+            "Time to write and synchronize a batch of log entries.",
+            histograms: [self.node.metrics.logAppends.histogram]
+        )
+        text.add(
+            "bandera_record_store_transaction_duration_seconds",
+            "Time to write a batch of applied commands to the record store.",
+            histograms: [self.node.metrics.recordTransactions.histogram]
+        )
+        text.add(
+            "bandera_disk_full",
+            "Whether writes wait for disk space.",
+            self.readiness == .diskFull ? 1 : 0
+        )
+    }
+
+    private func addClients(to text: inout PrometheusText) {
+        let loops = self.node.metrics.loops.withLock { $0 }
+        let counts = loops.map(\.counts)
+        func sum(_ value: (ClientMetrics.Counts) -> Int) -> Double {
+            Double(counts.map(value).reduce(0, +))
+        }
+        text.add("bandera_requests_total", "API calls over all protocols.", sum(\.requests))
+        text.add(
+            "bandera_requests_denied_total",
+            "API calls without valid credentials or permissions.",
+            sum(\.denied)
+        )
+        text.add(
+            "bandera_evaluation_requests_total",
+            "API calls that evaluate one flag or all flags.",
+            sum(\.evaluations)
+        )
+        text.add(
+            "bandera_writes_total",
+            "Writes of clients that were submitted to consensus.",
+            by: "result",
+            [
+                ("applied", sum(\.writesApplied)), ("rejected", sum(\.writesRejected)),
+                ("failed", sum(\.writesFailed)),
+            ]
+        )
+        text.add(
+            "bandera_write_duration_seconds",
+            "Time from submitting a write to its result.",
+            histograms: loops.map(\.writes.histogram)
+        )
+        text.add(
+            "bandera_client_connections",
+            "Connections to the client port.",
+            sum(\.connections)
+        )
+        text.add(
+            "bandera_client_handshake_failures_total",
+            "Connections to the client port that ended during the TLS or protocol handshake.",
+            sum(\.handshakeFailures)
+        )
+        text.add("bandera_watches", "Open watches.", sum { $0.watchesOpened - $0.watchesEnded })
+        text.add("bandera_watches_opened_total", "Watches opened.", sum(\.watchesOpened))
+        text.add(
+            "bandera_push_duration_seconds",
+            "Time from the commit of a change on this node to a client's acknowledgement.",
+            labels: [("region", self.node.local.region)],
+            histograms: loops.map(\.pushes.histogram)
+        )
+    }
+}
+
+extension NodesReport {
+    func view(of node: NodeID?) -> NodeView? { self.nodes.first { $0.member.id == node } }
+}

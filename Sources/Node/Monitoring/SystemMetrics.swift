@@ -1,0 +1,47 @@
+internal import Glibc
+
+/// Metrics from the operating system. Reading them can block.
+extension PrometheusText {
+    mutating func addDisk(of folder: String) {
+        var disk = statvfs()
+        guard unsafe statvfs(folder, &disk) == 0 else { return }
+        let block = Double(disk.f_frsize)
+        self.add(
+            "bandera_disk_size_bytes",
+            "Size of the file system of the data folder.",
+            Double(disk.f_blocks) * block
+        )
+        self.add(
+            "bandera_disk_available_bytes",
+            "Space that the node can still use.",
+            Double(disk.f_bavail) * block
+        )
+    }
+
+    mutating func addProcess() {
+        self.add("process_cpu_seconds_total", "User and system CPU time.", Double(clock()) / 1e6)
+        self.add("process_resident_memory_bytes", "Resident memory.", Self.residentBytes())
+        self.add("process_max_fds", "Limit of open file descriptors.", Double(getdtablesize()))
+        // Since Linux 6.2, the size is the count. Listing the folder takes a step per connection.
+        var folder = stat()
+        let isKnown = unsafe stat("/proc/self/fd", &folder) == 0 && folder.st_size > 0
+        self.add(
+            "process_open_fds",
+            "Open file descriptors.",
+            isKnown ? Double(folder.st_size) : nil
+        )
+    }
+
+    private static func residentBytes() -> Double? {
+        let file = unsafe open("/proc/self/statm", O_RDONLY | O_CLOEXEC)
+        guard file >= 0 else { return nil }
+        defer { close(file) }
+        var bytes = [UInt8](repeating: 0, count: 128)
+        let count = unsafe read(file, &bytes, bytes.count)
+        let fields = String(decoding: bytes.prefix(max(0, count)), as: UTF8.self).split(
+            separator: " "
+        )
+        guard fields.count > 1, let pages = Double(fields[1]) else { return nil }
+        return pages * Double(getpagesize())
+    }
+}

@@ -1,0 +1,78 @@
+internal import BanderaClientProtocol
+internal import Flags
+
+/// The results of the checks of `bandera cluster health`.
+struct ClusterHealth: JSONAnswer {
+    /// The raw values are the exit codes of Nagios plugins.
+    enum Level: Int32 {
+        case ok, warning, critical, unknown
+
+        var name: String { "\(self)" }
+    }
+
+    struct Check {
+        let name: String
+        let level: Level
+        let message: String
+    }
+
+    let checks: [Check]
+    /// Empty if the cluster did not answer.
+    let nodes: [NodeStatus]
+
+    var level: Level { self.checks.map(\.level).max { $0.rawValue < $1.rawValue } ?? .unknown }
+    var healthyCount: Int { self.nodes.count { $0.health == .healthy } }
+
+    /// The health of a cluster whose status could not be read.
+    init(_ failure: CommandFailure) {
+        let level: Level = failure.status == .unavailable ? .critical : .unknown
+        self.checks = [Check(name: "connection", level: level, message: failure.what)]
+        self.nodes = []
+    }
+
+    init(_ status: StatusResponse) {
+        func check(_ name: String, _ level: Level, _ problems: [String], else good: String) -> Check
+        {
+            problems.isEmpty
+                ? Check(name: name, level: .ok, message: good)
+                : Check(name: name, level: level, message: problems.joined(separator: "; "))
+        }
+        let leader = status.nodes.first { $0.id == status.leader && $0.health != .unreachable }
+        let unhealthy = status.nodes.filter { $0.health != .healthy }.map {
+            "node \($0.id): \(ClusterRendering.health($0))"
+        }
+        let full = status.nodes.filter { $0.condition == .diskFull }.map {
+            "the disk of node \($0.id) is full"
+        }
+        self.nodes = status.nodes
+        self.checks = [
+            Check(name: "connection", level: .ok, message: "node \(status.answeredBy) answered"),
+            Check(
+                name: "leader",
+                level: leader == nil ? .critical : .ok,
+                message: leader.map { "node \($0.id) is the leader" } ?? "there is no leader"
+            ),
+            check("nodes", .warning, unhealthy, else: "all nodes are healthy"),
+            check("disks", .critical, full, else: "no reachable node has a full disk"),
+            check(
+                "clocks",
+                .warning,
+                ClusterRendering.clockWarnings(status),
+                else: "the clocks agree"
+            ),
+        ]
+    }
+
+    func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("status", self.level.name)
+        json.members("checks", self.checks) { check, json in
+            json.beginObject()
+            json.member("name", check.name)
+            json.member("status", check.level.name)
+            json.member("message", check.message)
+            json.endObject()
+        }
+        json.endObject()
+    }
+}

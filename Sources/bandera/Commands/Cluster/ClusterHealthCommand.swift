@@ -1,0 +1,65 @@
+internal import ArgumentParser
+internal import BanderaClient
+internal import Glibc
+
+/// The command `bandera cluster health`.
+struct ClusterHealthCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "health",
+        abstract: "Check the cluster's leader, nodes, disks and clocks.",
+        discussion: """
+            For this command, -o also accepts text (the same as table), nagios and prometheus.
+
+            Exit status: 0 if all checks pass, 1 if a check fails, 5 if no node answers. With -o \
+            nagios: 0 ok, 1 warning, 2 critical, 3 unknown. With -o prometheus: 0, because the \
+            result is in the metrics.
+
+            JSON fields: status, checks (name, status, message).
+            """
+    )
+
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        let format = try self.format()
+        var connection = self.connection
+        connection.place.output = OutputFormat.table.rawValue
+        do {
+            try await ClusterSession.run(
+                connection,
+                doing: Texts.cannot("check", "the cluster's health")
+            ) { session in
+                let health = ClusterHealth(try await session.client.status())
+                Self.finish(health, in: format, status: health.level == .ok ? .success : .failed)
+            }
+        } catch let failure as CommandFailure {
+            guard format == .nagios || format == .prometheus || failure.status == .unavailable
+            else { throw failure }
+            Self.finish(ClusterHealth(failure), in: format, status: failure.status)
+        }
+    }
+
+    private func format() throws(CommandFailure) -> HealthFormat {
+        guard let name = self.connection.place.output else {
+            let settings = try self.connection.settings(
+                environment: Files.environment,
+                read: Files.read
+            )
+            return OutputFormat.chosen(settings.output) == .json ? .json : .table
+        }
+        guard let format = HealthFormat(rawValue: name) else {
+            throw .usage(
+                Texts.invalidChoice(name, option: "--output", HealthFormat.allCases.map(\.rawValue))
+            )
+        }
+        return format
+    }
+
+    /// Prints the result, and ends the program if it must report a failure.
+    private static func finish(_ health: ClusterHealth, in format: HealthFormat, status: ExitStatus)
+    {
+        StandardStreams.output(HealthRendering.text(health, in: format))
+        guard status != .success, format != .prometheus else { return }
+        Glibc.exit(format == .nagios ? health.level.rawValue : status.rawValue)
+    }
+}
