@@ -4,6 +4,8 @@ package import Raft
 /// How one node is, as seen from this one.
 package struct NodeView: Equatable, Sendable {
     package let member: Member
+    /// Whether the configuration gives it a vote.
+    package let isVoter: Bool
     package let vitals: Vitals?
     package let isReachable: Bool
     package let lastHeardMilliseconds: UInt64?
@@ -16,9 +18,11 @@ extension Replica {
     /// Every member, in order of id: this node as it is, the others as they last said.
     package func nodes(_ now: Tick) -> [NodeView] {
         self.topology.members.map { member in
+            let isVoter = self.topology.voters.contains(member.id)
             guard member.id != self.configuration.local.id else {
                 return NodeView(
                     member: member,
+                    isVoter: isVoter,
                     vitals: self.vitals,
                     isReachable: true,
                     lastHeardMilliseconds: 0,
@@ -31,6 +35,7 @@ extension Replica {
             let isFresh = (heard ?? .max) <= ReplicaLimits.vitalsFreshMillisecondsMax
             return NodeView(
                 member: member,
+                isVoter: isVoter,
                 vitals: link?.vitals,
                 isReachable: (link?.isUp ?? false) && isFresh,
                 lastHeardMilliseconds: heard,

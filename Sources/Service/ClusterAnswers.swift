@@ -104,7 +104,9 @@ extension NodesReport {
 
     private static func role(_ view: NodeView) -> NodeRole {
         // What an unreachable node last said of itself may long be untrue.
-        guard view.isReachable, let vitals = view.vitals else { return .unknown }
+        guard view.isReachable, let vitals = view.vitals else {
+            return view.isVoter ? .unknown : .learner
+        }
         return switch vitals.role {
         case .follower: .follower
         case .preCandidate, .candidate: .candidate

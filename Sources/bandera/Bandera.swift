@@ -7,16 +7,7 @@ struct Bandera: AsyncParsableCommand {
         commandName: "bandera",
         abstract: "Run and manage Bandera, a multi-region cluster for feature flags and releases.",
         discussion: """
-            Connection settings, in order of precedence:
-              1. command-line options
-              2. environment variables: BANDERA_ENDPOINTS, BANDERA_CA,
-                 BANDERA_CERTIFICATE, BANDERA_KEY, BANDERA_TOKEN, BANDERA_REGION,
-                 BANDERA_CLUSTER, BANDERA_TIMEOUT, BANDERA_ENVIRONMENT, BANDERA_OUTPUT
-              3. a profile: ~/.config/bandera/profiles/NAME.json
-
-            Select a profile with --profile or BANDERA_PROFILE; otherwise the profile 'default' is \
-            used, if it exists. The keys in the file are endpoints (a list), ca, certificate, key, \
-            token, region, cluster, timeout, environment and output.
+            \(HelpTopic.settings.text)
 
             The output is a table on a terminal and JSON otherwise. Use -o table|json to choose.
 
@@ -24,13 +15,7 @@ struct Bandera: AsyncParsableCommand {
             which is recorded in the history, and --if-revision, which prevents overwriting a \
             change that somebody else made.
 
-            Exit status:
-              0  success
-              1  failure; for commands that compare: differences found
-              2  invalid usage, or cancelled
-              3  a comparison failed
-              4  not authorized
-              5  cluster unavailable, or timeout
+            \(HelpTopic.exitStatus.text)
 
             Shell completion: bandera --generate-completion-script bash|zsh|fish
             """,
@@ -45,7 +30,7 @@ struct Bandera: AsyncParsableCommand {
             WhoAmICommand.self, ApplyCommand.self, DiffCommand.self, ExportCommand.self,
             HistoryCommand.self, AuditCommand.self, UsageCommand.self, MetricsCommand.self,
             OverviewCommand.self, PanelCommand.self, MCPCommand.self,
-            ExampleCommand.self, VersionCommand.self,
+            ExampleCommand.self, ExplainCommand.self, ManPagesCommand.self, VersionCommand.self,
         ]
     )
 

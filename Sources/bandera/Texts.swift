@@ -53,7 +53,7 @@ extension Texts {
 extension Texts {
     static let noEndpoint = "no endpoint is set"
     static let nextNoEndpoint =
-        "use --endpoint host:port, set BANDERA_ENDPOINTS, or create a profile (see 'bandera help')"
+        "use --endpoints host:port, set BANDERA_ENDPOINTS, or create a profile (see 'bandera help')"
     static let noEnvironment = "no environment is set"
     static let nextNoEnvironment =
         "use --environment organization/environment, such as acme/production, or set "
@@ -67,7 +67,7 @@ extension Texts {
         "use --organization, or --environment with an environment of the organization"
 
     static let nextUnavailable =
-        "check --endpoint, and that a node is running there; 'bandera cluster status' lists the "
+        "check --endpoints, and that a node is running there; 'bandera cluster status' lists the "
         + "nodes"
     static let nextNotFound =
         "check the name, and --environment or --organization; to see what exists, use 'list', such "

@@ -23,6 +23,7 @@ import BanderaWire
     private static let local: Set<String> = [
         "node", "demo", "version", "certificates init", "certificates issue",
         "certificates renew", "certificates show", "drill list", "drill report",
+        "explain", "man-pages",
     ]
 
     private static let folder: String =

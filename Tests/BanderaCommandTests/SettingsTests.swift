@@ -57,7 +57,7 @@ import Testing
         #expect(fromVariables.region == "CO")
         #expect(fromVariables.cluster == "dev", "what no stronger source says stays")
 
-        let arguments = ["--endpoint", "opt:1,opt:2", "--endpoint", "opt:3", "--region", "MX"]
+        let arguments = ["--endpoints", "opt:1,opt:2", "--endpoint", "opt:3", "--region", "MX"]
         let fromOptions = try self.settings(arguments, variables, files: files)
         #expect(fromOptions.endpoints.map(\.address) == ["opt:1", "opt:2", "opt:3"])
         #expect(fromOptions.region == "MX")
@@ -143,7 +143,7 @@ import Testing
     @Test func wrongTextsNameTheirSource() {
         #expect(
             self.refusal(["--endpoint", "nowhere"])
-                == "'nowhere' (--endpoint) is not an endpoint: expected host:port or [address]:port"
+                == "'nowhere' (--endpoints) is not an endpoint: expected host:port or [address]:port"
         )
         #expect(self.refusal([], ["BANDERA_TIMEOUT": "soon"]).contains("'soon' (BANDERA_TIMEOUT)"))
         #expect(self.refusal(["-o", "yaml"]).contains("'yaml' (--output)"))

@@ -48,7 +48,7 @@ extension LocalCluster {
         try await Patience.wait(.seconds(10), for: "node \(id): learner is \(isLearner)") {
             () async -> Void? in
             let node = try? await client.status().nodes.first { $0.id == id }
-            guard let role = node?.role, role != .unknown else { return nil }
+            guard let role = node?.role, node?.health == .healthy else { return nil }
             return (role == .learner) == isLearner ? () : nil
         }
     }

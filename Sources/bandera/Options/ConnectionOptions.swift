@@ -32,7 +32,7 @@ struct ConnectionOptions: ParsableArguments, ConnectionSource {
 /// The connection options except --region, which has another meaning in some commands.
 struct PlaceOptions: ParsableArguments, ConnectionSource {
     @Option(
-        name: .customLong("endpoint"),
+        name: [.long, .customLong("endpoint")],
         help: ArgumentHelp(
             "The nodes to connect to, in order of preference; also BANDERA_ENDPOINTS.",
             valueName: "host:port[,…]"
@@ -120,7 +120,7 @@ extension PlaceOptions {
         }
         var given = GivenSettings()
         given.endpoints = self.endpoints.flatMap { endpoints in
-            GivenSettings.list(GivenSettings.Text(text: endpoints, source: "--endpoint"))
+            GivenSettings.list(GivenSettings.Text(text: endpoints, source: "--endpoints"))
         }
         given.authority = text(self.authority, "--ca")
         given.certificate = text(self.certificate, "--certificate")

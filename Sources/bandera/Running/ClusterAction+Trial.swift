@@ -51,5 +51,6 @@ extension ClusterAction {
 }
 
 extension StatusResponse {
-    fileprivate var voters: [NodeStatus] { self.nodes.filter { $0.role != .learner } }
+    /// The nodes that count for the quorum.
+    var voters: [NodeStatus] { self.nodes.filter { $0.role != .learner } }
 }

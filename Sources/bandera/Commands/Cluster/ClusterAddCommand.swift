@@ -13,7 +13,7 @@ struct ClusterAddCommand: AsyncParsableCommand {
 
               bandera cluster add --id 4 --region MX \\
                 --peer-address 10.0.1.2:7101 --client-address 10.0.1.2:7001
-              bandera cluster promote 4
+              bandera cluster promote 4 --wait 5m
 
             The ID must never have been used before. Adding the same node again changes nothing.
 
@@ -55,6 +55,7 @@ struct ClusterAddCommand: AsyncParsableCommand {
     )
     var priority: UInt32 = 0
 
+    @OptionGroup var waiting: ClusterWaitOption
     @OptionGroup var trial: TrialOption
     @OptionGroup var connection: PlaceOptions
 
@@ -65,6 +66,7 @@ struct ClusterAddCommand: AsyncParsableCommand {
             "add",
             "node \(member.id)",
             self.trial,
+            self.waiting,
             .add(member)
         )
     }

@@ -9,9 +9,11 @@ enum ClusterChange {
         _ action: String,
         _ what: String,
         _ trial: TrialOption,
+        _ waiting: ClusterWaitOption,
         _ command: ClusterAction
     ) async throws {
         let doing = Texts.cannot(action, what)
+        let limit = try waiting.wait.map { try DurationText.checked($0, from: "--wait") }
         try await ClusterSession.run(options, doing: doing) { session in
             guard !trial.isDryRun else {
                 try await session.require(.manageCluster)
@@ -22,9 +24,18 @@ enum ClusterChange {
                 )
                 return
             }
+            let wait = limit.map {
+                ClusterWait(action: command, cluster: FailoverSession(session), deadline: .now + $0)
+            }
             do {
-                let response = try await session.client.administer(command)
+                let response =
+                    if let wait {
+                        try await wait.administer(doing: doing)
+                    } else {
+                        try await session.client.administer(command)
+                    }
                 session.answer(ClusterRendering.document(response, action, what, command))
+                try await wait?.confirm(response)
             } catch let error as BanderaError where error.code == .outcomeUnknown {
                 throw CommandFailure(
                     .unavailable,

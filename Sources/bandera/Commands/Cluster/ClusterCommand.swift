@@ -10,7 +10,7 @@ struct ClusterCommand: AsyncParsableCommand {
             ClusterStatusCommand.self, ClusterHealthCommand.self,
             ClusterAddCommand.self, ClusterPromoteCommand.self,
             ClusterRemoveCommand.self, ClusterReplaceCommand.self, ClusterTransferCommand.self,
-            ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self,
+            ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self, ClusterTopCommand.self,
         ]
     )
 }

@@ -11,6 +11,7 @@ struct ClusterPromoteCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var node: NodeArgument
+    @OptionGroup var waiting: ClusterWaitOption
     @OptionGroup var trial: TrialOption
     @OptionGroup var connection: ConnectionOptions
 
@@ -21,6 +22,7 @@ struct ClusterPromoteCommand: AsyncParsableCommand {
             "promote",
             "node \(id)",
             self.trial,
+            self.waiting,
             .promote(id)
         )
     }

@@ -12,6 +12,7 @@ struct ClusterRemoveCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var node: NodeArgument
+    @OptionGroup var waiting: ClusterWaitOption
     @OptionGroup var trial: TrialOption
     @OptionGroup var connection: ConnectionOptions
 
@@ -22,6 +23,7 @@ struct ClusterRemoveCommand: AsyncParsableCommand {
             "remove",
             "node \(id)",
             self.trial,
+            self.waiting,
             .remove(id)
         )
     }

@@ -16,7 +16,7 @@ struct ClusterReplaceCommand: AsyncParsableCommand {
               3. in its configuration: "node": NEW, "join": true, the new certificate
               4. start it: bandera node --config …
               5. bandera cluster add --id NEW …
-              6. bandera cluster replace OLD NEW
+              6. bandera cluster replace OLD NEW --wait 5m
               7. bandera cluster verify
 
             JSON fields: action, id, replaces, revision, leader.
@@ -29,6 +29,7 @@ struct ClusterReplaceCommand: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The ID of the learner that replaces it.", valueName: "new-id"))
     var new: UInt64
 
+    @OptionGroup var waiting: ClusterWaitOption
     @OptionGroup var trial: TrialOption
     @OptionGroup var connection: ConnectionOptions
 
@@ -45,6 +46,7 @@ struct ClusterReplaceCommand: AsyncParsableCommand {
             "replace",
             "node \(old) with node \(new)",
             self.trial,
+            self.waiting,
             .replace(old, with: new)
         )
     }

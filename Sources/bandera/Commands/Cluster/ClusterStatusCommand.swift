@@ -18,14 +18,15 @@ struct ClusterStatusCommand: AsyncParsableCommand {
             + "18446744073709551615."
     )
 
+    @OptionGroup var watch: WatchOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        try await ClusterSession.run(
+        try await self.watch.show(
             self.connection,
             doing: Texts.cannot("show", "the cluster's status")
         ) { session in
-            session.answer(await session.document(try await session.client.status()))
+            await session.document(try await session.client.status())
         }
     }
 }

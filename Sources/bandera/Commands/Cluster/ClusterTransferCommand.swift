@@ -19,6 +19,7 @@ struct ClusterTransferCommand: AsyncParsableCommand {
     )
     var target: UInt64?
 
+    @OptionGroup var waiting: ClusterWaitOption
     @OptionGroup var trial: TrialOption
     @OptionGroup var connection: ConnectionOptions
 
@@ -29,6 +30,7 @@ struct ClusterTransferCommand: AsyncParsableCommand {
             "transfer",
             self.target.map { "leadership to node \($0)" } ?? "leadership",
             self.trial,
+            self.waiting,
             .transfer(to: self.target)
         )
     }

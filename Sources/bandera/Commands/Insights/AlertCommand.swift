@@ -26,10 +26,11 @@ struct AlertCommand: AsyncParsableCommand {
         @Option(help: "Only alerts of this organization (default: all that you have access to).")
         var organization: String = ""
 
+        @OptionGroup var watch: WatchOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
-            try await ClusterSession.run(self.connection, doing: Texts.cannot("list", "alerts")) {
+            try await self.watch.show(self.connection, doing: Texts.cannot("list", "alerts")) {
                 session in
                 let found = try await session.client.alerts(
                     AlertsRequest(
@@ -37,7 +38,7 @@ struct AlertCommand: AsyncParsableCommand {
                         includeAcknowledged: self.all
                     )
                 )
-                session.answer(AlertRendering.document(found))
+                return AlertRendering.document(found)
             }
         }
     }

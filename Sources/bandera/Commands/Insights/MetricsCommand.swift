@@ -18,10 +18,11 @@ struct MetricsCommand: AsyncParsableCommand {
     )
     var key: String = ""
 
+    @OptionGroup var watch: WatchOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        try await ClusterSession.run(self.connection, doing: Texts.cannot("show", "metrics")) {
+        try await self.watch.show(self.connection, doing: Texts.cannot("show", "metrics")) {
             session in
             let environment = try session.settings.requiredEnvironment()
             let found = try await session.client.metrics(
@@ -31,7 +32,7 @@ struct MetricsCommand: AsyncParsableCommand {
             if found.metrics.isEmpty, !self.key.isEmpty {
                 _ = try await session.client.getFlag(FlagKey(self.key), in: environment)
             }
-            session.answer(UsageRendering.document(found))
+            return UsageRendering.document(found)
         }
     }
 }

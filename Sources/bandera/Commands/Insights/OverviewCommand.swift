@@ -15,13 +15,14 @@ struct OverviewCommand: AsyncParsableCommand {
     @Option(help: "Only this organization (default: all that you have access to).")
     var organization: String = ""
 
+    @OptionGroup var watch: WatchOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        try await ClusterSession.run(self.connection, doing: Texts.cannot("show", "the overview")) {
+        try await self.watch.show(self.connection, doing: Texts.cannot("show", "the overview")) {
             session in
             let request = OverviewRequest(organization: self.organization)
-            session.answer(UsageRendering.document(try await session.client.overview(request)))
+            return UsageRendering.document(try await session.client.overview(request))
         }
     }
 }

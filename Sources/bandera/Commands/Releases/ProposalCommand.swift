@@ -39,11 +39,12 @@ struct ProposalCommand: AsyncParsableCommand {
         @ArgumentParser.Flag(help: "Include proposals that were applied or rejected.")
         var finished = false
 
+        @OptionGroup var watch: WatchOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
             let doing = Texts.cannot("list", "proposals")
-            try await ClusterSession.run(self.connection, doing: doing) { session in
+            try await self.watch.show(self.connection, doing: doing) { session in
                 let environment = try session.settings.requiredEnvironment()
                 let request = ProposalsRequest(
                     environment: environment,
@@ -54,7 +55,7 @@ struct ProposalCommand: AsyncParsableCommand {
                     organization: environment.organization
                 ).environments
                 let needed = environments.first { $0.id == environment }?.approvals
-                session.answer(ProposalRendering.document(response, needed: Int(needed ?? 1)))
+                return ProposalRendering.document(response, needed: Int(needed ?? 1))
             }
         }
     }

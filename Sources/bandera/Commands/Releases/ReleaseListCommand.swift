@@ -14,16 +14,17 @@ struct ReleaseListCommand: AsyncParsableCommand {
     @ArgumentParser.Flag(help: "Include finished releases.")
     var finished = false
 
+    @OptionGroup var watch: WatchOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        try await ClusterSession.run(self.connection, doing: Texts.cannot("list", "releases")) {
+        try await self.watch.show(self.connection, doing: Texts.cannot("list", "releases")) {
             session in
             let environment = try session.settings.requiredEnvironment()
             let found = try await session.client.releases(
                 ReleasesRequest(environment: environment, includeFinished: self.finished)
             )
-            session.answer(ReleaseRendering.document(found))
+            return ReleaseRendering.document(found)
         }
     }
 }

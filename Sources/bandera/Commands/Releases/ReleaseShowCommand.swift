@@ -11,11 +11,12 @@ struct ReleaseShowCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var flag: FlagArgument
+    @OptionGroup var watch: WatchOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
         let key = try self.flag.checked()
-        try await ClusterSession.run(
+        try await self.watch.show(
             self.connection,
             doing: Texts.cannot("show", "the release of flag \(key)")
         ) { session in
@@ -24,12 +25,10 @@ struct ReleaseShowCommand: AsyncParsableCommand {
             // The caller may not be allowed to read metrics; the release is shown without them.
             let request = MetricsRequest(environment: environment, flag: key.rawValue)
             let metrics = try? await session.client.metrics(request).metrics.first
-            session.answer(
-                ReleaseRendering.document(
-                    release,
-                    evaluations: metrics?.usageCount ?? 0,
-                    now: SystemClock.now
-                )
+            return ReleaseRendering.document(
+                release,
+                evaluations: metrics?.usageCount ?? 0,
+                now: SystemClock.now
             )
         }
     }

@@ -1,0 +1,50 @@
+internal import BanderaClientProtocol
+
+extension ClusterAction {
+    /// Why the action must wait; `nil` if it can be sent.
+    ///
+    /// An unknown node is no obstacle: the leader rejects the action at once.
+    func obstacle(before status: StatusResponse, commit: UInt64) -> String? {
+        guard status.leader != nil else { return Self.noLeader }
+        if case .add = self { return nil }
+        return status.nodes.first { $0.id == self.requiredNode }?.obstacle(applying: commit)
+    }
+
+    /// Why the committed action is not in effect yet; `nil` if it is.
+    func obstacle(after status: StatusResponse, revision: UInt64) -> String? {
+        guard status.leader != nil else { return Self.noLeader }
+        for node in status.nodes {
+            if node.id == self.leavingNode { return "node \(node.id) is still a member" }
+            guard node.isReporting || node.id == self.requiredNode else { continue }
+            if let obstacle = node.obstacle(applying: revision) { return obstacle }
+        }
+        return nil
+    }
+
+    private static let noLeader = "the cluster has no leader"
+
+    private var requiredNode: UInt64? {
+        switch self {
+        case .add(let member): member.id
+        case .promote(let id), .replace(_, let id): id
+        case .transfer(let id): id
+        case .remove: nil
+        }
+    }
+
+    private var leavingNode: UInt64? {
+        switch self {
+        case .remove(let id), .replace(let id, _): id
+        case .add, .promote, .transfer: nil
+        }
+    }
+}
+
+extension NodeStatus {
+    fileprivate func obstacle(applying index: UInt64) -> String? {
+        guard self.isReporting else { return "node \(self.id) is unreachable" }
+        if self.condition == .diskFull { return "the disk of node \(self.id) is full" }
+        let isReady = self.health == .healthy && self.applied >= index
+        return isReady ? nil : "node \(self.id) has not caught up"
+    }
+}
