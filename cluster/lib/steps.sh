@@ -24,7 +24,12 @@ start_ahead() {
     ahead_log="$(mktemp)"
     # A process group of its own, so that it can be ended with its children.
     set -m
-    (renice -n 19 -p "$BASHPID" >/dev/null && "$@") </dev/null >"$ahead_log" 2>&1 &
+    (
+        # Not nice: the threads of swift build reset it.
+        pid=$BASHPID
+        chrt --idle --pid 0 "$pid" || true
+        "$@"
+    ) </dev/null >"$ahead_log" 2>&1 &
     ahead_pid=$!
     set +m
 }
