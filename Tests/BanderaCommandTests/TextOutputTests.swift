@@ -27,8 +27,10 @@ import Testing
 
     @Test func aReaderThatIsGoneEndsIt() throws {
         var ends: [CInt] = [0, 0]
-        try #require(pipe(&ends) == 0)
+        try #require(socketpair(AF_UNIX, CInt(SOCK_STREAM.rawValue), 0, &ends) == 0)
         signal(SIGPIPE, SIG_IGN)
+        // Closing is not enough: a process that another test starts can hold a copy.
+        shutdown(ends[0], CInt(SHUT_RD))
         close(ends[0])
         defer { close(ends[1]) }
         #expect(!TextOutput.write("text", to: ends[1]))
