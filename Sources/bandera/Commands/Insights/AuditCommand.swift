@@ -161,7 +161,7 @@ struct AuditCommand: AsyncParsableCommand {
                 }
                 isInterrupted = false
             } catch {
-                guard error.code == .unavailable || error.code == .timedOut else { throw error }
+                guard error.isOutage else { throw error }
                 if !isInterrupted {
                     StandardStreams.error("no node answers, trying again: \(error.message)\n")
                 }

@@ -106,7 +106,7 @@ struct ReleaseWaitCommand: AsyncParsableCommand {
                 request.release = result.id
                 progress = result.summary
             } catch {
-                guard error.code == .unavailable || error.code == .timedOut, .now < deadline else {
+                guard error.isOutage, .now < deadline else {
                     throw error
                 }
                 progress = "the cluster is unavailable; trying again"
