@@ -1,4 +1,4 @@
-"""The procedures for certificates in Operating.md."""
+"""The procedures for certificates in Certificates.md."""
 
 import json
 from datetime import datetime
