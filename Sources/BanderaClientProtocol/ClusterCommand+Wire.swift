@@ -12,6 +12,7 @@ extension ClusterCommand {
                 $0.level = level
                 $0.epoch = epoch
             }
+        case .notifications(let change): change.fill(&message, in: arena)
         case .signIn(let change):
             message.command_case = BANDERA__V1__WRITE_REQUEST__COMMAND_SIGN_IN
             message.sign_in = change.build(in: arena)
@@ -37,6 +38,18 @@ extension ClusterCommand {
         case BANDERA__V1__WRITE_REQUEST__COMMAND_RAISE_FORMAT:
             let raise = try require(message.raise_format, "format").pointee
             self.init(.raiseFormat(to: raise.level, epoch: raise.epoch))
+        case BANDERA__V1__WRITE_REQUEST__COMMAND_NOTIFICATION_SENDER:
+            self.init(
+                .notifications(.sender(try readMessage(message.notification_sender, "sender")))
+            )
+        case BANDERA__V1__WRITE_REQUEST__COMMAND_NOTIFICATION_PROGRESS:
+            self.init(
+                .notifications(
+                    .progress(try readMessage(message.notification_progress, "progress"))
+                )
+            )
+        case BANDERA__V1__WRITE_REQUEST__COMMAND_INCIDENT:
+            self.init(.notifications(.incident(try readMessage(message.incident, "incident"))))
         case BANDERA__V1__WRITE_REQUEST__COMMAND_SIGN_IN:
             self.init(.signIn(try readMessage(message.sign_in, "sign-in")))
         case BANDERA__V1__WRITE_REQUEST__COMMAND_CORRECT_TIME:

@@ -25,6 +25,8 @@ package struct ClusterState: Documented, Hashable {
     package var id: UInt64
     /// The last epochs, in order; none before format level 2.
     package var epochs: [Epoch]
+    /// Empty before format level 2.
+    package var notifications = NotificationState()
     /// The certificates that are no longer accepted, oldest revocation first; none before format
     /// level 2.
     package var revocations: [CertificateRevocation]
@@ -75,11 +77,12 @@ package enum FormatLevel {
 }
 
 extension ClusterState {
-    /// `format`, `id` in hexadecimal, `epochs` and `revocations`.
+    /// `format`, `id` in hexadecimal, `epochs`, `revocations` and `notifications`.
     package var document: Value {
         .document([
             "format": .whole(self.format),
             "id": .text(self.id == 0 ? "" : String(self.id, radix: 16)),
+            "notifications": .documentIfAny(self.notifications),
             "epochs": .documents(self.epochs),
             "revocations": .documents(self.revocations),
         ])
@@ -87,7 +90,7 @@ extension ClusterState {
 
     /// Reads `document`.
     package init(document: Value) throws(FlagsError) {
-        let names = ["format", "id", "epochs", "revocations"]
+        let names = ["format", "id", "epochs", "revocations", "notifications"]
         let reader = try DocumentReader(document, "a cluster's state", names)
         let id = try reader.text("id", default: "")
         guard let id = UInt64(id.isEmpty ? "0" : id, radix: 16) else {
@@ -99,6 +102,7 @@ extension ClusterState {
             epochs: try reader.items("epochs"),
             revocations: try reader.items("revocations")
         )
+        self.notifications = try reader.itemIfAny("notifications") ?? NotificationState()
     }
 }
 

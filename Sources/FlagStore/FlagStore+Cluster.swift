@@ -19,6 +19,7 @@ extension FlagStore {
             if self.cluster.id == 0 { self.cluster.id = epoch }
             self.cluster.begin(epoch, at: stamp.revision)
             return [.cluster(self.cluster)]
+        case .notifications(let change): return try self.change(change, stamp)
         case .signIn(let change): return try self.change(change, stamp)
         case .correctTime: return self.correctTime(stamp)
         case .revokeCertificates(let certificates, let terms):
@@ -53,7 +54,7 @@ extension Command {
             switch command.kind {
             // Judged when every member knows it, to get to the level itself.
             case .raiseFormat: FormatLevel.first
-            case .correctTime, .revokeCertificates, .signIn: FormatLevel.epochs
+            case .correctTime, .notifications, .revokeCertificates, .signIn: FormatLevel.epochs
             }
         case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
             definition.format

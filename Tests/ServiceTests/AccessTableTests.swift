@@ -255,6 +255,8 @@ struct AccessTableTests {
         case .overview: OverviewRequest(organization: organization).encode()
         case .tenancy: TenancyRequest(organization: organization).encode()
         case .signInLink: SignInLinkRequest().encode()
+        case .notifications: NotificationsRequest().encode()
+        case .testNotification: TestNotificationRequest(channel: "ops").encode()
         case .whoAmI: WhoAmIRequest().encode()
         case .status: StatusRequest().encode()
         case .topology: TopologyRequest().encode()

@@ -253,3 +253,23 @@ extension OverviewResponse: JSONAnswer {
         json.endObject()
     }
 }
+
+extension NotificationsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("channels", self.channels)
+        json.member("senders", self.senders)
+        json.member("incidents", self.incidents)
+        json.member("deliveries", self.deliveries)
+        json.endObject()
+    }
+}
+
+extension TestNotificationResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("delivery", self.delivery.document)
+        json.endObject()
+    }
+}

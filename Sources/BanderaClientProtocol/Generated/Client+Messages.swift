@@ -299,6 +299,9 @@ extension Command {
             self = .tenancy(try readMessage(message.tenancy, "tenancy"))
         case BANDERA__V1__WRITE_REQUEST__COMMAND_RAISE_FORMAT,
             BANDERA__V1__WRITE_REQUEST__COMMAND_CORRECT_TIME,
+            BANDERA__V1__WRITE_REQUEST__COMMAND_NOTIFICATION_SENDER,
+            BANDERA__V1__WRITE_REQUEST__COMMAND_NOTIFICATION_PROGRESS,
+            BANDERA__V1__WRITE_REQUEST__COMMAND_INCIDENT,
             BANDERA__V1__WRITE_REQUEST__COMMAND_REVOKE_CERTIFICATES,
             BANDERA__V1__WRITE_REQUEST__COMMAND_SIGN_IN:
             self = .cluster(try .init(message))

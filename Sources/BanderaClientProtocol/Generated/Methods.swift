@@ -158,6 +158,14 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``OverviewRequest`` → ``OverviewResponse``.
     case overview = "bandera.v1.Usage/Overview"
+    /// The notification channels, the open incidents and the delivery log.
+    ///
+    /// ``NotificationsRequest`` → ``NotificationsResponse``.
+    case notifications = "bandera.v1.Notifications/List"
+    /// Send a test message from the node that answers, once.
+    ///
+    /// ``TestNotificationRequest`` → ``TestNotificationResponse``.
+    case testNotification = "bandera.v1.Notifications/Test"
 
     /// What it is called with.
     package var request: any MethodRequest.Type {
@@ -196,13 +204,15 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .queryUsage: UsageQuery.self
         case .metrics: MetricsRequest.self
         case .overview: OverviewRequest.self
+        case .notifications: NotificationsRequest.self
+        case .testNotification: TestNotificationRequest.self
         }
     }
 
     /// Whether it changes something: it is not simply asked again.
     package var isWrite: Bool {
         switch self {
-        case .write, .administer, .inject: true
+        case .write, .administer, .inject, .testNotification: true
         default: false
         }
     }
@@ -244,6 +254,8 @@ package enum MethodCall: Hashable, Sendable {
     case queryUsage(UsageQuery)
     case metrics(MetricsRequest)
     case overview(OverviewRequest)
+    case notifications(NotificationsRequest)
+    case testNotification(TestNotificationRequest)
 
     /// Reads the request of a method.
     package init(_ method: ClientMethod, _ body: [UInt8]) throws(WireError) {
@@ -282,6 +294,8 @@ package enum MethodCall: Hashable, Sendable {
         case .queryUsage: self = .queryUsage(try UsageQuery.decode(body))
         case .metrics: self = .metrics(try MetricsRequest.decode(body))
         case .overview: self = .overview(try OverviewRequest.decode(body))
+        case .notifications: self = .notifications(try NotificationsRequest.decode(body))
+        case .testNotification: self = .testNotification(try TestNotificationRequest.decode(body))
         }
     }
 
@@ -322,6 +336,8 @@ package enum MethodCall: Hashable, Sendable {
         case .queryUsage(let request): request
         case .metrics(let request): request
         case .overview(let request): request
+        case .notifications(let request): request
+        case .testNotification(let request): request
         }
     }
 
@@ -362,6 +378,8 @@ package enum MethodCall: Hashable, Sendable {
         case .queryUsage(let request): request.question(own: own)
         case .metrics(let request): request.question(own: own)
         case .overview(let request): request.question(own: own)
+        case .notifications(let request): request.question(own: own)
+        case .testNotification(let request): request.question(own: own)
         }
     }
 }
@@ -925,3 +943,27 @@ extension OverviewRequest: MethodRequest {
 }
 
 extension OverviewRequest: JSONRequest {}
+
+extension NotificationsRequest: MethodRequest {
+    package typealias Answer = NotificationsResponse
+    package static let method = ClientMethod.notifications
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension NotificationsRequest: JSONRequest {}
+
+extension TestNotificationRequest: MethodRequest {
+    package typealias Answer = TestNotificationResponse
+    package static let method = ClientMethod.testNotification
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension TestNotificationRequest: JSONRequest {}

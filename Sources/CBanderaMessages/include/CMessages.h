@@ -4,6 +4,8 @@
 
 #include <stdint.h>
 #include "bandera/client/v1/client.pb-c.h"
+#include "bandera/client/v1/notifications.pb-c.h"
+#include "bandera/flags/v1/deliveries.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"
 #include "bandera/peer/v1/peer.pb-c.h"
 #include "bandera/wire/v1/wire.pb-c.h"

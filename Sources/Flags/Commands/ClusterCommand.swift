@@ -7,6 +7,8 @@ public struct ClusterCommand: Hashable, Sendable {
         ///
         /// `epoch` names the leader's process: the first epoch of the log begins here.
         case raiseFormat(to: UInt32, epoch: UInt64)
+        /// By a node: channels, deliveries or incidents have changed.
+        case notifications(NotificationChange)
         /// The replicated time becomes that of the command, also when it is earlier.
         case correctTime
         /// The cluster no longer accepts the certificates.
@@ -32,7 +34,7 @@ public struct ClusterCommand: Hashable, Sendable {
     /// Whether only nodes write it.
     package var isOwn: Bool {
         switch self.kind {
-        case .raiseFormat, .signIn: true
+        case .raiseFormat, .notifications, .signIn: true
         case .correctTime, .revokeCertificates: false
         }
     }

@@ -116,6 +116,8 @@ public struct ObjectHistoryRow: Hashable, Sendable {
         case alert
         case proposal
         case certificate
+        /// A problem of a node, such as an expiring certificate.
+        case incident
     }
 
     /// The tenant; empty for the platform's own.

@@ -608,6 +608,73 @@ enum APIDocuments {
         }
         }
         },
+        "/cluster/notifications": {
+        "get": {
+        "operationId": "notifications",
+        "summary": "The notification channels, the open incidents and the delivery log",
+        "description": "The notification channels, the open incidents and the delivery log.",
+        "parameters": [
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
         "/cluster/revocations": {
         "get": {
         "operationId": "revocations",
@@ -10366,6 +10433,7 @@ enum APIDocuments {
         <details><summary><b>POST</b> <code>/api/v1/cluster/nodes/{from}/replace</code></summary><p>Promotes the learner `to` and removes `from` in one change.</p><table><tr><td><code>to</code></td><td>body, required</td><td></td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/cluster/nodes/{id}</code></summary><p>Takes a node out for good: its id is never accepted again.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/nodes/{id}/promote</code></summary><p>Makes a learner that has caught up a voter.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/cluster/notifications</code></summary><p>The notification channels, the open incidents and the delivery log.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/cluster/revocations</code></summary><p>The certificates that the cluster no longer accepts, oldest revocation first.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/revocations</code></summary><p>Revoke a certificate, or all of a holder that were issued until now.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>serial</code></td><td>body</td><td></td></tr><tr><td><code>holder</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/time</code></summary><p>Put the replicated time right after a wrong clock moved it ahead.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>

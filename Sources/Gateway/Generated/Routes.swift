@@ -11,13 +11,13 @@ extension APIRoute {
         .topology, .revocations, .listOrganizations, .getOrganization, .listEnvironments,
         .listPlans, .getPlan, .getCompany, .getMember, .getToken, .listCompanys, .listMembers,
         .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .proposals, .alerts,
-        .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform, .putOrganization,
-        .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember,
-        .removeMember, .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
-        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
-        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
-        .erasePerson, .putCodeScan, .removeCodeScan, .addNode, .promoteNode, .removeNode,
-        .replaceNode, .transferNode,
+        .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform, .notifications,
+        .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag,
+        .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride, .removeOverride,
+        .putSegment, .removeSegment, .emergencyRollback, .startRelease, .controlRelease,
+        .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag, .removeEnvironment,
+        .removeOrganization, .decideProposal, .erasePerson, .putCodeScan, .removeCodeScan, .addNode,
+        .promoteNode, .removeNode, .replaceNode, .transferNode,
     ]
 
     /// Parameters that are true or false.
@@ -821,6 +821,18 @@ extension APIRoute {
                 atLeast: try reader.revision("at_least")
             ),
             MethodCall.overview
+        )
+    }
+
+    private static let notifications = APIRoute(
+        .get,
+        [.word("cluster"), .word("notifications")],
+        body: .none,
+        names: ["at_least"]
+    ) { reader throws(FlagsError) in
+        .read(
+            NotificationsRequest(atLeast: try reader.revision("at_least")),
+            MethodCall.notifications
         )
     }
 

@@ -20,6 +20,7 @@ enum AuditWords {
             "organization", ("Organizations", "Organizaciones"),
             ("the organization", "la organización")
         ),
+        ("incident", ("Incidents", "Incidentes"), ("the incident", "el incidente")),
         ("certificate", ("Certificates", "Certificados"), ("the certificate", "el certificado")),
     ]
 

@@ -118,6 +118,8 @@ enum EveryMethod {
         case .inject: _ = try await client.call(InjectRequest(fault: .none))
         case .tenancy: _ = try await client.tenancy(organization: owner)
         case .signInLink: _ = try await client.call(SignInLinkRequest())
+        case .notifications: _ = try await client.call(NotificationsRequest())
+        case .testNotification: _ = try await client.call(TestNotificationRequest(channel: "ops"))
         case .whoAmI: _ = try await client.whoAmI()
         case .segments: _ = try await client.segments(in: place)
         case .rules: _ = try await client.call(RulesRequest(environment: place))
@@ -146,6 +148,7 @@ enum EveryMethod {
 
     /// Those that are about nobody's objects.
     static let ofNobody: Set<ClientMethod> = [
+        .notifications, .testNotification,
         .whoAmI, .topology, .status, .administer, .stateHash, .revocations, .inject, .signInLink,
     ]
 }

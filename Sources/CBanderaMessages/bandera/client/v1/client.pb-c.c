@@ -5722,7 +5722,7 @@ void   bandera__v1__overview_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__overview_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descriptors[37] =
+static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descriptors[40] =
 {
   {
     "session",
@@ -6168,6 +6168,42 @@ static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "notification_sender",
+    55,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__WriteRequest, command_case),
+    offsetof(Bandera__V1__WriteRequest, notification_sender),
+    &bandera__flags__v1__notification_sender__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "notification_progress",
+    56,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__WriteRequest, command_case),
+    offsetof(Bandera__V1__WriteRequest, notification_progress),
+    &bandera__flags__v1__notification_progress__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "incident",
+    57,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__WriteRequest, command_case),
+    offsetof(Bandera__V1__WriteRequest, incident),
+    &bandera__flags__v1__node_incident__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__write_request__field_indices_by_name[] = {
   25,   /* field[25] = acknowledge_alert */
@@ -6180,6 +6216,9 @@ static const unsigned bandera__v1__write_request__field_indices_by_name[] = {
   15,   /* field[15] = create_token */
   12,   /* field[12] = dry_run */
   22,   /* field[22] = emergency_rollback */
+  39,   /* field[39] = incident */
+  38,   /* field[38] = notification_progress */
+  37,   /* field[37] = notification_sender */
   2,   /* field[2] = open_session */
   36,   /* field[36] = proposal */
   6,   /* field[6] = put_company */
@@ -6208,12 +6247,13 @@ static const unsigned bandera__v1__write_request__field_indices_by_name[] = {
   33,   /* field[33] = tenancy */
   8,   /* field[8] = update_flag */
 };
-static const ProtobufCIntRange bandera__v1__write_request__number_ranges[3 + 1] =
+static const ProtobufCIntRange bandera__v1__write_request__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 40, 34 },
   { 50, 36 },
-  { 0, 37 }
+  { 55, 37 },
+  { 0, 40 }
 };
 const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
 {
@@ -6223,10 +6263,10 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   "Bandera__V1__WriteRequest",
   "bandera.v1",
   sizeof(Bandera__V1__WriteRequest),
-  37,
+  40,
   bandera__v1__write_request__field_descriptors,
   bandera__v1__write_request__field_indices_by_name,
-  3,  bandera__v1__write_request__number_ranges,
+  4,  bandera__v1__write_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
