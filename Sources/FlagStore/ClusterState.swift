@@ -30,6 +30,8 @@ package struct ClusterState: Documented, Hashable {
     /// The certificates that are no longer accepted, oldest revocation first; none before format
     /// level 2.
     package var revocations: [CertificateRevocation]
+    /// The last recoveries and restores, oldest first.
+    package var recoveries: [Recovery] = []
 
     /// That of a new cluster, and of one that release 591e845 wrote.
     package init(
@@ -77,12 +79,13 @@ package enum FormatLevel {
 }
 
 extension ClusterState {
-    /// `format`, `id` in hexadecimal, `epochs`, `revocations` and `notifications`.
+    /// `format`, `id` in hexadecimal, `epochs`, `revocations`, `notifications` and `recoveries`.
     package var document: Value {
         .document([
             "format": .whole(self.format),
             "id": .text(self.id == 0 ? "" : String(self.id, radix: 16)),
             "notifications": .documentIfAny(self.notifications),
+            "recoveries": .documents(self.recoveries),
             "epochs": .documents(self.epochs),
             "revocations": .documents(self.revocations),
         ])
@@ -90,7 +93,7 @@ extension ClusterState {
 
     /// Reads `document`.
     package init(document: Value) throws(FlagsError) {
-        let names = ["format", "id", "epochs", "revocations", "notifications"]
+        let names = ["format", "id", "epochs", "revocations", "notifications", "recoveries"]
         let reader = try DocumentReader(document, "a cluster's state", names)
         let id = try reader.text("id", default: "")
         guard let id = UInt64(id.isEmpty ? "0" : id, radix: 16) else {
@@ -103,6 +106,7 @@ extension ClusterState {
             revocations: try reader.items("revocations")
         )
         self.notifications = try reader.itemIfAny("notifications") ?? NotificationState()
+        self.recoveries = try reader.items("recoveries")
     }
 }
 

@@ -83,6 +83,7 @@ extension FlagStore {
                 }
             }
             window = try self.countWrite(command)
+            try self.rejectLostBase(stamp)
             var effects = try self.approvedEffects(of: command, self.current(stamp, authority))
             if let window { effects.append(window) }
             return Judgement(outcome: .done(stamp.revision), effects: effects)

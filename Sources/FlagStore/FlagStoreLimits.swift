@@ -32,6 +32,12 @@ package struct FlagStoreLimits: Hashable, Sendable {
     package var revocationsMax = 1_000
     /// Epochs of the log that are remembered: a watch from before them starts anew.
     static let epochsMax = 64
+    /// Recoveries and restores that are remembered.
+    static let recoveriesMax = 16
+    /// Revisions that a recovery skips, at least.
+    static let recoveryRevisionGap: UInt64 = 1_000_000_000
+    /// The highest revision to recover from; JavaScript counts exactly up to twice as much.
+    static let resumedRevisionMax: UInt64 = 1 << 52
     /// How far it is followed who created a token with a token.
     static let actorChainMax = 64
 

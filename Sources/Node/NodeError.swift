@@ -62,7 +62,7 @@ extension NodeError {
     /// The replica says that this node is of no more use.
     init(halted reason: HaltReason, node: NodeID) {
         switch reason {
-        case .removed:
+        case .removed, .superseded:
             self.init(.removed, "\(reason)")
         case .olderBuild:
             self.init(.refused, "\(reason)")

@@ -26,38 +26,19 @@ extension Replica {
     }
 
     private mutating func applyCommand(_ payload: [UInt8], at revision: Revision) {
-        guard let command = try? LogCommand.decode(payload, using: self.arena),
-            let request = try? WriteRequest.decode(command.request, using: self.arena),
-            !request.isDryRun, request.format <= self.store.cluster.format
+        guard let write = LoggedWrite(payload, format: self.store.cluster.format, using: self.arena)
         else {
             // Every node reads the same bytes and comes to the same conclusion: nothing changes.
             // What this level does not have the nodes of earlier releases pass over, too.
             self.store.skip(to: revision)
             return
         }
-        let stamp = CommandStamp(
-            revision: revision,
-            time: Timestamp(milliseconds: command.time),
-            actor: command.actor,
-            authority: command.authority,
-            token: command.token.isEmpty ? nil : command.token,
-            reason: request.reason,
-            basedOn: request.basedOn,
-            isProposal: request.isProposal,
-            session: request.session == .zero
-                ? nil
-                : CommandStamp.SessionStamp(
-                    id: request.session,
-                    sequence: request.sequence
-                )
-        )
-        if case .cluster(let command) = request.command,
-            case .raiseFormat(let level, _) = command.kind, level > self.configuration.formatMax
-        {
+        if let level = write.raisedFormat, level > self.configuration.formatMax {
             self.halt(.olderBuild(level))
             return
         }
-        let applied = self.store.apply(request.command, stamp: stamp)
+        let (command, request) = (write.command, write.request)
+        let applied = self.store.apply(request.command, stamp: write.stamp(at: revision))
         if case .cluster = request.command { self.followFormat() }
         if let change = applied.change { self.changes.append(change) }
         if case .recordUsage = request.command {

@@ -52,12 +52,7 @@ extension Replica {
 
     /// Notes who began to lead, if the entry says so.
     mutating func applyNoOp(_ payload: [UInt8], at revision: Revision) {
-        let epoch = payload.reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-        guard payload.count == 8, self.store.cluster.format >= FormatLevel.epochs else {
-            self.store.skip(to: revision)
-            return
-        }
-        guard let applied = self.store.beginEpoch(epoch, at: revision) else { return }
+        guard let applied = self.store.applyNoOp(payload, at: revision) else { return }
         self.unrecorded.append(AppliedRecord(revision: revision, applied: applied))
     }
 }

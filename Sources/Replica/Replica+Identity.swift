@@ -49,6 +49,13 @@ extension Replica {
     /// The same goes for a disk that was replaced by an older copy of itself.
     mutating func admits(_ batch: PeerBatch, from peer: NodeID, now: Tick) -> Bool {
         guard let reason = self.refusalReason(batch, from: peer) else { return true }
+        // Of all other clusters, only a successor calls this node retired.
+        if reason == .otherCluster, let refusal = batch.refusal, refusal.reason == .retired,
+            self.isAddressed(by: refusal)
+        {
+            self.halt(.superseded(saidBy: peer))
+            return false
+        }
         if self.acquaintances.mayRefuse(peer, now: now) {
             self.outboxes.add(
                 PeerRefusal(
@@ -67,9 +74,9 @@ extension Replica {
         _ batch: PeerBatch,
         from peer: NodeID
     ) -> PeerRefusal.Reason? {
-        // Equal terms and indexes say nothing about the entries of two clusters.
-        let own = self.store.cluster.id
-        if own != 0, batch.clusterID != 0, own != batch.clusterID { return .otherCluster }
+        if self.isForeign(batch) {
+            return self.store.cluster.supersedes(batch.clusterID) ? .retired : .otherCluster
+        }
         // A leader that was removed still has to hand over to somebody.
         if self.cluster.isRetired(peer) { return self.raft.leader == peer ? nil : .retired }
         let diskID = batch.diskID
@@ -81,12 +88,22 @@ extension Replica {
         return self.starts.admit(start, of: peer, diskID: diskID) ? nil : .olderCopy
     }
 
+    /// Whether a batch is from another cluster, where equal terms and indexes name other entries.
+    private func isForeign(_ batch: PeerBatch) -> Bool {
+        let own = self.store.cluster.id
+        return own != 0 && batch.clusterID != 0 && own != batch.clusterID
+    }
+
+    /// Whether a refusal is about this process.
+    private func isAddressed(by refusal: PeerRefusal) -> Bool {
+        let own = self.configuration.local
+        return refusal.node == own.id && refusal.diskID == own.diskID
+            && (refusal.incarnation == 0 || refusal.incarnation == self.configuration.incarnation)
+    }
+
     /// A peer does not listen to this node, and says why.
     mutating func takeRefusal(_ refusal: PeerRefusal, from peer: NodeID) {
-        let own = self.configuration.local
-        guard refusal.node == own.id, refusal.diskID == own.diskID,
-            refusal.incarnation == 0 || refusal.incarnation == self.configuration.incarnation
-        else { return }
+        guard self.isAddressed(by: refusal) else { return }
         switch refusal.reason {
         case .retired: self.halt(.removed)
         case .otherDisk: self.halt(.otherDisk(saidBy: peer))

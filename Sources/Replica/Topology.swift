@@ -27,9 +27,11 @@ package struct Topology: Equatable, Sendable {
 }
 
 /// Why a node must stop: it will never be listened to again under its id.
-package enum HaltReason: Hashable, Sendable, CustomStringConvertible {
+package enum HaltReason: Error, Hashable, CustomStringConvertible {
     /// It was removed from the cluster.
     case removed
+    /// The named node belongs to a cluster that replaced this one in a recovery.
+    case superseded(saidBy: NodeID)
     /// The cluster knows the id with another disk, as the named node said.
     case otherDisk(saidBy: NodeID)
     /// The disk is an older copy of itself, as the named node said.
@@ -42,6 +44,10 @@ package enum HaltReason: Hashable, Sendable, CustomStringConvertible {
         case .removed:
             "this node was removed from the cluster, and its id is never used again; to let the "
                 + "machine join, remove the data folder and add it under a new id"
+        case .superseded(let peer):
+            "node \(peer.rawValue) reports that the cluster was recovered without this node; keep "
+                + "the data folder if you need its last writes, and add the machine with an empty "
+                + "folder and a new id"
         case .otherDisk(let peer):
             "node \(peer.rawValue) knows this node's id with another disk: the data folder was "
                 + "lost or replaced, and with it what this node had promised; remove the old id "

@@ -118,6 +118,7 @@ public struct ObjectHistoryRow: Hashable, Sendable {
         case certificate
         /// A problem of a node, such as an expiring certificate.
         case incident
+        case cluster
     }
 
     /// The tenant; empty for the platform's own.

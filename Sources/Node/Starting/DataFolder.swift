@@ -1,3 +1,5 @@
+internal import Ledger
+internal import Raft
 internal import RaftStorage
 
 /// Who may read the files of a data folder: they hold the hashes of tokens and all rules.
@@ -18,5 +20,18 @@ enum DataFolder {
     private static func isOwn(_ name: String) -> Bool {
         name.hasPrefix("ledger.")
             || ["disk", "starts", "disk.draft", "starts.draft"].contains(name)
+    }
+}
+
+extension NodeConfiguration {
+    /// The owner of the log in the data folder.
+    var logIdentity: LogIdentity { LogIdentity(cluster: self.cluster, node: self.node) }
+
+    /// The files of the record store in the data folder.
+    var ledgerFolder: LedgerFolder {
+        LedgerFolder(
+            self.data,
+            identity: LedgerIdentity(cluster: self.cluster, node: self.node.rawValue)
+        )
     }
 }

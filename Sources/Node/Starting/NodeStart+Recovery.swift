@@ -121,10 +121,7 @@ extension NodeStart {
         do throws(StorageError) {
             return try LogStorage.open(
                 directory: "\(folder)/log",
-                identity: LogIdentity(
-                    cluster: self.configuration.cluster,
-                    node: self.configuration.node
-                ),
+                identity: self.configuration.logIdentity,
                 files: files
             )
         } catch {
@@ -153,13 +150,7 @@ extension NodeStart {
         diskID: UInt64,
         startNumber: UInt64
     ) throws -> Recovery {
-        let folder = LedgerFolder(
-            self.configuration.data,
-            identity: LedgerIdentity(
-                cluster: self.configuration.cluster,
-                node: self.configuration.node.rawValue
-            )
-        )
+        let folder = self.configuration.ledgerFolder
         try self.environment.prepare(folder)
         let wasSwapped = try folder.recover(
             markerIndex: Revision(storage.base.index.rawValue),
@@ -185,6 +176,12 @@ extension NodeStart {
                     "snapshot_installed": "\(wasSwapped)",
                 ]
             )
+            if let recovery = store.cluster.recoveries.last, recovery.resumed == store.applied {
+                self.logger.warning(
+                    "starting a recovered cluster: writes after the kept revision are lost",
+                    metadata: ["kept": "\(recovery.kept)", "resumed": "\(recovery.resumed)"]
+                )
+            }
             return Recovery(
                 storage: storage,
                 folder: folder,

@@ -21,6 +21,7 @@ enum AuditWords {
             ("the organization", "la organización")
         ),
         ("incident", ("Incidents", "Incidentes"), ("the incident", "el incidente")),
+        ("cluster", ("Cluster", "Clúster"), ("the cluster by", "el clúster mediante")),
         ("certificate", ("Certificates", "Certificados"), ("the certificate", "el certificado")),
     ]
 

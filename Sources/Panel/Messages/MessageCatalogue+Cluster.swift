@@ -7,6 +7,8 @@ extension MessageCatalogue {
             "{0} cambió en la revisión {3} ({1}, {2}), pero tu cambio se basa en la {4}: revísalo de nuevo",
         "{0:phrase} was changed|, at revision {1}, after revision {2} that this is based on: look at it again":
             "{0} cambió en la revisión {1}, pero tu cambio se basa en la {2}: revísalo de nuevo",
+        "revision {0} was lost in a recovery of the cluster: read the object again":
+            "la revisión {0} se perdió en una recuperación del clúster: vuelve a leer el objeto",
         "there is no revision {0} yet: the last one is {1}":
             "la revisión {0} aún no existe: la última es {1}",
         "this node is cut off from the cluster or behind it; use another node":
