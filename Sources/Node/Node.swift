@@ -164,6 +164,7 @@ struct NodeThreads: Sendable {
     let answers: AnswerThread
     let source: SnapshotSource
     let sink: SnapshotSink
+    let backups: BackupCopier
 
     /// The order matters: nobody may be left who gives work to a thread that has ended.
     func stop() async {
@@ -177,6 +178,7 @@ struct NodeThreads: Sendable {
         await self.answers.stop()
         await self.sink.stop()
         await self.log.stop()
+        await self.backups.stop()
         // Gives work to the record store's thread.
         await self.source.stop()
         await self.ledger.stop()

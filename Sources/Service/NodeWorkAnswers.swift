@@ -13,6 +13,18 @@ extension InjectRequest: ServedRequest {
     }
 }
 
+extension StartBackupRequest: ServedRequest {
+    package func answer(
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<StartBackupResponse> { .node(.startBackup) }
+}
+
+extension ReadBackupRequest: ServedRequest {
+    package func answer(
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<ReadBackupResponse> { .node(.readBackup(self)) }
+}
+
 extension UsageReport: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<UsageReceipt> {
         .node(.count(self))

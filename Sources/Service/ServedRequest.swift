@@ -40,6 +40,10 @@ package enum NodeWork: Sendable {
     case administer(ClusterAction)
     /// Suffer a fault.
     case inject(InjectRequest)
+    /// Start a copy of the record store.
+    case startBackup
+    /// Read a part of such a copy.
+    case readBackup(ReadBackupRequest)
     /// Count what an SDK reports.
     case count(UsageReport)
     /// Store a one-time link to the panel for the caller.

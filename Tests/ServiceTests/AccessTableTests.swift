@@ -261,6 +261,8 @@ struct AccessTableTests {
         case .status: StatusRequest().encode()
         case .topology: TopologyRequest().encode()
         case .administer: AdministerRequest(command: .transfer(to: nil)).encode()
+        case .startBackup: StartBackupRequest().encode()
+        case .readBackup: ReadBackupRequest(id: 1, offset: 0).encode()
         case .stateHash: StateHashRequest.hold.encode()
         case .revocations: RevocationsRequest().encode()
         case .inject: InjectRequest(fault: .none).encode()

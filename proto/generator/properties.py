@@ -158,6 +158,8 @@ class Contract:
             type, empty = "String", '""'
             kind = TEXTS[item.options.get("text", 0)]
             read = f'try {read}.{kind}("{said}")'
+        elif item.kind == Kind.TYPE_BYTES:
+            type, empty, read = "[UInt8]", "[]", f"{read}.array()"
         elif item.kind == Kind.TYPE_DOUBLE:
             type, read = "Double", f'try finite({read}, "{said}")'
         else:
@@ -177,7 +179,7 @@ class Contract:
             value += " ?? 0"
             read = f"raw.{item.name} == 0 ? nil : {read}"
             type, empty = type + "?", "nil"
-        if item.kind == Kind.TYPE_STRING:
+        if item.kind in (Kind.TYPE_STRING, Kind.TYPE_BYTES):
             value = f"arena.bytes({value})"
         default = empty if absent != REQUIRED else None
         return Property(name, type, default, item.doc, [f"message.{item.name} = {value}"], read)

@@ -254,6 +254,27 @@ extension OverviewResponse: JSONAnswer {
     }
 }
 
+extension StartBackupResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("id", self.id)
+        json.member("cluster", self.cluster)
+        json.member("version", self.version)
+        json.member("started_at", self.startedAt)
+        json.endObject()
+    }
+}
+
+extension ReadBackupResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        if self.size != 0 { json.member("size", self.size) }
+        if self.revision != .zero { json.member("revision", self.revision.rawValue) }
+        if self.checksum != 0 { json.member("checksum", self.checksum) }
+        json.endObject()
+    }
+}
+
 extension NotificationsResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

@@ -158,6 +158,17 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``OverviewRequest`` → ``OverviewResponse``.
     case overview = "bandera.v1.Usage/Overview"
+    /// Starts a copy of the record store that contains every write acknowledged before this
+    /// call.
+    ///
+    /// ``StartBackupRequest`` → ``StartBackupResponse``.
+    case startBackup = "bandera.v1.Backups/Start"
+    /// Reads a part of a copy from the node that made it.
+    ///
+    /// Other nodes answer UNAVAILABLE.
+    ///
+    /// ``ReadBackupRequest`` → ``ReadBackupResponse``.
+    case readBackup = "bandera.v1.Backups/Read"
     /// The notification channels, the open incidents and the delivery log.
     ///
     /// ``NotificationsRequest`` → ``NotificationsResponse``.
@@ -204,6 +215,8 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .queryUsage: UsageQuery.self
         case .metrics: MetricsRequest.self
         case .overview: OverviewRequest.self
+        case .startBackup: StartBackupRequest.self
+        case .readBackup: ReadBackupRequest.self
         case .notifications: NotificationsRequest.self
         case .testNotification: TestNotificationRequest.self
         }
@@ -254,6 +267,8 @@ package enum MethodCall: Hashable, Sendable {
     case queryUsage(UsageQuery)
     case metrics(MetricsRequest)
     case overview(OverviewRequest)
+    case startBackup(StartBackupRequest)
+    case readBackup(ReadBackupRequest)
     case notifications(NotificationsRequest)
     case testNotification(TestNotificationRequest)
 
@@ -294,6 +309,8 @@ package enum MethodCall: Hashable, Sendable {
         case .queryUsage: self = .queryUsage(try UsageQuery.decode(body))
         case .metrics: self = .metrics(try MetricsRequest.decode(body))
         case .overview: self = .overview(try OverviewRequest.decode(body))
+        case .startBackup: self = .startBackup(try StartBackupRequest.decode(body))
+        case .readBackup: self = .readBackup(try ReadBackupRequest.decode(body))
         case .notifications: self = .notifications(try NotificationsRequest.decode(body))
         case .testNotification: self = .testNotification(try TestNotificationRequest.decode(body))
         }
@@ -336,6 +353,8 @@ package enum MethodCall: Hashable, Sendable {
         case .queryUsage(let request): request
         case .metrics(let request): request
         case .overview(let request): request
+        case .startBackup(let request): request
+        case .readBackup(let request): request
         case .notifications(let request): request
         case .testNotification(let request): request
         }
@@ -378,6 +397,8 @@ package enum MethodCall: Hashable, Sendable {
         case .queryUsage(let request): request.question(own: own)
         case .metrics(let request): request.question(own: own)
         case .overview(let request): request.question(own: own)
+        case .startBackup(let request): request.question(own: own)
+        case .readBackup(let request): request.question(own: own)
         case .notifications(let request): request.question(own: own)
         case .testNotification(let request): request.question(own: own)
         }
@@ -943,6 +964,28 @@ extension OverviewRequest: MethodRequest {
 }
 
 extension OverviewRequest: JSONRequest {}
+
+extension StartBackupRequest: MethodRequest {
+    package typealias Answer = StartBackupResponse
+    package static let method = ClientMethod.startBackup
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension StartBackupRequest: JSONRequest {}
+
+extension ReadBackupRequest: MethodRequest {
+    package typealias Answer = ReadBackupResponse
+    package static let method = ClientMethod.readBackup
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension ReadBackupRequest: JSONRequest {}
 
 extension NotificationsRequest: MethodRequest {
     package typealias Answer = NotificationsResponse

@@ -4,6 +4,7 @@
 
 #include <stdint.h>
 #include "bandera/client/v1/client.pb-c.h"
+#include "bandera/client/v1/copies.pb-c.h"
 #include "bandera/client/v1/notifications.pb-c.h"
 #include "bandera/flags/v1/deliveries.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"

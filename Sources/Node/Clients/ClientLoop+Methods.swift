@@ -158,6 +158,8 @@ extension ClientLoop {
         case .wait(let request, let milliseconds):
             try self.wait(for: request, milliseconds: milliseconds, call)
         case .inject(let request): try self.inject(request, for: call, caller)
+        case .startBackup: try self.startBackup(for: call, caller)
+        case .readBackup(let request): self.readBackup(request, for: call)
         case .holdRecords: try self.holdRecords(call)
         case .digestRecords(let revision): self.digestRecords(call, at: revision)
         }

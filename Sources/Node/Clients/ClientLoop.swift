@@ -28,6 +28,7 @@ final class ClientLoop: TransportService {
         let certificates: NodeCertificates
         let ledger: LedgerThread
         let answers: AnswerThread
+        let downloads: BackupDownloads
         let usage: UsageCounter
         let watches: WatchCounts
         let metrics: NodeMetrics
@@ -160,6 +161,7 @@ final class ClientLoop: TransportService {
             self.repeats(every: NodeLimits.certificateInterval) {
                 $0.surroundings.certificates.lookSoon()
             }
+            self.repeats(every: BackupDownloads.sweepInterval) { $0.surroundings.downloads.sweep() }
         }
         return port
     }

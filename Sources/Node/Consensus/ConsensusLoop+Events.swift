@@ -154,7 +154,13 @@ extension ConsensusLoop {
     private func swapIn(_ snapshot: SnapshotPosition) {
         guard let surroundings = self.surroundings else { return }
         let ledger = surroundings.ledger
-        surroundings.source.quiesce { ledger.submit(.install(snapshot)) }
+        let source = surroundings.source
+        surroundings.backups.suspend { resume in
+            source.quiesce {
+                ledger.submit(.install(snapshot))
+                resume()
+            }
+        }
     }
 
     private func administer(_ call: CallID, _ action: ClusterAction, now: Tick) {

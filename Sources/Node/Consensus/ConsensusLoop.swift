@@ -28,6 +28,7 @@ final class ConsensusLoop {
         let source: SnapshotSource
         /// Receives a copy from another.
         let sink: SnapshotSink
+        let backups: BackupCopier
         let clients: [ClientPort]
         let metrics: NodeMetrics
         /// Those that the cluster revoked are refused on all connections.

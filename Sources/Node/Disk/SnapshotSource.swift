@@ -1,5 +1,4 @@
 internal import Flags
-internal import Glibc
 internal import Ledger
 internal import Logging
 internal import RaftStorage
@@ -123,13 +122,9 @@ private final class SnapshotCopier: @unchecked Sendable {
         self.release()
         self.number += 1
         let path = self.folder.outgoingPath(self.number)
-        var copied: UInt64 = 0
         do {
-            let copy = try self.ledger().copy(to: path) { progress in
-                guard !self.isCancelled.isSet else { return false }
-                if !progress.mustHurry { self.rest(after: progress.copiedBytes - copied) }
-                copied = progress.copiedBytes
-                return true
+            let copy = try self.ledger().copy(to: path, bytesPerSecond: self.bytesPerSecond) {
+                !self.isCancelled.isSet
             }
             self.file = try self.files.open(path)
             return SnapshotCopy(
@@ -144,18 +139,6 @@ private final class SnapshotCopier: @unchecked Sendable {
             )
             return nil
         }
-    }
-
-    /// Keeps the copy to its rate, so that the log's syncs find a disk that is not busy.
-    private func rest(after bytes: UInt64) {
-        let nanoseconds = bytes.multipliedFullWidth(by: 1_000_000_000)
-        guard nanoseconds.high < self.bytesPerSecond else { return }
-        let wait = self.bytesPerSecond.dividingFullWidth(nanoseconds).quotient
-        var pause = timespec(
-            tv_sec: Int(wait / 1_000_000_000),
-            tv_nsec: Int(wait % 1_000_000_000)
-        )
-        unsafe nanosleep(&pause, nil)
     }
 
     private func read(_ read: SnapshotRead) -> [UInt8]? {

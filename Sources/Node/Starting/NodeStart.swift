@@ -127,7 +127,8 @@ struct NodeStart {
             ledger: ledger,
             answers: AnswerThread(),
             source: source,
-            sink: sink
+            sink: sink,
+            backups: BackupCopier(self.configuration, folder: recovery.folder, ledger: ledger)
         )
         do {
             return try await self.serve(
@@ -173,6 +174,7 @@ struct NodeStart {
                     ledger: threads.ledger,
                     source: threads.source,
                     sink: threads.sink,
+                    backups: threads.backups,
                     clients: clients.map { $0.port },
                     metrics: self.metrics,
                     certificates: certificates,
@@ -221,6 +223,7 @@ struct NodeStart {
             certificates: certificates,
             ledger: threads.ledger,
             answers: threads.answers,
+            downloads: BackupDownloads(copier: threads.backups),
             usage: UsageCounter(
                 node: self.configuration.node.rawValue,
                 region: self.configuration.local.region,

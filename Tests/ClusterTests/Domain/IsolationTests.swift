@@ -70,7 +70,7 @@ extension ClusterTests {
                     #expect(words.count == 1, "\(role) \(first) tells what is there: \(words)")
                 }
             }
-            for method in [ClientMethod.administer, .stateHash] {
+            for method in [ClientMethod.administer, .stateHash, .startBackup, .readBackup] {
                 _ = try await Self.refusal("\(role) \(method)") {
                     try await EveryMethod.call(method, of: Tenants.own, "", by: caller)
                 }

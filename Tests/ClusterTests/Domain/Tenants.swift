@@ -113,6 +113,8 @@ enum EveryMethod {
         case .status: _ = try await client.status()
         case .topology: _ = try await client.topology()
         case .administer: _ = try await client.administer(.transfer(to: nil))
+        case .startBackup: _ = try await client.call(StartBackupRequest())
+        case .readBackup: _ = try await client.call(ReadBackupRequest(id: 1, offset: 0))
         case .stateHash: _ = try await client.stateHash(StateHashRequest.hold)
         case .revocations: _ = try await client.call(RevocationsRequest())
         case .inject: _ = try await client.call(InjectRequest(fault: .none))
@@ -150,6 +152,7 @@ enum EveryMethod {
     static let ofNobody: Set<ClientMethod> = [
         .notifications, .testNotification,
         .whoAmI, .topology, .status, .administer, .stateHash, .revocations, .inject, .signInLink,
+        .startBackup, .readBackup,
     ]
 }
 
