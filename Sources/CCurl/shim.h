@@ -14,6 +14,20 @@ static inline CURLcode ccurl_set_number(CURL *handle, CURLoption option, long nu
     return curl_easy_setopt(handle, option, number);
 }
 
+static inline CURLcode ccurl_set_pointer(CURL *handle, CURLoption option, void *pointer) {
+    return curl_easy_setopt(handle, option, pointer);
+}
+
+static inline CURLcode ccurl_require_tls(CURL *handle) {
+    return curl_easy_setopt(handle, CURLOPT_USE_SSL, (long)CURLUSESSL_ALL);
+}
+
+static inline curl_off_t ccurl_uploaded(CURL *handle) {
+    curl_off_t bytes = 0;
+    curl_easy_getinfo(handle, CURLINFO_SIZE_UPLOAD_T, &bytes);
+    return bytes;
+}
+
 static inline CURLcode ccurl_perform(CURL *handle, curl_write_callback write, void *context) {
     curl_easy_setopt(handle, CURLOPT_WRITEFUNCTION, write);
     curl_easy_setopt(handle, CURLOPT_WRITEDATA, context);

@@ -74,7 +74,7 @@ package final class IdentityProvider: Sendable {
         case let secret?: fields += [("client_id", id), ("client_secret", secret)]
         case nil: fields.append(("client_id", id))
         }
-        request.form = Self.form(fields)
+        request.body = Self.form(fields)
         return request
     }
 

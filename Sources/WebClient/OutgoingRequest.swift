@@ -1,8 +1,12 @@
-/// A GET request, or a POST request with a form.
+/// A GET or POST request.
 package struct OutgoingRequest: Sendable {
     package let url: RemoteURL
-    /// URL-encoded; `nil` for GET.
-    package var form: String?
+    /// A URL-encoded form, unless a header names another type; `nil` for GET.
+    package var body: String?
+    /// They must not contain line breaks.
+    package var headers: [(name: String, value: String)] = []
+    /// Otherwise the body of the response is discarded, and can have any length.
+    package var needsResponseBody = true
     /// For HTTP Basic authentication.
     package var credentials: (user: String, password: String)?
 
@@ -18,8 +22,13 @@ package struct IncomingResponse: Sendable {
 /// Why a request got no response.
 package struct WebClientError: Error {
     package let message: String
+    /// Whether a mail server has read the message and rejected it permanently.
+    package let isContentRejected: Bool
 
-    init(_ message: String) { self.message = message }
+    init(_ message: String, isContentRejected: Bool = false) {
+        self.message = message
+        self.isContentRejected = isContentRejected
+    }
 }
 
 /// A URL that may receive secrets: HTTPS, or plain HTTP to this machine.
@@ -33,7 +42,9 @@ package struct RemoteURL: Hashable, Sendable {
     package let isOrigin: Bool
 
     /// `nil` for any other URL, and for one with a user, a fragment, a blank or a non-ASCII character.
-    package init?(_ text: String) {
+    ///
+    /// With `allowsPlaintext`, plain HTTP may go to any machine.
+    package init?(_ text: String, allowsPlaintext: Bool = false) {
         self.text = text
         self.isPlain = text.hasPrefix("http://")
         guard self.isPlain || text.hasPrefix("https://"), text.utf8.count <= Self.bytesMax,
@@ -45,7 +56,9 @@ package struct RemoteURL: Hashable, Sendable {
         let isLoopback = ["127.0.0.1", "localhost", "[::1]"].contains {
             authority == $0 || authority.hasPrefix($0 + ":")
         }
-        guard !authority.isEmpty, !authority.contains("@"), isLoopback || !self.isPlain else {
+        guard !authority.isEmpty, !authority.contains("@"),
+            isLoopback || allowsPlaintext || !self.isPlain
+        else {
             return nil
         }
     }

@@ -1,55 +1,57 @@
 internal import CCurl
+internal import Glibc
 
-/// One blocking request with libcurl.
-enum Transfer {
-    private static let isInitialized = ccurl_initialize() == CURLE_OK
-
-    static func perform(
-        _ request: OutgoingRequest,
-        authorityPath: String?
-    ) -> Result<IncomingResponse, WebClientError> {
-        guard self.isInitialized, let handle = curl_easy_init() else {
-            return .failure(WebClientError("libcurl could not start"))
-        }
-        defer { curl_easy_cleanup(handle) }
-        let texts: [(CURLoption, String?)] = [
-            (CURLOPT_URL, request.url.text),
-            (CURLOPT_USERAGENT, "bandera"),
-            (CURLOPT_CAINFO, authorityPath),
-            (CURLOPT_COPYPOSTFIELDS, request.form),
-            (CURLOPT_USERNAME, request.credentials?.user),
-            (CURLOPT_PASSWORD, request.credentials?.password),
-            // Plain text must not leave the machine.
-            (CURLOPT_NOPROXY, request.url.isPlain ? "*" : nil),
-        ]
-        var codes = texts.compactMap { option, text in
-            text.map { ccurl_set_text(handle, option, $0) }
-        }
-        codes.append(ccurl_set_number(handle, CURLOPT_NOSIGNAL, 1))
-        codes.append(ccurl_set_number(handle, CURLOPT_TIMEOUT_MS, WebClient.timeoutMilliseconds))
+/// Blocking transfers with libcurl.
+extension WebClient {
+    func transfer(_ request: OutgoingRequest) throws(WebClientError) -> IncomingResponse {
+        let url = request.url
+        let handle = try CurlHandle(
+            url: url.text,
+            isPlain: url.isPlain,
+            authorityPath: self.authorityPath
+        )
+        try handle.set(CURLOPT_TIMEOUT_MS, number: self.timeoutMilliseconds)
+        try handle.set(credentials: request.credentials)
+        try handle.set(CURLOPT_COPYPOSTFIELDS, text: request.body)
+        try handle.set(CURLOPT_HTTPHEADER, lines: request.headers.map { "\($0.name): \($0.value)" })
         var body: [UInt8] = []
-        let code = codes.first { $0 != CURLE_OK } ?? self.receive(handle, into: &body)
-        switch code {
-        case CURLE_OK: return .success(IncomingResponse(status: ccurl_status(handle), body: body))
-        case CURLE_WRITE_ERROR:
-            return .failure(
-                WebClientError("the response exceeds \(WebClient.responseBytesMax) bytes")
-            )
-        default: return .failure(WebClientError(String(cString: curl_easy_strerror(code))))
+        let code = request.needsResponseBody ? handle.perform(into: &body) : handle.perform()
+        guard code != CURLE_WRITE_ERROR else {
+            throw WebClientError("the response exceeds \(Self.responseBytesMax) bytes")
         }
+        try CurlHandle.check(code)
+        return IncomingResponse(status: handle.status, body: body)
     }
 
-    private static func receive(
-        _ handle: UnsafeMutableRawPointer,
-        into body: inout [UInt8]
-    ) -> CURLcode {
-        let append: curl_write_callback = { bytes, _, count, context in
-            guard let body = context?.assumingMemoryBound(to: [UInt8].self),
-                body.pointee.count + count <= WebClient.responseBytesMax
-            else { return 0 }
-            body.pointee.append(contentsOf: UnsafeRawBufferPointer(start: bytes, count: count))
-            return count
+    func transfer(_ mail: OutgoingMail) throws(WebClientError) {
+        let server = mail.server
+        let handle = try CurlHandle(
+            url: server.url,
+            isPlain: server.isPlain,
+            authorityPath: self.authorityPath
+        )
+        try handle.set(CURLOPT_TIMEOUT_MS, number: self.timeoutMilliseconds)
+        try handle.set(credentials: mail.credentials)
+        if !server.isPlain { try CurlHandle.check(ccurl_require_tls(handle.raw)) }
+        try handle.set(CURLOPT_MAIL_FROM, text: "<\(mail.sender.text)>")
+        try handle.set(CURLOPT_MAIL_RCPT, lines: mail.recipients.map { "<\($0.text)>" })
+        try handle.set(CURLOPT_UPLOAD, number: 1)
+        var bytes = Array(mail.text.utf8)
+        let code = bytes.withUnsafeMutableBytes { bytes in
+            guard let file = fmemopen(bytes.baseAddress, bytes.count, "r") else {
+                return CURLE_OUT_OF_MEMORY
+            }
+            defer { fclose(file) }
+            let code = ccurl_set_pointer(handle.raw, CURLOPT_READDATA, file)
+            return code == CURLE_OK ? handle.perform() : code
         }
-        return withUnsafeMutablePointer(to: &body) { ccurl_perform(handle, append, $0) }
+        if code != CURLE_OK, handle.status >= 400 {
+            // libcurl has this code for a negative reply to the end of the message.
+            let isRejected =
+                code == CURLE_WEIRD_SERVER_REPLY && handle.status >= 500
+                && ccurl_uploaded(handle.raw) > 0
+            throw WebClientError("SMTP \(handle.status)", isContentRejected: isRejected)
+        }
+        try CurlHandle.check(code)
     }
 }

@@ -1,34 +1,49 @@
 internal import Glibc
 internal import Synchronization
 
-/// Sends HTTPS requests through the system's libcurl, so that the process keeps one TLS library.
+/// Sends HTTPS requests and e-mail with the system's libcurl, so that the process keeps one TLS library.
 ///
 /// Each request blocks a thread of its own, never an event loop. Use one client for each remote
 /// service: a slow service then uses up only its own limit.
 package final class WebClient: Sendable {
     /// Requests of one client that run at the same time.
     static let requestsMax = 16
-    /// For a whole request, with the name lookup and the connection.
-    static let timeoutMilliseconds = 4_000
     static let responseBytesMax = 256 * 1_024
 
-    private let authorityPath: String?
+    let authorityPath: String?
+    /// For a whole request, with the name lookup and the connection.
+    let timeoutMilliseconds: Int
     private let running = Atomic(0)
 
-    /// - Parameter authorityPath: a PEM file of certificate authorities; `nil` uses the system's.
-    package init(authorityPath: String? = nil) { self.authorityPath = authorityPath }
+    /// `authorityPath` is a PEM file of certificate authorities; `nil` uses the system's.
+    package init(authorityPath: String? = nil, timeoutMilliseconds: Int = 4_000) {
+        self.authorityPath = authorityPath
+        self.timeoutMilliseconds = timeoutMilliseconds
+    }
 
     /// Sends a request, and does not follow redirects.
     package func send(_ request: OutgoingRequest) async throws(WebClientError) -> IncomingResponse {
+        try await self.onThread { () throws(WebClientError) in try self.transfer(request) }
+    }
+
+    /// Sends an e-mail; fails unless the server accepts it for all recipients.
+    package func send(_ mail: OutgoingMail) async throws(WebClientError) {
+        try await self.onThread { () throws(WebClientError) in try self.transfer(mail) }
+    }
+
+    /// Runs a blocking transfer on a new thread.
+    func onThread<Answer: Sendable>(
+        _ transfer: @escaping @Sendable () throws(WebClientError) -> Answer
+    ) async throws(WebClientError) -> Answer {
         let count = self.running.add(1, ordering: .relaxed).newValue
         defer { self.running.subtract(1, ordering: .relaxed) }
         guard count <= Self.requestsMax else {
             throw WebClientError("\(Self.requestsMax) requests are already waiting")
         }
-        let result: Result<IncomingResponse, WebClientError> = await withCheckedContinuation {
+        let result: Result<Answer, WebClientError> = await withCheckedContinuation {
             done in
             let job = Job {
-                done.resume(returning: Transfer.perform(request, authorityPath: self.authorityPath))
+                done.resume(returning: Result(catching: transfer))
             }
             if !job.start() {
                 done.resume(returning: .failure(WebClientError("no thread is left")))

@@ -1,3 +1,4 @@
+internal import BanderaTLS
 internal import NIOCore
 
 /// A proxy that opens a tunnel to where it is asked to (RFC 9110, section 9.3.6).
@@ -18,23 +19,10 @@ package struct ProxyTunnel: Hashable, Sendable {
         let target = host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
         var request = "CONNECT \(target) HTTP/1.1\r\nHost: \(target)\r\n"
         if !self.credentials.isEmpty {
-            request += "Proxy-Authorization: Basic \(Self.base64(Array(self.credentials.utf8)))\r\n"
+            request +=
+                "Proxy-Authorization: Basic \(Base64.encode(Array(self.credentials.utf8)))\r\n"
         }
         return request + "\r\n"
-    }
-
-    /// RFC 4648, section 4.
-    private static func base64(_ bytes: [UInt8]) -> String {
-        let digits = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")
-        var text = ""
-        for start in stride(from: 0, to: bytes.count, by: 3) {
-            let group = bytes[start..<min(start + 3, bytes.count)]
-            let bits = group.reduce(0) { $0 << 8 | Int($1) } << (8 * (3 - group.count))
-            for place in 0..<4 {
-                text.append(place > group.count ? "=" : digits[bits >> (18 - 6 * place) & 63])
-            }
-        }
-        return text
     }
 }
 

@@ -1,0 +1,77 @@
+internal import CCurl
+
+/// A libcurl handle for one transfer, with the options that all transfers share.
+final class CurlHandle {
+    private static let isInitialized = ccurl_initialize() == CURLE_OK
+
+    let raw: UnsafeMutableRawPointer
+    private var lists: [UnsafeMutablePointer<curl_slist>?] = []
+
+    init(url: String, isPlain: Bool, authorityPath: String?) throws(WebClientError) {
+        guard Self.isInitialized, let raw = curl_easy_init() else {
+            throw WebClientError("libcurl could not start")
+        }
+        self.raw = raw
+        try self.set(CURLOPT_URL, text: url)
+        try self.set(CURLOPT_USERAGENT, text: "bandera")
+        try self.set(CURLOPT_CAINFO, text: authorityPath)
+        // Plain text must not reach a proxy.
+        try self.set(CURLOPT_NOPROXY, text: isPlain ? "*" : nil)
+        try self.set(CURLOPT_NOSIGNAL, number: 1)
+    }
+
+    deinit {
+        curl_easy_cleanup(self.raw)
+        for list in self.lists { curl_slist_free_all(list) }
+    }
+
+    /// The last HTTP status or SMTP reply code.
+    var status: Int { ccurl_status(self.raw) }
+
+    /// Keeps the default if `text` is `nil`.
+    func set(_ option: CURLoption, text: String?) throws(WebClientError) {
+        if let text { try Self.check(ccurl_set_text(self.raw, option, text)) }
+    }
+
+    func set(_ option: CURLoption, number: Int) throws(WebClientError) {
+        try Self.check(ccurl_set_number(self.raw, option, number))
+    }
+
+    func set(_ option: CURLoption, lines: [String]) throws(WebClientError) {
+        var list: UnsafeMutablePointer<curl_slist>?
+        defer { self.lists.append(list) }
+        for line in lines {
+            guard let longer = curl_slist_append(list, line) else {
+                throw WebClientError("out of memory")
+            }
+            list = longer
+        }
+        try Self.check(ccurl_set_pointer(self.raw, option, list))
+    }
+
+    func set(credentials: (user: String, password: String)?) throws(WebClientError) {
+        try self.set(CURLOPT_USERNAME, text: credentials?.user)
+        try self.set(CURLOPT_PASSWORD, text: credentials?.password)
+    }
+
+    /// Runs the transfer and discards the body of the response.
+    func perform() -> CURLcode { ccurl_perform(self.raw, { _, _, count, _ in count }, nil) }
+
+    /// Runs the transfer; fails with `CURLE_WRITE_ERROR` if the body is too long.
+    func perform(into body: inout [UInt8]) -> CURLcode {
+        let append: curl_write_callback = { bytes, _, count, context in
+            guard let body = context?.assumingMemoryBound(to: [UInt8].self),
+                body.pointee.count + count <= WebClient.responseBytesMax
+            else { return 0 }
+            body.pointee.append(contentsOf: UnsafeRawBufferPointer(start: bytes, count: count))
+            return count
+        }
+        return withUnsafeMutablePointer(to: &body) { ccurl_perform(self.raw, append, $0) }
+    }
+
+    /// The error has libcurl's constant text, which contains no address and no secret.
+    static func check(_ code: CURLcode) throws(WebClientError) {
+        guard code != CURLE_OK else { return }
+        throw WebClientError(String(cString: curl_easy_strerror(code)))
+    }
+}
