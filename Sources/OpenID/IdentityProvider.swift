@@ -99,7 +99,7 @@ package final class IdentityProvider: Sendable {
         _ name: String,
         in discovery: ProviderDocument
     ) throws(OpenIDError) -> RemoteURL {
-        guard let url = discovery.text(name).flatMap(RemoteURL.init),
+        guard let url = discovery.text(name).flatMap({ RemoteURL($0) }),
             !url.isPlain || self.settings.issuer.isPlain
         else { throw OpenIDError("the provider's \(name) is not an HTTPS URL") }
         return url
