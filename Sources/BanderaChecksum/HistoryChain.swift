@@ -6,7 +6,7 @@
 package struct HistoryChain: Hashable, Sendable {
     /// The hash of the last row; `zero` before the first.
     package private(set) var head = SHA256.Digest.zero
-    /// How many rows have been checked.
+    /// The length of the chain: checked and pruned rows.
     package private(set) var rows: UInt64 = 0
     /// The id of the first row that does not fit; `nil` while all do.
     package private(set) var firstBad: UInt64?
@@ -14,10 +14,22 @@ package struct HistoryChain: Hashable, Sendable {
     package private(set) var isGap = false
     /// How many of the rows had a name taken out: their own hashes are believed.
     package private(set) var erased: UInt64 = 0
+    /// How many rows before the first checked one were pruned.
+    package private(set) var pruned: UInt64 = 0
     private var last: UInt64 = 0
 
     /// Begins before an organization's first row.
     package init() {}
+
+    /// Begins after the row with the hash `head`.
+    package init(after head: SHA256.Digest) { self.head = head }
+
+    /// Counts the pruned rows before the first checked one.
+    package mutating func notePruned(_ count: UInt64) {
+        self.rows -= self.pruned
+        self.pruned = min(count, UInt64(Int64.max))
+        self.rows += self.pruned
+    }
 
     /// Checks the next row, whose fields give `hash` after `previous`, against what it says.
     ///

@@ -124,6 +124,8 @@ package enum Effect: Hashable, Sendable {
     case organizationRemoved(String)
     /// A name is taken out of the history before a revision.
     case personErased(ErasedPerson, at: Revision)
+    /// The record store deletes old rows.
+    case pruning(Pruning)
     /// A flag without the name of somebody who was erased; it is otherwise as it was.
     case flagErased(EnvironmentID, Flag)
     /// The same of a segment.

@@ -104,6 +104,11 @@ extension Command {
         case .openSession, .putOrganization, .emergencyRollback, .recordSchedule, .advanceRelease,
             .recordUsage:
             false
+        case .tenancy(let command):
+            switch command.kind {
+            case .pruneHistory, .pruneUsage: false
+            default: true
+            }
         default:
             true
         }

@@ -14,6 +14,10 @@ extension FlagStore {
         case .removeEnvironment(let id): try self.removeEnvironment(id, stamp)
         case .removeOrganization(let id): try self.removeOrganization(id, stamp)
         case .erasePerson(let organization, let name): try self.erase(name, of: organization, stamp)
+        case .pruneHistory(let organization, let revision):
+            try self.prune(.history(through: revision), of: organization, stamp)
+        case .pruneUsage(let organization, let time, let sha256):
+            try self.prune(.usage(before: time, sha256: sha256), of: organization, stamp)
         case .decideProposal(let environment, let id, let isApproved):
             try self.decide(id, in: environment, isApproved: isApproved, stamp)
         case .putCodeScan(let scan): try self.put(scan, stamp)

@@ -31,6 +31,13 @@ extension Database {
             try update.execute(arguments: StatementArguments(texts) + [id])
             try mark.execute(arguments: [id, person.organization])
         }
+        try self.execute(
+            sql: "UPDATE pruned_flags SET actor = ? WHERE organization = ? AND actor = ?",
+            arguments: [
+                person.erased(from: person.actor) ?? person.actor, person.organization,
+                person.actor,
+            ]
+        )
     }
 
     /// Counts the calls of a person as those of the alias.

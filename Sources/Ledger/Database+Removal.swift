@@ -9,7 +9,7 @@ extension Database {
     ]
     private static let inOrganizations = [
         "environments", "plans", "companies", "members", "tokens", "write_windows",
-        "release_history", "history_heads", "erased_rows",
+        "release_history", "history_heads", "erased_rows", "history_cuts", "pruned_flags",
     ]
 
     /// Removes an environment with everything in it, but for its history.

@@ -70,7 +70,7 @@ extension Database {
             """
     }()
 
-    private static let usageKey =
+    static let usageKey =
         "resolution, start_ms, organization, environment, dimension, flag, variation, value"
 
     private static let usageRemoval = """

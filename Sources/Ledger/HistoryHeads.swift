@@ -92,10 +92,12 @@ extension HistoryHeads {
                     """,
                 arguments: [try row.text("organization")]
             )
+            let cut = try HistoryCut(of: try row.text("organization"), database)
+            let kept = head.rows &- (cut?.head.rows ?? 0)
             guard let last, head.lastID == UInt64(bitPattern: try last.integer("id")),
-                head.hex == (try last.text("hash")), head.rows == (try last.integer("rows"))
+                head.hex == (try last.text("hash")), kept == (try last.integer("rows"))
             else { return "the last row of an organization's history does not match history_heads" }
-            rows = rows &+ head.rows
+            rows = rows &+ kept
         }
         let all = try Row.fetchOne(
             database,
@@ -112,7 +114,7 @@ extension HistoryHeads {
 }
 
 extension HistoryHeads.Head {
-    /// Reads a row of `history_heads`.
+    /// Reads a row of `history_heads` or `history_cuts`.
     init(_ row: Row) throws {
         let hex = try row.text("hash")
         guard let hash = SHA256.Digest(hex: hex) else {

@@ -19,7 +19,7 @@ package struct Activations: Sendable {
     package let liveCount: Int
     /// Newest first.
     package var events: [Event] = []
-    /// Whether the limit of rows was reached, so that the oldest events are missing.
+    /// Whether the oldest events are missing, because of the limit of rows or of pruning.
     package var isCut = false
 }
 
@@ -49,7 +49,11 @@ extension Ledger {
             var found = Activations(liveCount: store.view(of: environment)?.servingCount ?? 0)
             var states: [FlagKey: Switches] = [:]
             for _ in 0..<rowsMax {
-                guard let row = try rows.next() else { return found }
+                guard let row = try rows.next() else {
+                    let cut = try HistoryCut(of: environment.organization, database)
+                    found.isCut = cut.map { $0.time >= since } ?? false
+                    return found
+                }
                 let time = try row.timestamp("time_ms")
                 guard time >= since else { return found }
                 guard try row.integer("wanted") == 1 else { continue }

@@ -57,6 +57,8 @@ package struct AuditPage: Hashable, Sendable {
     package let rows: [ChainedRow]
     /// Whether there are more after the last row.
     package let hasMore: Bool
+    /// The rows up to this revision were pruned.
+    package let prunedThrough: Revision
 }
 
 extension Ledger {
@@ -64,13 +66,17 @@ extension Ledger {
     /// about `auditBytesMax` at once.
     ///
     /// Rows of one thing are found among all of its organization: those of a flag in a second when
-    /// there are a million. May be called from any thread.
+    /// there are a million. Throws `pruned` if rows after a given one were pruned. May be called from
+    /// any thread.
     package func audit(_ selection: AuditSelection) throws(LedgerError) -> AuditPage {
         let most = self.limits.historyRowsMax
         let count = selection.limit > 0 ? min(selection.limit, most) : most
         let bytesMax = self.limits.auditBytesMax
         return try self.read { database in
             let revision = try Self.applied(database)
+            let cut = try HistoryCut(of: selection.organization, database)
+            if let cut, selection.after > 0, selection.after < cut.head.lastID { throw cut.refusal }
+            let pruned = cut?.revision ?? .zero
             var page: [ChainedRow] = []
             var bytes = 0
             let (sql, arguments) = selection.query
@@ -83,17 +89,23 @@ extension Ledger {
                     || RecordedActor(try row.text("actor")).matches(selection.actor)
                 guard isWanted else { continue }
                 guard page.count < count, bytes < bytesMax else {
-                    return AuditPage(revision: revision, rows: page, hasMore: true)
+                    return AuditPage(
+                        revision: revision,
+                        rows: page,
+                        hasMore: true,
+                        prunedThrough: pruned
+                    )
                 }
                 var chained = try ChainedRow(
                     row,
                     previousHash: try Self.previousHash(of: row, database)
+                        ?? (cut?.head.hash ?? .zero).hex
                 )
                 chained.isErased = erased.contains(chained.link.id)
                 bytes += chained.link.before.utf8.count + chained.link.after.utf8.count
                 page.append(chained)
             }
-            return AuditPage(revision: revision, rows: page, hasMore: false)
+            return AuditPage(revision: revision, rows: page, hasMore: false, prunedThrough: pruned)
         }
     }
 }
@@ -110,7 +122,7 @@ extension Ledger {
     }
 
     /// The hash of the organization's row before `row`, which says it itself when it is old.
-    private static func previousHash(of row: Row, _ database: Database) throws -> String {
+    private static func previousHash(of row: Row, _ database: Database) throws -> String? {
         let said = try row.text("previous_hash")
         guard said.isEmpty else { return said }
         let statement = try database.cachedStatement(
@@ -120,7 +132,7 @@ extension Ledger {
                 """
         )
         let arguments: StatementArguments = [try row.text("organization"), try row.integer("id")]
-        return try String.fetchOne(statement, arguments: arguments) ?? SHA256.Digest.zero.hex
+        return try String.fetchOne(statement, arguments: arguments)
     }
 }
 

@@ -77,7 +77,9 @@ extension CallSelection {
         let statement = try database.cachedStatement(
             sql: "SELECT time_ms FROM release_history WHERE organization = ? ORDER BY id LIMIT 1"
         )
-        let time = try Int64.fetchOne(statement, arguments: [self.organization])
+        let time =
+            try HistoryCut(of: self.organization, database)?.firstTime.milliseconds
+            ?? Int64.fetchOne(statement, arguments: [self.organization])
         // A time ahead of the clock was wrong, and has been corrected.
         guard let time, time <= (try Ledger.time(database)).milliseconds else { return earliest }
         return Timestamp(milliseconds: time)

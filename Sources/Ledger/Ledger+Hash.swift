@@ -33,6 +33,8 @@ extension Ledger {
                 try state.feed("SELECT * FROM cluster_state ORDER BY id")
                 try state.feed("SELECT * FROM proposals ORDER BY id")
                 try state.feed("SELECT * FROM erased_rows ORDER BY id")
+                try state.feed("SELECT * FROM history_cuts ORDER BY organization")
+                try state.feed("SELECT * FROM pruned_flags ORDER BY 1, 2, 3")
                 try state.feed("SELECT * FROM sign_ins ORDER BY sha256")
                 try state.feed("SELECT * FROM code_scans ORDER BY \(CodeScan.order)")
                 try Self.feed(.reads, at: try Self.time(database), to: &state)
@@ -46,7 +48,7 @@ extension Ledger {
 
     /// A digest of the history rows through `revision`, equal on all nodes that have recorded them.
     ///
-    /// Rows are only ever added, so it can be asked for at any later time too: agree on the lowest
+    /// It stays the same until rows are pruned or erased: agree on the lowest
     /// revision that all nodes have applied, and compare this. Throws `outOfOrder` if the ledger is
     /// not there yet.
     package func historyDigest(through revision: Revision) throws(LedgerError) -> UInt64 {

@@ -6,6 +6,8 @@ package struct HistoryPage: Hashable, Sendable {
     package let rows: [HistoryRow]
     /// Whether there are older ones before the last.
     package let hasMore: Bool
+    /// Whether the ones before the last were pruned.
+    package var isPruned = false
 }
 
 extension Ledger {
@@ -30,14 +32,16 @@ extension Ledger {
             var after = flag
             var past = PastFlag(flag)
             var row = try Self.historyRow(database, environment, key, flag.revision)
+            let cut = try HistoryCut(of: environment.organization, database)
             while let current = row, history.count < count {
                 var before: Flag?
                 row = nil
                 if try past.undo(current) {
                     // The row before says when and by whom this state was made.
                     row = try Self.historyRow(database, environment, key, past.revision)
-                    guard let row else { throw Self.gap(past.revision) }
-                    before = try past.flag(row)
+                    before = try past.flag(
+                        row ?? Self.prunedRow(database, environment, key, past.revision)
+                    )
                 }
                 if revision == .zero || after.revision < revision {
                     history.append(
@@ -46,7 +50,8 @@ extension Ledger {
                 }
                 if let before { after = before }
             }
-            return HistoryPage(rows: history, hasMore: row != nil)
+            let isPruned = past.revision <= cut?.revision ?? .zero
+            return HistoryPage(rows: history, hasMore: row != nil, isPruned: isPruned)
         }
     }
 
@@ -72,6 +77,26 @@ extension Ledger {
                 environment.environment, key.rawValue,
             ]
         )
+    }
+
+    /// The time and actor of the flag's last pruned row, which must be that of `revision`.
+    static func prunedRow(
+        _ database: Database,
+        _ environment: EnvironmentID,
+        _ key: FlagKey,
+        _ revision: Revision
+    ) throws -> Row {
+        guard try HistoryCut(of: environment.organization, database) != nil,
+            let row = try Row.fetchOne(
+                database,
+                sql: """
+                    SELECT * FROM pruned_flags
+                    WHERE organization = ? AND environment = ? AND subject = ?
+                    """,
+                arguments: [environment.organization, environment.environment, key.rawValue]
+            ), try row.revision("revision") == revision
+        else { throw Self.gap(revision) }
+        return row
     }
 
     private static func row(

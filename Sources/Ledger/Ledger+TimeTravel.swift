@@ -12,6 +12,7 @@ package struct PastEnvironment: Hashable, Sendable {
     package let segments: [Segment]
 }
 
+/// Reads of earlier revisions. They throw `pruned` if the answer needs pruned rows.
 extension Ledger {
     /// The flag as it was at `revision`; `nil` when it was not there yet.
     ///
@@ -45,9 +46,19 @@ extension Ledger {
                     key.rawValue,
                 ]
             )
-            guard let row else { return nil }
-            let past = try PastFlag(deletedBy: row)
-            return try Self.flag(past, environment, key, asOf: revision, in: database)
+            let found = try row.flatMap {
+                try Self.flag(
+                    PastFlag(deletedBy: $0),
+                    environment,
+                    key,
+                    asOf: revision,
+                    in: database
+                )
+            }
+            if found == nil {
+                try HistoryCut.check(revision, of: environment.organization, database)
+            }
+            return found
         }
     }
 
@@ -62,7 +73,10 @@ extension Ledger {
         var past = flag
         while past.revision > revision {
             let row = try Self.historyRow(database, environment, key, past.revision)
-            guard let row else { throw Self.gap(past.revision) }
+            guard let row else {
+                try HistoryCut.check(revision, of: environment.organization, database)
+                throw Self.gap(past.revision)
+            }
             guard try past.undo(row) else { return nil }
         }
         return try Self.flag(past, environment, key, in: database)
@@ -76,25 +90,7 @@ extension Ledger {
         _ key: String,
         asOf revision: Revision
     ) throws(LedgerError) -> Segment? {
-        let path = self.path
-        return try self.read { database in
-            try Self.expect(revision, in: database, path: path)
-            let document = try String.fetchOne(
-                database,
-                sql: """
-                    SELECT new_value FROM release_history
-                    WHERE organization = ? AND environment = ? AND kind = 'segment'
-                        AND kind <> 'flag' AND subject = ? AND id < ?
-                    ORDER BY id DESC LIMIT 1
-                    """,
-                arguments: [
-                    environment.organization, environment.environment, key,
-                    Self.historyEnd(revision),
-                ]
-            )
-            guard let document, !document.isEmpty else { return nil }
-            return try Segment(document: try JSONReader.value(document))
-        }
+        try self.contents(of: environment, asOf: revision).segments.first { $0.key == key }
     }
 
     /// When the last change up to `revision` was made; `nil` when nothing was changed by then.
@@ -102,12 +98,15 @@ extension Ledger {
     /// May be called from any thread.
     package func time(of revision: Revision) throws(LedgerError) -> Timestamp? {
         try self.read { database in
-            let row = try Row.fetchOne(
-                database,
-                sql: "SELECT time_ms FROM release_history WHERE id < ? ORDER BY id DESC LIMIT 1",
-                arguments: [Self.historyEnd(revision)]
-            )
-            return try row?.timestamp("time_ms")
+            let last = try HistoryCut.lastRow(where: "id < ?", Self.historyEnd(revision), database)
+            guard try last?.revision == revision || HistoryCut.latest(database) <= revision else {
+                throw LedgerError(
+                    .pruned,
+                    "the time of revision \(revision) was pruned: choose a revision that the "
+                        + "history lists, or a time"
+                )
+            }
+            return last?.time
         }
     }
 
@@ -116,12 +115,8 @@ extension Ledger {
     /// May be called from any thread.
     package func revision(at time: Timestamp) throws(LedgerError) -> Revision {
         try self.read { database in
-            let id = try Int64.fetchOne(
-                database,
-                sql: "SELECT id FROM release_history WHERE time_ms <= ? ORDER BY id DESC LIMIT 1",
-                arguments: [time.milliseconds]
-            )
-            return Revision(UInt64(id ?? 0) >> 3)
+            try HistoryCut.lastRow(where: "time_ms <= ?", time.milliseconds, database)?.revision
+                ?? .zero
         }
     }
 
@@ -137,6 +132,7 @@ extension Ledger {
         let (path, limits) = (self.path, self.limits)
         return try self.read { database in
             try Self.expect(revision, in: database, path: path)
+            try HistoryCut.check(revision, of: environment.organization, database)
             var undoing = try EnvironmentUndoing(database, environment)
             let rows = try Row.fetchCursor(
                 database,
@@ -174,8 +170,7 @@ extension Ledger {
         in database: Database
     ) throws -> Flag {
         let row = try Self.historyRow(database, environment, key, past.revision)
-        guard let row else { throw Self.gap(past.revision) }
-        return try past.flag(row)
+        return try past.flag(row ?? Self.prunedRow(database, environment, key, past.revision))
     }
 
     static func gap(_ revision: Revision) -> DatabaseError {

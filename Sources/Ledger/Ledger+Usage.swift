@@ -61,7 +61,8 @@ extension Ledger {
         }
     }
 
-    /// Passes at most `rowsMax` rows to `take`, newest period first; returns whether there are more.
+    /// Passes at most `rowsMax` rows to `take`, newest period first; returns whether there are more,
+    /// or some were pruned.
     package func visitUsage(
         _ selection: UsageSelection,
         rowsMax: Int,
@@ -70,6 +71,11 @@ extension Ledger {
         try self.read { database in
             let periods = selection.starts(at: try Self.time(database))
             return try selection.visit(periods.reversed(), in: database, rowsMax, take)
+                || OldUsage.wasPruned(
+                    from: selection.from,
+                    of: selection.environment.organization,
+                    database
+                )
         }
     }
 

@@ -15,6 +15,8 @@ package struct HistoryVerification: Hashable, Sendable {
     package let head: SHA256.Digest
     /// How many rows a name was taken out of.
     package let erased: UInt64
+    /// How many of `rows` were pruned.
+    package let pruned: UInt64
 }
 
 extension Ledger {
@@ -38,6 +40,10 @@ extension Ledger {
                 hash: self.hash,
                 erased: try Self.erasedRows(of: organization, database)
             )
+            if let cut = try HistoryCut(of: organization, database) {
+                guard revision >= cut.revision || through == nil else { throw cut.refusal }
+                try check.begin(after: cut, of: organization, database)
+            }
             var counted: HistoryChain?
             var rows = try StatementRows(database, sql: HistoryCheck.query, [organization])
             while try rows.next() {
@@ -57,7 +63,8 @@ extension Ledger {
                 rows: counted?.rows ?? check.chain.rows,
                 firstBad: check.chain.firstBad,
                 head: counted?.head ?? check.chain.head,
-                erased: check.chain.erased
+                erased: check.chain.erased,
+                pruned: check.chain.pruned
             )
         }
     }
@@ -88,6 +95,24 @@ private struct HistoryCheck {
     init(hash: @escaping HashFunction, erased: Set<UInt64>) {
         self.hash = hash
         self.erased = erased
+    }
+
+    /// Continues after the pruned rows.
+    mutating func begin(after cut: HistoryCut, of organization: String, _ database: Database) throws
+    {
+        self.chain = HistoryChain(after: cut.head.hash)
+        self.chain.notePruned(UInt64(clamping: cut.head.rows))
+        if try !cut.isRecorded(for: organization, database) {
+            self.chain.refuse(max(cut.head.lastID, 1))
+        }
+        let sql = "SELECT * FROM pruned_flags WHERE organization = ?"
+        for row in try Row.fetchAll(database, sql: sql, arguments: [organization]) {
+            let flag = Subject(
+                environment: try row.text("environment"),
+                key: try row.text("subject")
+            )
+            self.flags[flag] = try row.integer("revision")
+        }
     }
 
     mutating func check(_ rows: borrowing StatementRows) {

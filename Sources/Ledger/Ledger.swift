@@ -94,7 +94,7 @@ package final class Ledger: Sendable {
         try self.checkpointIfDue()
         try self.write { database in
             let transaction = LedgerTransaction(database, hash: self.hash)
-            let merged = try database.writeCorrections(of: batch)
+            let merged = try database.writeInParts(batch, hash: self.hash)
             try transaction.write(merged)
             try transaction.advance(to: applied, time: batch.last?.time, path: self.path)
             if let clock = batch.last?.time {
@@ -104,6 +104,7 @@ package final class Ledger: Sendable {
                 )
             }
         }
+        self.returnSpace(after: batch)
     }
 
     /// The revision up to which everything is recorded.

@@ -52,6 +52,8 @@ struct LedgerBatch {
             self.history.append(.object(row, id: Self.id(row.revision, &rows)))
         case .totals(let totals): self.totals.append(totals)
         case .usage, .denied, .reads: self.counted.append((effect, clock))
+        // `writeInParts` ends a batch here, and then prunes.
+        case .pruning: break
         case .dropped(let count): self.dropped = count
         case .personErased(let person, let revision):
             self.erasures.append((person, revision))

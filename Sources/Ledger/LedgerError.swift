@@ -31,6 +31,8 @@ package struct LedgerError: Error, Hashable, Sendable, CustomStringConvertible {
         case logTooLong
         /// What is asked for lies too many changes back.
         case tooFarBack
+        /// The answer needs rows of history that were pruned.
+        case pruned
         /// Anything else that SQLite reports.
         case failed
     }

@@ -45,6 +45,10 @@ package struct LedgerLimits: Hashable, Sendable {
     package var usageForgottenMin = 500
     /// Rows of history that are undone to show what was at an earlier revision.
     package var historyUndoneMax = 1_000_000
+    /// Bytes of data up to which a file is rebuilt, in memory, so that it can shrink from then on.
+    package var rebuiltBytesMax = 16_777_216
+    /// Free pages that are returned to the file system after one step of pruning.
+    package var returnedPagesMax = 2_048
     /// Rows of history that one call gives.
     package var historyRowsMax = 1_000
     /// Bytes of values in rows of history before a call gives no further ones.

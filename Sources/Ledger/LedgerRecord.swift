@@ -16,4 +16,9 @@ package struct LedgerRecord: Sendable {
         self.expiredSessions = applied.expiredSessions
         self.time = applied.time
     }
+
+    /// The step of pruning, if the command is one.
+    var pruning: Pruning? {
+        if case .pruning(let pruning) = self.effects.first { pruning } else { nil }
+    }
 }

@@ -12,7 +12,8 @@ enum LedgerTables {
     static let version3 = Self.common + Self.flags + Self.later
 
     /// What schema version 3 has more than the one before.
-    static let later = Self.proposals + Self.reads + Self.signIns + Self.codeScans + Self.cluster
+    static let later =
+        Self.proposals + Self.pruned + Self.reads + Self.signIns + Self.codeScans + Self.cluster
 
     private static let common =
         Self.state + Self.tenancy + Self.objects + Self.history + Self.usage
@@ -53,6 +54,28 @@ enum LedgerTables {
             id INTEGER PRIMARY KEY,
             organization TEXT NOT NULL
         ) STRICT;
+
+        """
+
+    /// What remains of pruned history: the end of the deleted rows, and each flag's last deleted row.
+    private static let pruned = """
+        CREATE TABLE history_cuts (
+            organization TEXT NOT NULL PRIMARY KEY,
+            rows INTEGER NOT NULL,
+            last_id INTEGER NOT NULL,
+            hash TEXT NOT NULL,
+            first_ms INTEGER NOT NULL,
+            time_ms INTEGER NOT NULL
+        ) STRICT, WITHOUT ROWID;
+        CREATE TABLE pruned_flags (
+            organization TEXT NOT NULL,
+            environment TEXT NOT NULL,
+            subject TEXT NOT NULL,
+            revision INTEGER NOT NULL,
+            time_ms INTEGER NOT NULL,
+            actor TEXT NOT NULL,
+            PRIMARY KEY (organization, environment, subject)
+        ) STRICT, WITHOUT ROWID;
 
         """
 

@@ -118,7 +118,7 @@ struct LedgerTransaction {
                 "INSERT OR REPLACE INTO write_windows VALUES (?, ?, ?)",
                 [organization, window.second, Int64(window.count)]
             )
-        case .flag, .history, .totals, .usage, .denied, .reads, .dropped, .personErased:
+        case .flag, .history, .totals, .usage, .denied, .reads, .dropped, .personErased, .pruning:
             preconditionFailure("the batch keeps these apart")
         }
     }

@@ -60,7 +60,7 @@ extension EvaluateRequest: ServedRequest {
                 if asOf == .zero, let time = self.time { asOf = try ledger.revision(at: time) }
                 return (
                     try ledger.contents(of: self.environment, asOf: asOf),
-                    try ledger.time(of: asOf)
+                    self.time == nil ? try ledger.time(of: asOf) : nil
                 )
             }
             let rules = Ruleset(

@@ -29,7 +29,8 @@ extension HistoryRequest: ServedRequest {
             return HistoryResponse(
                 rows: page.elements,
                 revision: revision,
-                hasMore: page.hasMore || found.hasMore
+                hasMore: page.hasMore || found.hasMore,
+                isPruned: found.isPruned && !page.hasMore
             )
         }
     }
@@ -59,7 +60,8 @@ extension AuditRequest: ServedRequest {
             return AuditResponse(
                 revision: page.revision,
                 rows: page.rows.map { AuditRow($0) },
-                hasMore: page.hasMore
+                hasMore: page.hasMore,
+                prunedThrough: page.prunedThrough
             )
         }
     }
@@ -131,7 +133,8 @@ extension VerifyHistoryRequest: ServedRequest {
                 firstBad: found.firstBad ?? 0,
                 head: found.head.description,
                 node: node,
-                erased: found.erased
+                erased: found.erased,
+                pruned: found.pruned
             )
         }
     }

@@ -44,6 +44,8 @@ package enum NodeWork: Sendable {
     case startBackup
     /// Read a part of such a copy.
     case readBackup(ReadBackupRequest)
+    /// Measure the data folder.
+    case diskUse
     /// Count what an SDK reports.
     case count(UsageReport)
     /// Store a one-time link to the panel for the caller.

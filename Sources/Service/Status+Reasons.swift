@@ -74,6 +74,14 @@ extension Status {
 
     /// Why the records cannot be read.
     package init(_ error: LedgerError) {
+        guard error.code != .pruned else {
+            self.init(
+                code: .outOfRange,
+                message: error.message,
+                detail: ErrorDetail(reason: "PRUNED")
+            )
+            return
+        }
         self.init(
             code: error.code == .tooFarBack ? .outOfRange : .unavailable,
             message: "the records cannot be read: \(error)"

@@ -38,6 +38,9 @@ struct WritesCommand: AsyncParsableCommand {
     @Option(help: "Another bandera executable: both are measured in turns, side by side.")
     var against: String?
 
+    @ArgumentParser.Flag(help: "Then prune the history, and report the disk use before and after.")
+    var prune = false
+
     enum Target: String, ExpressibleByArgument, CaseIterable {
         case leader
         case any
@@ -63,6 +66,11 @@ struct WritesCommand: AsyncParsableCommand {
         }
         guard (self.connections ?? 1) > 0 else {
             throw ValidationError("--connections must be at least 1")
+        }
+        guard !self.prune || (self.against == nil && self.options.endpoints == nil) else {
+            throw ValidationError(
+                "--prune needs its own cluster: leave out --against and --endpoints"
+            )
         }
         guard self.against == nil || self.options.endpoints == nil else {
             throw ValidationError("--against starts both clusters itself: leave out --endpoints")
@@ -118,6 +126,12 @@ struct WritesCommand: AsyncParsableCommand {
         report.add("leader_fsyncs", Int(clamping: appends))
         report.add("entries_per_fsync", Double(entries) / Double(max(1, appends)))
         report.add("one_client", .object(floor.report))
+        if self.prune {
+            report.add(
+                "pruning",
+                .object(try await self.measurePruning(cluster, environment, leader: leader))
+            )
+        }
         return report
     }
 

@@ -6,6 +6,8 @@ enum ProgramLimits {
     static let releaseWaitInterval = Duration.milliseconds(500)
     /// Bytes of a file that is applied or compared.
     static let fileBytesMax = 64 << 20
+    /// Bytes of history after which `history prune --archive` starts a new file.
+    static let archiveBytes = 16 << 20
     /// Values of such a file; each use of an alias counts.
     static let fileNodesMax = 2_000_000
     /// Levels of nesting in such a file.

@@ -49,7 +49,9 @@ import Testing
 
     private func verify(_ lines: [String]) throws -> [HistoryVerdict] {
         let text = lines.joined(separator: "\n") + "\n"
-        return try HistoryExport.verify(Array(text.utf8), path: "history.jsonl")
+        var chains = ExportedChains()
+        chains.add(try HistoryExport.rows(Array(text.utf8), path: "history.jsonl"))
+        return chains.verdicts
     }
 
     @Test func anExportWithoutSomeRowsIsIncompleteNotAltered() throws {

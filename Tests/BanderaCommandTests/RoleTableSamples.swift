@@ -263,6 +263,7 @@ struct RoleTableSamples {
             .putMember(TeamMember(organization: $0.organization, name: "eva", role: .viewer))
         },
         "flag scans remove": Self.tenancy { .removeCodeScan($0, "shop") },
+        "history prune": Self.tenancy { .pruneHistory($0.organization, Revision(1)) },
         "member erase": Self.tenancy { .erasePerson($0.organization, "eva") },
         "member remove": Self.write { .removeMember($0.organization, "eva") },
         "token create": Self.write { .createToken(Self.token($0.organization)) },

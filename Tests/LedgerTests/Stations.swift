@@ -29,7 +29,10 @@ struct Stations {
         self.old = log.store.contents()
         self.oldFile = try Data(contentsOf: URL(filePath: follower.file))
         self.oldJournal = try Data(contentsOf: URL(filePath: follower.file + "-wal"))
-        if format > FormatLevel.first { log.raiseFormat() }
+        if format > FormatLevel.first {
+            log.raiseFormat()
+            log.prune(.pruneHistory("acme", Revision(9)))
+        }
         for step in 0..<changes { log.update("plain") { $0.name = "name \(step)" } }
         try log.record(in: ledger)
         let copy = try ledger.copy(to: leader.path + "/copy")

@@ -237,6 +237,9 @@ struct AccessTableTests {
         case .audit: AuditRequest(organization: organization).encode()
         case .callCounts:
             CallCountsRequest(organization: organization, since: start, until: start).encode()
+        case .oldRows: OldRowsRequest(organization: organization, before: start).encode()
+        case .oldUsage: OldUsageRequest(organization: organization, before: start).encode()
+        case .diskUse: DiskUseRequest().encode()
         case .verifyHistory: VerifyHistoryRequest(organization: organization).encode()
         case .evaluate:
             EvaluateRequest(environment: environment, key: key, context: context).encode()

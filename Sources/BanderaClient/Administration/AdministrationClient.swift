@@ -195,6 +195,7 @@ package final class AdministrationClient: Sendable {
             let part = try await self.call(request)
             request.atLeast = max(request.atLeast, part.revision)
             all.rows += part.rows
+            all.isPruned = part.isPruned
             all.hasMore = part.hasMore
         }
         return all

@@ -86,6 +86,9 @@ extension AuditResponse: JSONAnswer {
         json.member("revision", self.revision.rawValue)
         json.member("rows", self.rows)
         if self.hasMore { json.member("has_more", self.hasMore) }
+        if self.prunedThrough != .zero {
+            json.member("pruned_through", self.prunedThrough.rawValue)
+        }
         json.endObject()
     }
 }
@@ -109,6 +112,34 @@ extension HourlyCalls: JSONAnswer {
         json.member("method", self.method)
         json.member("count", self.count)
         json.member("is_denied", self.isDenied)
+        json.endObject()
+    }
+}
+
+extension OldRowsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("through", self.through.rawValue)
+        json.member("history_rows", self.historyRows)
+        json.member("usage_rows", self.usageRows)
+        json.endObject()
+    }
+}
+
+extension OldUsageResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("lines", self.lines)
+        json.endObject()
+    }
+}
+
+extension DiskUseResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("log_bytes", self.logBytes)
+        json.member("records_bytes", self.recordsBytes)
+        json.member("free_bytes", self.freeBytes)
         json.endObject()
     }
 }

@@ -453,6 +453,19 @@ extension TenancyCommand.Kind {
                 message.environment = environment.build(in: arena)
                 message.repository = arena.bytes(repository)
             }
+        case .pruneHistory(let organization, let through):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_HISTORY
+            message.prune_history = arena.message(bandera__v1__prune_history__init) { message in
+                message.organization = arena.bytes(organization)
+                message.through = through.rawValue
+            }
+        case .pruneUsage(let organization, let before, let sha256):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_USAGE
+            message.prune_usage = arena.message(bandera__v1__prune_usage__init) { message in
+                message.organization = arena.bytes(organization)
+                message.before_ms = before.milliseconds
+                message.sha256 = arena.bytes(sha256)
+            }
         }
     }
 
@@ -491,6 +504,19 @@ extension TenancyCommand.Kind {
                 try readMessage(raw.environment, "environment"),
                 try raw.repository.identifier("repository")
             )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_HISTORY:
+            let raw = try require(message.prune_history, "prune history").pointee
+            self = .pruneHistory(
+                try raw.organization.identifier("organization"),
+                Revision(raw.through)
+            )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_USAGE:
+            let raw = try require(message.prune_usage, "prune usage").pointee
+            self = .pruneUsage(
+                try raw.organization.identifier("organization"),
+                Timestamp(milliseconds: raw.before_ms),
+                try raw.sha256.identifier("sha256")
+            )
         default:
             throw WireError(code: .missing, message: "tenancy command without a known kind")
         }
@@ -509,6 +535,308 @@ extension TenancyCommand: WireStruct {
     init(_ message: UnsafePointer<Bandera__V1__TenancyCommand>) throws(WireError) {
         let raw = message.pointee
         self.init(kind: try TenancyCommand.Kind(raw))
+    }
+}
+
+/// Counts the rows that are older than a time.
+package struct OldRowsRequest: Hashable, Sendable {
+    /// Empty = the platform's own rows.
+    package var organization: String
+    /// Exclusive.
+    package var before: Timestamp
+    /// Answer once the node has applied this.
+    package var atLeast: Revision
+
+    package init(organization: String, before: Timestamp, atLeast: Revision = .zero) {
+        self.organization = organization
+        self.before = before
+        self.atLeast = atLeast
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.before == rhs.before
+            && lhs.atLeast == rhs.atLeast
+    }
+}
+
+extension OldRowsRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__OldRowsRequest>?) {
+        bandera__v1__old_rows_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__OldRowsRequest, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.before_ms = self.before.milliseconds
+        message.at_least = self.atLeast.rawValue
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__OldRowsRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            before: Timestamp(milliseconds: raw.before_ms),
+            atLeast: Revision(raw.at_least)
+        )
+    }
+}
+
+extension OldRowsRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> OldRowsRequest {
+        try arena.unpack(bytes, with: bandera__v1__old_rows_request__unpack) {
+            (message) throws(WireError) -> OldRowsRequest in try OldRowsRequest(message)
+        }
+    }
+}
+
+/// What pruning would delete.
+package struct OldRowsResponse: Hashable, Sendable {
+    /// The revision of the last of the history rows.
+    ///
+    /// 0 = there are none.
+    package var through: Revision
+    /// The number of history rows.
+    package var historyRows: UInt64
+    /// The number of usage rows.
+    package var usageRows: UInt64
+
+    package init(through: Revision, historyRows: UInt64, usageRows: UInt64) {
+        self.through = through
+        self.historyRows = historyRows
+        self.usageRows = usageRows
+    }
+}
+
+extension OldRowsResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__OldRowsResponse>?) {
+        bandera__v1__old_rows_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__OldRowsResponse, in arena: Arena) {
+        message.through = self.through.rawValue
+        message.history_rows = self.historyRows
+        message.usage_rows = self.usageRows
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__OldRowsResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            through: Revision(raw.through),
+            historyRows: raw.history_rows,
+            usageRows: raw.usage_rows
+        )
+    }
+}
+
+extension OldRowsResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> OldRowsResponse {
+        try arena.unpack(bytes, with: bandera__v1__old_rows_response__unpack) {
+            (message) throws(WireError) -> OldRowsResponse in try OldRowsResponse(message)
+        }
+    }
+}
+
+/// Reads the rows that the next `PruneUsage` deletes.
+package struct OldUsageRequest: Hashable, Sendable {
+    /// The organization's id.
+    package var organization: String
+    /// As in `PruneUsage`.
+    package var before: Timestamp
+    /// Answer once the node has applied this.
+    package var atLeast: Revision
+
+    package init(organization: String, before: Timestamp, atLeast: Revision = .zero) {
+        self.organization = organization
+        self.before = before
+        self.atLeast = atLeast
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.before == rhs.before
+            && lhs.atLeast == rhs.atLeast
+    }
+}
+
+extension OldUsageRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__OldUsageRequest>?) {
+        bandera__v1__old_usage_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__OldUsageRequest, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.before_ms = self.before.milliseconds
+        message.at_least = self.atLeast.rawValue
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__OldUsageRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            before: Timestamp(milliseconds: raw.before_ms),
+            atLeast: Revision(raw.at_least)
+        )
+    }
+}
+
+extension OldUsageRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> OldUsageRequest {
+        try arena.unpack(bytes, with: bandera__v1__old_usage_request__unpack) {
+            (message) throws(WireError) -> OldUsageRequest in try OldUsageRequest(message)
+        }
+    }
+}
+
+/// The oldest rows of usage.
+package struct OldUsageResponse: Hashable, Sendable {
+    /// One line of JSON for each row.
+    package var lines: String
+
+    package init(lines: String) {
+        self.lines = lines
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.lines.isSame(as: rhs.lines)
+    }
+}
+
+extension OldUsageResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__OldUsageResponse>?) {
+        bandera__v1__old_usage_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__OldUsageResponse, in arena: Arena) {
+        message.lines = arena.bytes(self.lines)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__OldUsageResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(lines: try raw.lines.json("lines"))
+    }
+}
+
+extension OldUsageResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> OldUsageResponse {
+        try arena.unpack(bytes, with: bandera__v1__old_usage_response__unpack) {
+            (message) throws(WireError) -> OldUsageResponse in try OldUsageResponse(message)
+        }
+    }
+}
+
+/// Asks a node for its own disk use.
+package struct DiskUseRequest: Hashable, Sendable {
+
+    package init() {
+    }
+}
+
+extension DiskUseRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__DiskUseRequest>?) {
+        bandera__v1__disk_use_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__DiskUseRequest, in arena: Arena) {
+    }
+
+    init(_ _: UnsafePointer<Bandera__V1__DiskUseRequest>) throws(WireError) {
+        self.init()
+    }
+}
+
+extension DiskUseRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> DiskUseRequest {
+        try arena.unpack(bytes, with: bandera__v1__disk_use_request__unpack) {
+            (message) throws(WireError) -> DiskUseRequest in try DiskUseRequest(message)
+        }
+    }
+}
+
+/// The disk use of one node.
+package struct DiskUseResponse: Hashable, Sendable {
+    /// The size of the Raft log's files.
+    package var logBytes: UInt64
+    /// The size of the record store, with its write-ahead log and snapshots in transfer.
+    package var recordsBytes: UInt64
+    /// The space that the node can still use in the file system.
+    package var freeBytes: UInt64
+
+    package init(logBytes: UInt64, recordsBytes: UInt64, freeBytes: UInt64) {
+        self.logBytes = logBytes
+        self.recordsBytes = recordsBytes
+        self.freeBytes = freeBytes
+    }
+}
+
+extension DiskUseResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__DiskUseResponse>?) {
+        bandera__v1__disk_use_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__DiskUseResponse, in arena: Arena) {
+        message.log_bytes = self.logBytes
+        message.records_bytes = self.recordsBytes
+        message.free_bytes = self.freeBytes
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__DiskUseResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            logBytes: raw.log_bytes,
+            recordsBytes: raw.records_bytes,
+            freeBytes: raw.free_bytes
+        )
+    }
+}
+
+extension DiskUseResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> DiskUseResponse {
+        try arena.unpack(bytes, with: bandera__v1__disk_use_response__unpack) {
+            (message) throws(WireError) -> DiskUseResponse in try DiskUseResponse(message)
+        }
     }
 }
 
@@ -1029,11 +1357,19 @@ package struct HistoryResponse: Hashable, Sendable {
     package var revision: Revision
     /// There are older ones before the last.
     package var hasMore: Bool
+    /// The rows before the last were pruned.
+    package var isPruned: Bool
 
-    package init(rows: [HistoryRow], revision: Revision, hasMore: Bool = false) {
+    package init(
+        rows: [HistoryRow],
+        revision: Revision,
+        hasMore: Bool = false,
+        isPruned: Bool = false
+    ) {
         self.rows = rows
         self.revision = revision
         self.hasMore = hasMore
+        self.isPruned = isPruned
     }
 }
 
@@ -1047,6 +1383,7 @@ extension HistoryResponse: WireStruct {
         message.rows = arena.messages(self.rows)
         message.revision = self.revision.rawValue
         message.has_more = self.hasMore ? 1 : 0
+        message.pruned = self.isPruned ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__HistoryResponse>) throws(WireError) {
@@ -1054,7 +1391,8 @@ extension HistoryResponse: WireStruct {
         self.init(
             rows: try readMessages(raw.n_rows, raw.rows, max: ListMax.historyRow, "rows"),
             revision: Revision(raw.revision),
-            hasMore: raw.has_more != 0
+            hasMore: raw.has_more != 0,
+            isPruned: raw.pruned != 0
         )
     }
 }
@@ -4952,11 +5290,21 @@ package struct AuditResponse: Hashable, Sendable {
     package var rows: [AuditRow]
     /// There are more after the last.
     package var hasMore: Bool
+    /// The rows up to this revision were pruned.
+    ///
+    /// 0 = none were.
+    package var prunedThrough: Revision
 
-    package init(revision: Revision, rows: [AuditRow], hasMore: Bool = false) {
+    package init(
+        revision: Revision,
+        rows: [AuditRow],
+        hasMore: Bool = false,
+        prunedThrough: Revision = .zero
+    ) {
         self.revision = revision
         self.rows = rows
         self.hasMore = hasMore
+        self.prunedThrough = prunedThrough
     }
 }
 
@@ -4970,6 +5318,7 @@ extension AuditResponse: WireStruct {
         message.n_rows = self.rows.count
         message.rows = arena.messages(self.rows)
         message.has_more = self.hasMore ? 1 : 0
+        message.pruned_through = self.prunedThrough.rawValue
     }
 
     init(_ message: UnsafePointer<Bandera__V1__AuditResponse>) throws(WireError) {
@@ -4977,7 +5326,8 @@ extension AuditResponse: WireStruct {
         self.init(
             revision: Revision(raw.revision),
             rows: try readMessages(raw.n_rows, raw.rows, max: ListMax.auditRow, "rows"),
-            hasMore: raw.has_more != 0
+            hasMore: raw.has_more != 0,
+            prunedThrough: Revision(raw.pruned_through)
         )
     }
 }
@@ -5267,7 +5617,7 @@ extension VerifyHistoryRequest: WireMessage {
 package struct VerifyHistoryResponse: Hashable, Sendable {
     /// The revision up to which rows are counted.
     package var revision: Revision
-    /// How many were checked.
+    /// The length of the chain.
     package var rows: UInt64
     /// The first row that does not fit.
     ///
@@ -5279,6 +5629,8 @@ package struct VerifyHistoryResponse: Hashable, Sendable {
     package var node: UInt64
     /// Rows that a name was taken out of: their hashes are not checked against their texts.
     package var erased: UInt64
+    /// How many of `rows` were pruned.
+    package var pruned: UInt64
 
     package init(
         revision: Revision,
@@ -5286,7 +5638,8 @@ package struct VerifyHistoryResponse: Hashable, Sendable {
         firstBad: UInt64,
         head: String,
         node: UInt64,
-        erased: UInt64 = 0
+        erased: UInt64 = 0,
+        pruned: UInt64 = 0
     ) {
         self.revision = revision
         self.rows = rows
@@ -5294,12 +5647,14 @@ package struct VerifyHistoryResponse: Hashable, Sendable {
         self.head = head
         self.node = node
         self.erased = erased
+        self.pruned = pruned
     }
 
     /// Compares bytes: texts that only look the same differ.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.revision == rhs.revision && lhs.rows == rhs.rows && lhs.firstBad == rhs.firstBad
             && lhs.head.isSame(as: rhs.head) && lhs.node == rhs.node && lhs.erased == rhs.erased
+            && lhs.pruned == rhs.pruned
     }
 }
 
@@ -5315,6 +5670,7 @@ extension VerifyHistoryResponse: WireStruct {
         message.head = arena.bytes(self.head)
         message.node = self.node
         message.erased = self.erased
+        message.pruned = self.pruned
     }
 
     init(_ message: UnsafePointer<Bandera__V1__VerifyHistoryResponse>) throws(WireError) {
@@ -5325,7 +5681,8 @@ extension VerifyHistoryResponse: WireStruct {
             firstBad: raw.first_bad,
             head: try raw.head.identifier("head"),
             node: raw.node,
-            erased: raw.erased
+            erased: raw.erased,
+            pruned: raw.pruned
         )
     }
 }

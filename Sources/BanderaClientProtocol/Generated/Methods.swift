@@ -81,10 +81,22 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``VerifyHistoryRequest`` → ``VerifyHistoryResponse``.
     case verifyHistory = "bandera.v1.Flags/VerifyHistory"
+    /// Counts the rows of history and usage that pruning would delete.
+    ///
+    /// ``OldRowsRequest`` → ``OldRowsResponse``.
+    case oldRows = "bandera.v1.Flags/OldRows"
+    /// The rows of usage that the next step of pruning deletes.
+    ///
+    /// ``OldUsageRequest`` → ``OldUsageResponse``.
+    case oldUsage = "bandera.v1.Flags/OldUsage"
     /// How the nodes are.
     ///
     /// ``StatusRequest`` → ``StatusResponse``.
     case status = "bandera.v1.Cluster/Status"
+    /// The disk use of the node that answers.
+    ///
+    /// ``DiskUseRequest`` → ``DiskUseResponse``.
+    case diskUse = "bandera.v1.Cluster/DiskUse"
     /// What a client needs in order to choose a node.
     ///
     /// ``TopologyRequest`` → ``TopologyResponse``.
@@ -198,7 +210,10 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .audit: AuditRequest.self
         case .callCounts: CallCountsRequest.self
         case .verifyHistory: VerifyHistoryRequest.self
+        case .oldRows: OldRowsRequest.self
+        case .oldUsage: OldUsageRequest.self
         case .status: StatusRequest.self
+        case .diskUse: DiskUseRequest.self
         case .topology: TopologyRequest.self
         case .administer: AdministerRequest.self
         case .stateHash: StateHashRequest.self
@@ -250,7 +265,10 @@ package enum MethodCall: Hashable, Sendable {
     case audit(AuditRequest)
     case callCounts(CallCountsRequest)
     case verifyHistory(VerifyHistoryRequest)
+    case oldRows(OldRowsRequest)
+    case oldUsage(OldUsageRequest)
     case status(StatusRequest)
+    case diskUse(DiskUseRequest)
     case topology(TopologyRequest)
     case administer(AdministerRequest)
     case stateHash(StateHashRequest)
@@ -292,7 +310,10 @@ package enum MethodCall: Hashable, Sendable {
         case .audit: self = .audit(try AuditRequest.decode(body))
         case .callCounts: self = .callCounts(try CallCountsRequest.decode(body))
         case .verifyHistory: self = .verifyHistory(try VerifyHistoryRequest.decode(body))
+        case .oldRows: self = .oldRows(try OldRowsRequest.decode(body))
+        case .oldUsage: self = .oldUsage(try OldUsageRequest.decode(body))
         case .status: self = .status(try StatusRequest.decode(body))
+        case .diskUse: self = .diskUse(try DiskUseRequest.decode(body))
         case .topology: self = .topology(try TopologyRequest.decode(body))
         case .administer: self = .administer(try AdministerRequest.decode(body))
         case .stateHash: self = .stateHash(try StateHashRequest.decode(body))
@@ -336,7 +357,10 @@ package enum MethodCall: Hashable, Sendable {
         case .audit(let request): request
         case .callCounts(let request): request
         case .verifyHistory(let request): request
+        case .oldRows(let request): request
+        case .oldUsage(let request): request
         case .status(let request): request
+        case .diskUse(let request): request
         case .topology(let request): request
         case .administer(let request): request
         case .stateHash(let request): request
@@ -380,7 +404,10 @@ package enum MethodCall: Hashable, Sendable {
         case .audit(let request): request.question(own: own)
         case .callCounts(let request): request.question(own: own)
         case .verifyHistory(let request): request.question(own: own)
+        case .oldRows(let request): request.question(own: own)
+        case .oldUsage(let request): request.question(own: own)
         case .status(let request): request.question(own: own)
+        case .diskUse(let request): request.question(own: own)
         case .topology(let request): request.question(own: own)
         case .administer(let request): request.question(own: own)
         case .stateHash(let request): request.question(own: own)
@@ -712,6 +739,32 @@ extension VerifyHistoryRequest: MethodRequest {
 
 extension VerifyHistoryRequest: JSONRequest {}
 
+extension OldRowsRequest: MethodRequest {
+    package typealias Answer = OldRowsResponse
+    package static let method = ClientMethod.oldRows
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.managePlatform, organization: self.organization)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension OldRowsRequest: JSONRequest {}
+
+extension OldUsageRequest: MethodRequest {
+    package typealias Answer = OldUsageResponse
+    package static let method = ClientMethod.oldUsage
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.managePlatform, organization: self.organization)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension OldUsageRequest: JSONRequest {}
+
 extension StatusRequest: MethodRequest {
     package typealias Answer = StatusResponse
     package static let method = ClientMethod.status
@@ -722,6 +775,17 @@ extension StatusRequest: MethodRequest {
 }
 
 extension StatusRequest: JSONRequest {}
+
+extension DiskUseRequest: MethodRequest {
+    package typealias Answer = DiskUseResponse
+    package static let method = ClientMethod.diskUse
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension DiskUseRequest: JSONRequest {}
 
 extension TopologyRequest: MethodRequest {
     package typealias Answer = TopologyResponse

@@ -58,6 +58,8 @@ package struct HistoryVerdict: Equatable, Sendable {
     package let erased: UInt64
     /// Whether the first bad row is itself intact, and rows before it are missing; only known of a file.
     package var isGap = false
+    /// How many of `rows` were pruned.
+    package var pruned: UInt64 = 0
 
     package init(
         organization: String,
@@ -87,6 +89,7 @@ package struct HistoryVerdict: Equatable, Sendable {
             node: answer.node,
             erased: answer.erased
         )
+        self.pruned = answer.pruned
     }
 }
 
@@ -97,6 +100,7 @@ extension HistoryVerdict: JSONAnswer {
         json.member("rows", self.rows)
         json.member("intact", self.firstBad == nil && self.error == nil)
         if self.erased > 0 { json.member("erased", self.erased) }
+        if self.pruned > 0 { json.member("pruned", self.pruned) }
         json.member("first_bad", self.firstBad)
         json.member("head", self.head)
         json.member("node", self.node)

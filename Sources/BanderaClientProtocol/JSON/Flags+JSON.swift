@@ -9,6 +9,7 @@ extension HistoryResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
         json.member("history", self.rows)
+        if self.isPruned { json.member("pruned", true) }
         json.member("has_more", self.hasMore)
         json.endObject()
     }

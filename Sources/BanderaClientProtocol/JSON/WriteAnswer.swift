@@ -134,6 +134,8 @@ extension TenancyCommand {
         case .deleteFlag(_, let key): ("delete", "flag", key.rawValue)
         case .removeEnvironment(let id): ("remove", "environment", id.description)
         case .removeOrganization(let id): ("remove", "organization", id)
+        case .pruneHistory(let id, _): ("prune", "history", id)
+        case .pruneUsage(let id, _, _): ("prune", "usage", id)
         case .erasePerson(_, let name): ("erase", "member", name)
         case .putCodeScan(let scan): ("put", "scan", scan.repository)
         case .removeCodeScan(_, let repository): ("remove", "scan", repository)

@@ -11,6 +11,10 @@ public struct TenancyCommand: Hashable, Sendable {
         case removeOrganization(String)
         /// Takes a former member's name out of the organization's records.
         case erasePerson(String, String)
+        /// Deletes the oldest history of an organization, up to a revision at most.
+        case pruneHistory(String, Revision)
+        /// Deletes the oldest usage before the day of a time, if these rows have the SHA-256.
+        case pruneUsage(String, Timestamp, String)
         /// Approves or rejects a proposal of the environment.
         case decideProposal(EnvironmentID, Revision, isApproved: Bool)
         /// Replaces the code references of a repository.
@@ -31,6 +35,7 @@ extension TenancyCommand {
         case .deleteFlag(let place, _), .removeEnvironment(let place),
             .decideProposal(let place, _, _), .removeCodeScan(let place, _):
             place
+        case .pruneHistory, .pruneUsage: nil
         case .putCodeScan(let scan): scan.environment
         case .removeOrganization, .erasePerson: nil
         }
@@ -39,6 +44,7 @@ extension TenancyCommand {
     /// The organization that it is about.
     package var organization: String {
         switch self.kind {
+        case .pruneHistory(let id, _), .pruneUsage(let id, _, _): id
         case .removeOrganization(let id), .erasePerson(let id, _): id
         default: self.place?.organization ?? ""
         }
@@ -48,7 +54,7 @@ extension TenancyCommand {
     var accessAction: AccessAction {
         switch self.kind {
         case .deleteFlag, .removeEnvironment: .manageTenancy
-        case .removeOrganization: .managePlatform
+        case .removeOrganization, .pruneHistory, .pruneUsage: .managePlatform
         // Anybody may withdraw what they proposed.
         case .decideProposal(_, _, let isApproved): isApproved ? .release : .prepare
         case .erasePerson: .manageAccess

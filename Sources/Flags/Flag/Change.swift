@@ -115,6 +115,8 @@ public struct ObjectHistoryRow: Hashable, Sendable {
         case release
         case alert
         case proposal
+        case history
+        case usage
         case certificate
         /// A problem of a node, such as an expiring certificate.
         case incident

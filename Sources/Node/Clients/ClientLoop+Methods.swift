@@ -154,6 +154,9 @@ extension ClientLoop {
         case .count(let report):
             let dropped = self.surroundings.usage.report(report, self.store, now: self.now)
             call.answer(UsageReceipt(dropped: dropped))
+        case .diskUse:
+            let folder = self.surroundings.dataFolder
+            self.compute(call, for: "") { DiskUseResponse(measuring: folder) }
         case .createSignInLink: try self.createSignInLink(for: call, caller)
         case .wait(let request, let milliseconds):
             try self.wait(for: request, milliseconds: milliseconds, call)

@@ -11,6 +11,7 @@ struct AuditPage: PanelPage {
     private let selection: AuditFilter
     private var rows: [AuditRow] = []
     private var hasMore = false
+    private var isPruned = false
     /// `nil` on the tab of changes.
     private var calls: AuditCalls?
 
@@ -26,6 +27,7 @@ struct AuditPage: PanelPage {
         request.before = UInt64(context.parameter("before")) ?? request.before
         let answer = try await context.ask(request)
         (self.rows, self.hasMore) = (answer.rows, answer.hasMore)
+        self.isPruned = !answer.hasMore && answer.prunedThrough > .zero
     }
 
     var contents: HTML {
@@ -38,7 +40,7 @@ struct AuditPage: PanelPage {
             <div class="head"><h1>\(self.title)</h1><div class="acts">\
             \(if: self.calls == nil, "\(self.liveSwitch)\(if: self.selection.seesOrganization, verify)\(self.exports)")</div></div>
             \(self.selection.html(actors: self.calls?.actors ?? self.rows.map(\.actor)))
-            \(self.calls?.html ?? self.changes)
+            \(self.calls?.html ?? self.changes)\(if: self.isPruned, self.prunedNotice)
             """
     }
 

@@ -11,6 +11,11 @@ enum AuditWords {
         ("release", ("Releases", "Lanzamientos"), ("the release of", "el lanzamiento de")),
         ("proposal", ("Proposals", "Propuestas"), ("a proposal for", "una propuesta para")),
         ("alert", ("Alerts", "Alertas"), ("an alert for", "una alerta de")),
+        (
+            "history", ("Pruned history", "Historial depurado"),
+            ("old history of", "historial antiguo de")
+        ),
+        ("usage", ("Pruned usage", "Uso depurado"), ("old usage of", "datos de uso antiguos de")),
         ("plan", ("Plans", "Planes"), ("the plan", "el plan")),
         ("company", ("Companies", "Empresas"), ("the company", "la empresa")),
         ("member", ("Members", "Miembros"), ("the member", "al miembro")),

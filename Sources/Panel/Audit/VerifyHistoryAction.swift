@@ -17,7 +17,10 @@ struct VerifyHistoryAction: PanelAction {
         )
         let altered = self.format.revision(Revision(result.firstBad >> 3))
         var facts = [
-            (self.say("Entries verified", "Entradas verificadas"), self.format.whole(result.rows)),
+            (
+                self.say("Entries verified", "Entradas verificadas"),
+                self.format.whole(result.rows - min(result.pruned, result.rows))
+            ),
             (
                 self.say("Up to revision", "Hasta la revisión"),
                 self.format.revision(result.revision)

@@ -44,6 +44,7 @@ struct FlagHistoryPage: PanelPage {
         )
         return """
             <ol class="past">\(each: self.history.rows, self.row)</ol>
+            \(if: self.history.isPruned, self.prunedNotice)
             <div class="foot">\(if: self.history.hasMore, "<a href=\"\(older)\">\(self.say("Older changes", "Cambios anteriores"))</a>")
             <a href="\(self.link(.audit, query: [("kind", "flag"), ("subject", key)]))">\(self.say("Open in the audit log", "Abrir en la auditoría"))</a></div>
             """

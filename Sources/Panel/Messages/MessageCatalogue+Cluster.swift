@@ -16,6 +16,10 @@ extension MessageCatalogue {
         "the records cannot be read: {0:phrase}": "no se pueden leer los datos: {0}",
         "{0}: more than {1} changes were made since revision {2}: read single flags, or choose a later revision":
             "{0}: hubo más de {1} cambios desde la revisión {2}: consulta flags individuales o elige una revisión posterior",
+        "the history up to revision {0} was pruned: choose a later revision or time":
+            "el historial hasta la revisión {0} se depuró: elige una revisión o una hora posterior",
+        "the time of revision {0} was pruned: choose a revision that the history lists, or a time":
+            "la hora de la revisión {0} se depuró: elige una revisión del historial o una hora",
         "the environment {0} was removed at revision {1}: choose a later one":
             "el entorno {0} se eliminó en la revisión {1}: elige una posterior",
         "some nodes run an earlier release that does not know this command; upgrade all nodes first":

@@ -38,7 +38,8 @@ enum AuditRendering {
     }
 
     private static func intact(_ verdict: HistoryVerdict) -> String {
-        verdict.erased == 0 ? "intact" : "intact, \(verdict.erased) rows with erased names"
+        "intact" + (verdict.pruned == 0 ? "" : ", \(verdict.pruned) rows pruned")
+            + (verdict.erased == 0 ? "" : ", \(verdict.erased) rows with erased names")
     }
 
     /// A document of a row; `null` if there is none.

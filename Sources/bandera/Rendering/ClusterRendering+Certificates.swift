@@ -4,7 +4,11 @@ internal import Node
 
 extension ClusterRendering {
     /// The status, followed by the expiry of the nodes' certificates, by node ID.
-    static func document(_ status: StatusResponse, expiries: [UInt64: Timestamp]) -> Document {
+    static func document(
+        _ status: StatusResponse,
+        expiries: [UInt64: Timestamp],
+        disks: [UInt64: DiskUseResponse]
+    ) -> Document {
         let now = status.clusterTime ?? SystemClock.now
         let sorted = expiries.sorted { ($0.value, $0.key) < ($1.value, $1.key) }
         func isSoon(_ end: Timestamp) -> Bool {
@@ -27,10 +31,13 @@ extension ClusterRendering {
                 "Certificate expiry is unknown for \(Texts.nodes(unread.map(\.id))): no connection."
             )
         }
-        return Document(text: ([self.document(status).text] + lines).joined(separator: "\n")) {
+        return Document(
+            text: ([self.document(status).text] + self.lines(disks) + lines).joined(separator: "\n")
+        ) {
             json in
             json.beginObject()
             status.writeMembers(to: &json)
+            self.write(disks, to: &json)
             json.name("certificates")
             json.beginArray()
             for (id, end) in sorted {

@@ -80,7 +80,7 @@ enum FlagRendering {
             ? response.rows.last.map {
                 "\nmore rows exist: use --before \($0.revision.description) to see older ones, "
                     + "or set a higher --limit"
-            } : nil
+            } : response.isPruned ? "\nolder rows were pruned" : nil
         return Document(text: table.text + (note ?? ""), json: response)
     }
 

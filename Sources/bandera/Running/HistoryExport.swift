@@ -1,15 +1,13 @@
 internal import BanderaChecksum
-internal import BanderaClientProtocol
 internal import Flags
 
 /// The file format of `history export`: one row per line, oldest first.
 enum HistoryExport {
-    /// Checks the chains of an export without asking any node: one verdict for each organization in
-    /// it, sorted by organization.
+    /// Reads the rows of a file.
     ///
     /// - Throws: for a line that is not a row.
-    static func verify(_ bytes: [UInt8], path: String) throws(CommandFailure) -> [HistoryVerdict] {
-        var chains: [String: HistoryChain] = [:]
+    static func rows(_ bytes: [UInt8], path: String) throws(CommandFailure) -> [ChainedRow] {
+        var rows: [ChainedRow] = []
         var number = 0
         guard let bytes = SavedText.utf8(bytes) else {
             throw .usage(Texts.cannotRead(path, Texts.notUTF8))
@@ -19,9 +17,8 @@ enum HistoryExport {
         }
         for line in bytes.split(separator: UInt8(ascii: "\n")) {
             number += 1
-            let row: ChainedRow
             do throws(FlagsError) {
-                row = try self.row(line)
+                rows.append(try self.row(line))
             } catch {
                 throw .usage(
                     Texts.inFile(
@@ -31,20 +28,8 @@ enum HistoryExport {
                     )
                 )
             }
-            chains[row.link.organization, default: HistoryChain()].check(row)
         }
-        return chains.sorted { $0.key < $1.key }.map { organization, chain in
-            var verdict = HistoryVerdict(
-                organization: organization,
-                rows: chain.rows,
-                firstBad: chain.firstBad,
-                head: chain.head.hex,
-                node: nil,
-                erased: chain.erased
-            )
-            verdict.isGap = chain.isGap
-            return verdict
-        }
+        return rows
     }
 
     private static let names = [

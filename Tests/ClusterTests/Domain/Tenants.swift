@@ -130,6 +130,9 @@ enum EveryMethod {
             _ = try await client.call(
                 CallCountsRequest(organization: owner, since: start, until: end)
             )
+        case .oldRows: _ = try await client.call(OldRowsRequest(organization: owner, before: end))
+        case .oldUsage: _ = try await client.call(OldUsageRequest(organization: owner, before: end))
+        case .diskUse: _ = try await client.call(DiskUseRequest())
         case .verifyHistory: _ = try await client.verifyHistory(of: owner)
         case .releases:
             _ = try await client.releases(ReleasesRequest(environment: place, flag: subject))
@@ -150,6 +153,7 @@ enum EveryMethod {
 
     /// Those that are about nobody's objects.
     static let ofNobody: Set<ClientMethod> = [
+        .oldRows, .oldUsage, .diskUse,
         .notifications, .testNotification,
         .whoAmI, .topology, .status, .administer, .stateHash, .revocations, .inject, .signInLink,
         .startBackup, .readBackup,

@@ -7,8 +7,8 @@ internal import Flags
 struct HistoryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
-        abstract: "Export and verify the audit log of an organization.",
-        subcommands: [Export.self, Verify.self]
+        abstract: "Export, verify and prune the audit log of an organization.",
+        subcommands: [Export.self, Verify.self, HistoryPruneCommand.self]
     )
 
     /// The command `bandera history export`.
@@ -84,6 +84,10 @@ struct HistoryCommand: AsyncParsableCommand {
                         try await Task.sleep(for: ProgramLimits.historyInterval)
                     }
                     request.after = part.rows.last?.id ?? request.after
+                    if !part.hasMore {
+                        // Skip the rows that the filters left out: they may be pruned later.
+                        request.after = max(request.after, AuditRow.lastID(of: part.revision))
+                    }
                     // Another node may answer the next request, and must not be behind this one.
                     request.atLeast = max(request.atLeast, part.revision)
                 }
@@ -104,30 +108,35 @@ struct HistoryCommand: AsyncParsableCommand {
 
                 Exit status: 1 if the history was altered, 5 if a node did not answer.
 
-                JSON fields: histories (organization, rows, intact, first_bad, head, node, error).
+                JSON fields: histories (organization, rows, intact, first_bad, head, node, error, \
+                pruned).
                 """
         )
 
         @Option(
+            parsing: .upToNextOption,
             help: ArgumentHelp(
-                "Verify this exported file instead of the nodes.",
+                "Verify these archives and exports, oldest first, instead of the nodes.",
                 valueName: "file"
             ),
             completion: .file(extensions: ["jsonl"])
         )
-        var file: String?
+        var file: [String] = []
 
         @OptionGroup var owner: HistoryOwnerOption
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
-            guard let file else { return try await self.askNodes() }
+            guard !self.file.isEmpty else { return try await self.askNodes() }
             let format = try self.connection.settings(
                 environment: Files.environment,
                 read: Files.read
             ).output
-            let bytes = try DeclarativeFile.bytes(file)
-            let verdicts = try HistoryExport.verify(bytes, path: file)
+            var chains = ExportedChains()
+            for path in self.file {
+                chains.add(try HistoryExport.rows(try DeclarativeFile.bytes(path), path: path))
+            }
+            let verdicts = chains.verdicts
             let document = AuditRendering.document(verdicts)
             StandardStreams.output(document.rendered(OutputFormat.chosen(format)))
             if let failure = Self.failure(verdicts) { throw failure }
@@ -207,7 +216,8 @@ struct HistoryCommand: AsyncParsableCommand {
                             + "\(id) of revision \(id >> 3)",
                         next:
                             "export the history as an organization_admin, without --kind, --subject, "
-                            + "--only-environment and --after; if it was exported so, rows were removed"
+                            + "--only-environment and --after; if it was exported so, rows were removed. "
+                            + "Verify an archive together with all earlier ones"
                     )
                 }
                 return CommandFailure(

@@ -188,14 +188,22 @@ struct MemberCommand: AsyncParsableCommand {
                 subject: self.name,
                 limit: 1
             )
-            if try await !session.client.audit(members).rows.isEmpty { return true }
+            let history = try await session.client.audit(members)
+            if !history.rows.isEmpty { return true }
             let calls = CallCountsRequest(
                 organization: organization,
                 since: Timestamp(milliseconds: 0),
                 until: Timestamp(milliseconds: .max),
                 actor: self.name
             )
-            return try await !session.client.call(calls).calls.isEmpty
+            if try await !session.client.call(calls).calls.isEmpty { return true }
+            guard history.prunedThrough > .zero else { return false }
+            // Flags and other objects can still contain the name.
+            StandardStreams.warn(
+                "cannot check that \(self.name) was a member, because old history was pruned: "
+                    + "check the spelling"
+            )
+            return true
         }
     }
 

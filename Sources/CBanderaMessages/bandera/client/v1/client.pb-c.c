@@ -232,6 +232,366 @@ void   bandera__v1__erase_person__free_unpacked
   assert(message->base.descriptor == &bandera__v1__erase_person__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__prune_history__init
+                     (Bandera__V1__PruneHistory         *message)
+{
+  static const Bandera__V1__PruneHistory init_value = BANDERA__V1__PRUNE_HISTORY__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__prune_history__get_packed_size
+                     (const Bandera__V1__PruneHistory *message)
+{
+  assert(message->base.descriptor == &bandera__v1__prune_history__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__prune_history__pack
+                     (const Bandera__V1__PruneHistory *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__prune_history__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__prune_history__pack_to_buffer
+                     (const Bandera__V1__PruneHistory *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__prune_history__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__PruneHistory *
+       bandera__v1__prune_history__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__PruneHistory *)
+     protobuf_c_message_unpack (&bandera__v1__prune_history__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__prune_history__free_unpacked
+                     (Bandera__V1__PruneHistory *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__prune_history__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__prune_usage__init
+                     (Bandera__V1__PruneUsage         *message)
+{
+  static const Bandera__V1__PruneUsage init_value = BANDERA__V1__PRUNE_USAGE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__prune_usage__get_packed_size
+                     (const Bandera__V1__PruneUsage *message)
+{
+  assert(message->base.descriptor == &bandera__v1__prune_usage__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__prune_usage__pack
+                     (const Bandera__V1__PruneUsage *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__prune_usage__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__prune_usage__pack_to_buffer
+                     (const Bandera__V1__PruneUsage *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__prune_usage__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__PruneUsage *
+       bandera__v1__prune_usage__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__PruneUsage *)
+     protobuf_c_message_unpack (&bandera__v1__prune_usage__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__prune_usage__free_unpacked
+                     (Bandera__V1__PruneUsage *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__prune_usage__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__old_rows_request__init
+                     (Bandera__V1__OldRowsRequest         *message)
+{
+  static const Bandera__V1__OldRowsRequest init_value = BANDERA__V1__OLD_ROWS_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__old_rows_request__get_packed_size
+                     (const Bandera__V1__OldRowsRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__old_rows_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__old_rows_request__pack
+                     (const Bandera__V1__OldRowsRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__old_rows_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__old_rows_request__pack_to_buffer
+                     (const Bandera__V1__OldRowsRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__old_rows_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__OldRowsRequest *
+       bandera__v1__old_rows_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__OldRowsRequest *)
+     protobuf_c_message_unpack (&bandera__v1__old_rows_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__old_rows_request__free_unpacked
+                     (Bandera__V1__OldRowsRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__old_rows_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__old_rows_response__init
+                     (Bandera__V1__OldRowsResponse         *message)
+{
+  static const Bandera__V1__OldRowsResponse init_value = BANDERA__V1__OLD_ROWS_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__old_rows_response__get_packed_size
+                     (const Bandera__V1__OldRowsResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__old_rows_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__old_rows_response__pack
+                     (const Bandera__V1__OldRowsResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__old_rows_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__old_rows_response__pack_to_buffer
+                     (const Bandera__V1__OldRowsResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__old_rows_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__OldRowsResponse *
+       bandera__v1__old_rows_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__OldRowsResponse *)
+     protobuf_c_message_unpack (&bandera__v1__old_rows_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__old_rows_response__free_unpacked
+                     (Bandera__V1__OldRowsResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__old_rows_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__old_usage_request__init
+                     (Bandera__V1__OldUsageRequest         *message)
+{
+  static const Bandera__V1__OldUsageRequest init_value = BANDERA__V1__OLD_USAGE_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__old_usage_request__get_packed_size
+                     (const Bandera__V1__OldUsageRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__old_usage_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__old_usage_request__pack
+                     (const Bandera__V1__OldUsageRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__old_usage_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__old_usage_request__pack_to_buffer
+                     (const Bandera__V1__OldUsageRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__old_usage_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__OldUsageRequest *
+       bandera__v1__old_usage_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__OldUsageRequest *)
+     protobuf_c_message_unpack (&bandera__v1__old_usage_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__old_usage_request__free_unpacked
+                     (Bandera__V1__OldUsageRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__old_usage_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__old_usage_response__init
+                     (Bandera__V1__OldUsageResponse         *message)
+{
+  static const Bandera__V1__OldUsageResponse init_value = BANDERA__V1__OLD_USAGE_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__old_usage_response__get_packed_size
+                     (const Bandera__V1__OldUsageResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__old_usage_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__old_usage_response__pack
+                     (const Bandera__V1__OldUsageResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__old_usage_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__old_usage_response__pack_to_buffer
+                     (const Bandera__V1__OldUsageResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__old_usage_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__OldUsageResponse *
+       bandera__v1__old_usage_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__OldUsageResponse *)
+     protobuf_c_message_unpack (&bandera__v1__old_usage_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__old_usage_response__free_unpacked
+                     (Bandera__V1__OldUsageResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__old_usage_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__disk_use_request__init
+                     (Bandera__V1__DiskUseRequest         *message)
+{
+  static const Bandera__V1__DiskUseRequest init_value = BANDERA__V1__DISK_USE_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__disk_use_request__get_packed_size
+                     (const Bandera__V1__DiskUseRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__disk_use_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__disk_use_request__pack
+                     (const Bandera__V1__DiskUseRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__disk_use_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__disk_use_request__pack_to_buffer
+                     (const Bandera__V1__DiskUseRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__disk_use_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__DiskUseRequest *
+       bandera__v1__disk_use_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__DiskUseRequest *)
+     protobuf_c_message_unpack (&bandera__v1__disk_use_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__disk_use_request__free_unpacked
+                     (Bandera__V1__DiskUseRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__disk_use_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__disk_use_response__init
+                     (Bandera__V1__DiskUseResponse         *message)
+{
+  static const Bandera__V1__DiskUseResponse init_value = BANDERA__V1__DISK_USE_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__disk_use_response__get_packed_size
+                     (const Bandera__V1__DiskUseResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__disk_use_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__disk_use_response__pack
+                     (const Bandera__V1__DiskUseResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__disk_use_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__disk_use_response__pack_to_buffer
+                     (const Bandera__V1__DiskUseResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__disk_use_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__DiskUseResponse *
+       bandera__v1__disk_use_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__DiskUseResponse *)
+     protobuf_c_message_unpack (&bandera__v1__disk_use_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__disk_use_response__free_unpacked
+                     (Bandera__V1__DiskUseResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__disk_use_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__decide_proposal__init
                      (Bandera__V1__DecideProposal         *message)
 {
@@ -6270,7 +6630,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[9] =
 {
   {
     "delete_flag",
@@ -6356,20 +6716,47 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "prune_history",
+    50,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, prune_history),
+    &bandera__v1__prune_history__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "prune_usage",
+    51,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, prune_usage),
+    &bandera__v1__prune_usage__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   3,   /* field[3] = decide_proposal */
   0,   /* field[0] = delete_flag */
   4,   /* field[4] = erase_person */
+  7,   /* field[7] = prune_history */
+  8,   /* field[8] = prune_usage */
   5,   /* field[5] = put_code_scan */
   6,   /* field[6] = remove_code_scan */
   1,   /* field[1] = remove_environment */
   2,   /* field[2] = remove_organization */
 };
-static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 50, 7 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -6379,10 +6766,10 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  7,
+  9,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
-  1,  bandera__v1__tenancy_command__number_ranges,
+  2,  bandera__v1__tenancy_command__number_ranges,
   (ProtobufCMessageInit) bandera__v1__tenancy_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -6511,6 +6898,433 @@ const ProtobufCMessageDescriptor bandera__v1__erase_person__descriptor =
   bandera__v1__erase_person__field_indices_by_name,
   1,  bandera__v1__erase_person__number_ranges,
   (ProtobufCMessageInit) bandera__v1__erase_person__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__prune_history__field_descriptors[2] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PruneHistory, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "through",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PruneHistory, through),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__prune_history__field_indices_by_name[] = {
+  0,   /* field[0] = organization */
+  1,   /* field[1] = through */
+};
+static const ProtobufCIntRange bandera__v1__prune_history__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__prune_history__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.PruneHistory",
+  "PruneHistory",
+  "Bandera__V1__PruneHistory",
+  "bandera.v1",
+  sizeof(Bandera__V1__PruneHistory),
+  2,
+  bandera__v1__prune_history__field_descriptors,
+  bandera__v1__prune_history__field_indices_by_name,
+  1,  bandera__v1__prune_history__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__prune_history__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__prune_usage__field_descriptors[3] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PruneUsage, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "before_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PruneUsage, before_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "sha256",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PruneUsage, sha256),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__prune_usage__field_indices_by_name[] = {
+  1,   /* field[1] = before_ms */
+  0,   /* field[0] = organization */
+  2,   /* field[2] = sha256 */
+};
+static const ProtobufCIntRange bandera__v1__prune_usage__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__prune_usage__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.PruneUsage",
+  "PruneUsage",
+  "Bandera__V1__PruneUsage",
+  "bandera.v1",
+  sizeof(Bandera__V1__PruneUsage),
+  3,
+  bandera__v1__prune_usage__field_descriptors,
+  bandera__v1__prune_usage__field_indices_by_name,
+  1,  bandera__v1__prune_usage__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__prune_usage__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__old_rows_request__field_descriptors[3] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldRowsRequest, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "before_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldRowsRequest, before_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_least",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldRowsRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__old_rows_request__field_indices_by_name[] = {
+  2,   /* field[2] = at_least */
+  1,   /* field[1] = before_ms */
+  0,   /* field[0] = organization */
+};
+static const ProtobufCIntRange bandera__v1__old_rows_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__old_rows_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.OldRowsRequest",
+  "OldRowsRequest",
+  "Bandera__V1__OldRowsRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__OldRowsRequest),
+  3,
+  bandera__v1__old_rows_request__field_descriptors,
+  bandera__v1__old_rows_request__field_indices_by_name,
+  1,  bandera__v1__old_rows_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__old_rows_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__old_rows_response__field_descriptors[3] =
+{
+  {
+    "through",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldRowsResponse, through),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "history_rows",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldRowsResponse, history_rows),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "usage_rows",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldRowsResponse, usage_rows),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__old_rows_response__field_indices_by_name[] = {
+  1,   /* field[1] = history_rows */
+  0,   /* field[0] = through */
+  2,   /* field[2] = usage_rows */
+};
+static const ProtobufCIntRange bandera__v1__old_rows_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__old_rows_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.OldRowsResponse",
+  "OldRowsResponse",
+  "Bandera__V1__OldRowsResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__OldRowsResponse),
+  3,
+  bandera__v1__old_rows_response__field_descriptors,
+  bandera__v1__old_rows_response__field_indices_by_name,
+  1,  bandera__v1__old_rows_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__old_rows_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__old_usage_request__field_descriptors[3] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldUsageRequest, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "before_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldUsageRequest, before_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_least",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldUsageRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__old_usage_request__field_indices_by_name[] = {
+  2,   /* field[2] = at_least */
+  1,   /* field[1] = before_ms */
+  0,   /* field[0] = organization */
+};
+static const ProtobufCIntRange bandera__v1__old_usage_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__old_usage_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.OldUsageRequest",
+  "OldUsageRequest",
+  "Bandera__V1__OldUsageRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__OldUsageRequest),
+  3,
+  bandera__v1__old_usage_request__field_descriptors,
+  bandera__v1__old_usage_request__field_indices_by_name,
+  1,  bandera__v1__old_usage_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__old_usage_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__old_usage_response__field_descriptors[1] =
+{
+  {
+    "lines",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OldUsageResponse, lines),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__old_usage_response__field_indices_by_name[] = {
+  0,   /* field[0] = lines */
+};
+static const ProtobufCIntRange bandera__v1__old_usage_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor bandera__v1__old_usage_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.OldUsageResponse",
+  "OldUsageResponse",
+  "Bandera__V1__OldUsageResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__OldUsageResponse),
+  1,
+  bandera__v1__old_usage_response__field_descriptors,
+  bandera__v1__old_usage_response__field_indices_by_name,
+  1,  bandera__v1__old_usage_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__old_usage_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define bandera__v1__disk_use_request__field_descriptors NULL
+#define bandera__v1__disk_use_request__field_indices_by_name NULL
+#define bandera__v1__disk_use_request__number_ranges NULL
+const ProtobufCMessageDescriptor bandera__v1__disk_use_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.DiskUseRequest",
+  "DiskUseRequest",
+  "Bandera__V1__DiskUseRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__DiskUseRequest),
+  0,
+  bandera__v1__disk_use_request__field_descriptors,
+  bandera__v1__disk_use_request__field_indices_by_name,
+  0,  bandera__v1__disk_use_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__disk_use_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__disk_use_response__field_descriptors[3] =
+{
+  {
+    "log_bytes",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__DiskUseResponse, log_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "records_bytes",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__DiskUseResponse, records_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "free_bytes",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__DiskUseResponse, free_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__disk_use_response__field_indices_by_name[] = {
+  2,   /* field[2] = free_bytes */
+  0,   /* field[0] = log_bytes */
+  1,   /* field[1] = records_bytes */
+};
+static const ProtobufCIntRange bandera__v1__disk_use_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__disk_use_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.DiskUseResponse",
+  "DiskUseResponse",
+  "Bandera__V1__DiskUseResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__DiskUseResponse),
+  3,
+  bandera__v1__disk_use_response__field_descriptors,
+  bandera__v1__disk_use_response__field_indices_by_name,
+  1,  bandera__v1__disk_use_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__disk_use_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__decide_proposal__field_descriptors[3] =
@@ -8482,7 +9296,7 @@ const ProtobufCMessageDescriptor bandera__v1__history_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__history_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__history_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__history_response__field_descriptors[4] =
 {
   {
     "rows",
@@ -8520,16 +9334,29 @@ static const ProtobufCFieldDescriptor bandera__v1__history_response__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "pruned",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__HistoryResponse, pruned),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__history_response__field_indices_by_name[] = {
   2,   /* field[2] = has_more */
+  3,   /* field[3] = pruned */
   1,   /* field[1] = revision */
   0,   /* field[0] = rows */
 };
 static const ProtobufCIntRange bandera__v1__history_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__history_response__descriptor =
 {
@@ -8539,7 +9366,7 @@ const ProtobufCMessageDescriptor bandera__v1__history_response__descriptor =
   "Bandera__V1__HistoryResponse",
   "bandera.v1",
   sizeof(Bandera__V1__HistoryResponse),
-  3,
+  4,
   bandera__v1__history_response__field_descriptors,
   bandera__v1__history_response__field_indices_by_name,
   1,  bandera__v1__history_response__number_ranges,
@@ -13894,7 +14721,7 @@ const ProtobufCMessageDescriptor bandera__v1__audit_row__descriptor =
   (ProtobufCMessageInit) bandera__v1__audit_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__audit_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__audit_response__field_descriptors[4] =
 {
   {
     "revision",
@@ -13932,16 +14759,29 @@ static const ProtobufCFieldDescriptor bandera__v1__audit_response__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "pruned_through",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AuditResponse, pruned_through),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__audit_response__field_indices_by_name[] = {
   2,   /* field[2] = has_more */
+  3,   /* field[3] = pruned_through */
   0,   /* field[0] = revision */
   1,   /* field[1] = rows */
 };
 static const ProtobufCIntRange bandera__v1__audit_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__audit_response__descriptor =
 {
@@ -13951,7 +14791,7 @@ const ProtobufCMessageDescriptor bandera__v1__audit_response__descriptor =
   "Bandera__V1__AuditResponse",
   "bandera.v1",
   sizeof(Bandera__V1__AuditResponse),
-  3,
+  4,
   bandera__v1__audit_response__field_descriptors,
   bandera__v1__audit_response__field_indices_by_name,
   1,  bandera__v1__audit_response__number_ranges,
@@ -14292,7 +15132,7 @@ const ProtobufCMessageDescriptor bandera__v1__verify_history_request__descriptor
   (ProtobufCMessageInit) bandera__v1__verify_history_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__verify_history_response__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__v1__verify_history_response__field_descriptors[7] =
 {
   {
     "revision",
@@ -14366,19 +15206,32 @@ static const ProtobufCFieldDescriptor bandera__v1__verify_history_response__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "pruned",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__VerifyHistoryResponse, pruned),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__verify_history_response__field_indices_by_name[] = {
   5,   /* field[5] = erased */
   2,   /* field[2] = first_bad */
   3,   /* field[3] = head */
   4,   /* field[4] = node */
+  6,   /* field[6] = pruned */
   0,   /* field[0] = revision */
   1,   /* field[1] = rows */
 };
 static const ProtobufCIntRange bandera__v1__verify_history_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__verify_history_response__descriptor =
 {
@@ -14388,7 +15241,7 @@ const ProtobufCMessageDescriptor bandera__v1__verify_history_response__descripto
   "Bandera__V1__VerifyHistoryResponse",
   "bandera.v1",
   sizeof(Bandera__V1__VerifyHistoryResponse),
-  6,
+  7,
   bandera__v1__verify_history_response__field_descriptors,
   bandera__v1__verify_history_response__field_indices_by_name,
   1,  bandera__v1__verify_history_response__number_ranges,
@@ -15340,7 +16193,7 @@ const ProtobufCEnumDescriptor bandera__v1__usage_resolution__descriptor =
   bandera__v1__usage_resolution__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCMethodDescriptor bandera__v1__flags__method_descriptors[17] =
+static const ProtobufCMethodDescriptor bandera__v1__flags__method_descriptors[19] =
 {
   { "Write", &bandera__v1__write_request__descriptor, &bandera__v1__write_response__descriptor },
   { "Get", &bandera__v1__get_flag_request__descriptor, &bandera__v1__get_flag_response__descriptor },
@@ -15359,6 +16212,8 @@ static const ProtobufCMethodDescriptor bandera__v1__flags__method_descriptors[17
   { "Audit", &bandera__v1__audit_request__descriptor, &bandera__v1__audit_response__descriptor },
   { "CallCounts", &bandera__v1__call_counts_request__descriptor, &bandera__v1__call_counts_response__descriptor },
   { "VerifyHistory", &bandera__v1__verify_history_request__descriptor, &bandera__v1__verify_history_response__descriptor },
+  { "OldRows", &bandera__v1__old_rows_request__descriptor, &bandera__v1__old_rows_response__descriptor },
+  { "OldUsage", &bandera__v1__old_usage_request__descriptor, &bandera__v1__old_usage_response__descriptor },
 };
 const unsigned bandera__v1__flags__method_indices_by_name[] = {
   14,        /* Audit */
@@ -15370,6 +16225,8 @@ const unsigned bandera__v1__flags__method_indices_by_name[] = {
   1,        /* Get */
   3,        /* History */
   2,        /* List */
+  17,        /* OldRows */
+  18,        /* OldUsage */
   13,        /* RemovalList */
   8,        /* Rules */
   10,        /* ScanKeys */
@@ -15386,7 +16243,7 @@ const ProtobufCServiceDescriptor bandera__v1__flags__descriptor =
   "Flags",
   "Bandera__V1__Flags",
   "bandera.v1",
-  17,
+  19,
   bandera__v1__flags__method_descriptors,
   bandera__v1__flags__method_indices_by_name
 };
@@ -15526,6 +16383,22 @@ void bandera__v1__flags__verify_history(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__flags__descriptor);
   service->invoke(service, 16, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__flags__old_rows(ProtobufCService *service,
+                                  const Bandera__V1__OldRowsRequest *input,
+                                  Bandera__V1__OldRowsResponse_Closure closure,
+                                  void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__flags__descriptor);
+  service->invoke(service, 17, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__flags__old_usage(ProtobufCService *service,
+                                   const Bandera__V1__OldUsageRequest *input,
+                                   Bandera__V1__OldUsageResponse_Closure closure,
+                                   void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__flags__descriptor);
+  service->invoke(service, 18, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
                                Bandera__V1__Flags_ServiceDestroy destroy)
 {
@@ -15533,20 +16406,22 @@ void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
                                      &bandera__v1__flags__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }
-static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[5] =
+static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[6] =
 {
   { "Status", &bandera__v1__status_request__descriptor, &bandera__v1__status_response__descriptor },
+  { "DiskUse", &bandera__v1__disk_use_request__descriptor, &bandera__v1__disk_use_response__descriptor },
   { "Topology", &bandera__v1__topology_request__descriptor, &bandera__v1__topology_response__descriptor },
   { "Administer", &bandera__v1__administer_request__descriptor, &bandera__v1__administer_response__descriptor },
   { "StateHash", &bandera__v1__state_hash_request__descriptor, &bandera__v1__state_hash_response__descriptor },
   { "Revocations", &bandera__v1__revocations_request__descriptor, &bandera__v1__revocations_response__descriptor },
 };
 const unsigned bandera__v1__cluster__method_indices_by_name[] = {
-  2,        /* Administer */
-  4,        /* Revocations */
-  3,        /* StateHash */
+  3,        /* Administer */
+  1,        /* DiskUse */
+  5,        /* Revocations */
+  4,        /* StateHash */
   0,        /* Status */
-  1         /* Topology */
+  2         /* Topology */
 };
 const ProtobufCServiceDescriptor bandera__v1__cluster__descriptor =
 {
@@ -15555,7 +16430,7 @@ const ProtobufCServiceDescriptor bandera__v1__cluster__descriptor =
   "Cluster",
   "Bandera__V1__Cluster",
   "bandera.v1",
-  5,
+  6,
   bandera__v1__cluster__method_descriptors,
   bandera__v1__cluster__method_indices_by_name
 };
@@ -15567,13 +16442,21 @@ void bandera__v1__cluster__status(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
   service->invoke(service, 0, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__cluster__disk_use(ProtobufCService *service,
+                                    const Bandera__V1__DiskUseRequest *input,
+                                    Bandera__V1__DiskUseResponse_Closure closure,
+                                    void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__cluster__descriptor);
+  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__cluster__topology(ProtobufCService *service,
                                     const Bandera__V1__TopologyRequest *input,
                                     Bandera__V1__TopologyResponse_Closure closure,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__administer(ProtobufCService *service,
                                       const Bandera__V1__AdministerRequest *input,
@@ -15581,7 +16464,7 @@ void bandera__v1__cluster__administer(ProtobufCService *service,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__state_hash(ProtobufCService *service,
                                       const Bandera__V1__StateHashRequest *input,
@@ -15589,7 +16472,7 @@ void bandera__v1__cluster__state_hash(ProtobufCService *service,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__revocations(ProtobufCService *service,
                                        const Bandera__V1__RevocationsRequest *input,
@@ -15597,7 +16480,7 @@ void bandera__v1__cluster__revocations(ProtobufCService *service,
                                        void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
                                  Bandera__V1__Cluster_ServiceDestroy destroy)

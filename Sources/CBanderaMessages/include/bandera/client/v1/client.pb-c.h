@@ -22,6 +22,14 @@ typedef struct Bandera__V1__TenancyCommand Bandera__V1__TenancyCommand;
 typedef struct Bandera__V1__RemoveEnvironment Bandera__V1__RemoveEnvironment;
 typedef struct Bandera__V1__RemoveOrganization Bandera__V1__RemoveOrganization;
 typedef struct Bandera__V1__ErasePerson Bandera__V1__ErasePerson;
+typedef struct Bandera__V1__PruneHistory Bandera__V1__PruneHistory;
+typedef struct Bandera__V1__PruneUsage Bandera__V1__PruneUsage;
+typedef struct Bandera__V1__OldRowsRequest Bandera__V1__OldRowsRequest;
+typedef struct Bandera__V1__OldRowsResponse Bandera__V1__OldRowsResponse;
+typedef struct Bandera__V1__OldUsageRequest Bandera__V1__OldUsageRequest;
+typedef struct Bandera__V1__OldUsageResponse Bandera__V1__OldUsageResponse;
+typedef struct Bandera__V1__DiskUseRequest Bandera__V1__DiskUseRequest;
+typedef struct Bandera__V1__DiskUseResponse Bandera__V1__DiskUseResponse;
 typedef struct Bandera__V1__DecideProposal Bandera__V1__DecideProposal;
 typedef struct Bandera__V1__OpenSession Bandera__V1__OpenSession;
 typedef struct Bandera__V1__RaiseFormat Bandera__V1__RaiseFormat;
@@ -428,7 +436,9 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_DECIDE_PROPOSAL = 4,
   BANDERA__V1__TENANCY_COMMAND__KIND_ERASE_PERSON = 5,
   BANDERA__V1__TENANCY_COMMAND__KIND_PUT_CODE_SCAN = 6,
-  BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_CODE_SCAN = 7
+  BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_CODE_SCAN = 7,
+  BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_HISTORY = 50,
+  BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_USAGE = 51
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__TENANCY_COMMAND__KIND__CASE)
 } Bandera__V1__TenancyCommand__KindCase;
 
@@ -465,6 +475,8 @@ struct  Bandera__V1__TenancyCommand
      * Remove the code references of a repository.
      */
     Bandera__V1__RemoveCodeScan *remove_code_scan;
+    Bandera__V1__PruneHistory *prune_history;
+    Bandera__V1__PruneUsage *prune_usage;
   };
 };
 #define BANDERA__V1__TENANCY_COMMAND__INIT \
@@ -501,6 +513,171 @@ struct  Bandera__V1__ErasePerson
 #define BANDERA__V1__ERASE_PERSON__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__erase_person__descriptor) \
     , {0,NULL}, {0,NULL} }
+
+
+/*
+ * Deletes the oldest rows of history, in one step of limited size.
+ */
+struct  Bandera__V1__PruneHistory
+{
+  ProtobufCMessage base;
+  /*
+   * Empty = the platform's own rows.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * Rows of later revisions stay.
+   */
+  uint64_t through;
+};
+#define BANDERA__V1__PRUNE_HISTORY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__prune_history__descriptor) \
+    , {0,NULL}, 0 }
+
+
+/*
+ * Deletes the oldest rows of usage, in one step of limited size.
+ */
+struct  Bandera__V1__PruneUsage
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData organization;
+  /*
+   * The day (UTC) of this time and later days stay.
+   */
+  int64_t before_ms;
+  /*
+   * The SHA-256 of `OldUsageResponse.lines`, in hexadecimal. If the rows have changed, nothing is deleted.
+   */
+  ProtobufCBinaryData sha256;
+};
+#define BANDERA__V1__PRUNE_USAGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__prune_usage__descriptor) \
+    , {0,NULL}, 0, {0,NULL} }
+
+
+/*
+ * Counts the rows that are older than a time.
+ */
+struct  Bandera__V1__OldRowsRequest
+{
+  ProtobufCMessage base;
+  /*
+   * Empty = the platform's own rows.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * Exclusive.
+   */
+  int64_t before_ms;
+  /*
+   * Answer once the node has applied this.
+   */
+  uint64_t at_least;
+};
+#define BANDERA__V1__OLD_ROWS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__old_rows_request__descriptor) \
+    , {0,NULL}, 0, 0 }
+
+
+/*
+ * What pruning would delete.
+ */
+struct  Bandera__V1__OldRowsResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The revision of the last of the history rows. 0 = there are none.
+   */
+  uint64_t through;
+  /*
+   * The number of history rows.
+   */
+  uint64_t history_rows;
+  /*
+   * The number of usage rows.
+   */
+  uint64_t usage_rows;
+};
+#define BANDERA__V1__OLD_ROWS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__old_rows_response__descriptor) \
+    , 0, 0, 0 }
+
+
+/*
+ * Reads the rows that the next `PruneUsage` deletes.
+ */
+struct  Bandera__V1__OldUsageRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The organization's id.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * As in `PruneUsage`.
+   */
+  int64_t before_ms;
+  /*
+   * Answer once the node has applied this.
+   */
+  uint64_t at_least;
+};
+#define BANDERA__V1__OLD_USAGE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__old_usage_request__descriptor) \
+    , {0,NULL}, 0, 0 }
+
+
+/*
+ * The oldest rows of usage.
+ */
+struct  Bandera__V1__OldUsageResponse
+{
+  ProtobufCMessage base;
+  /*
+   * One line of JSON for each row.
+   */
+  ProtobufCBinaryData lines;
+};
+#define BANDERA__V1__OLD_USAGE_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__old_usage_response__descriptor) \
+    , {0,NULL} }
+
+
+/*
+ * Asks a node for its own disk use.
+ */
+struct  Bandera__V1__DiskUseRequest
+{
+  ProtobufCMessage base;
+};
+#define BANDERA__V1__DISK_USE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__disk_use_request__descriptor) \
+     }
+
+
+/*
+ * The disk use of one node.
+ */
+struct  Bandera__V1__DiskUseResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The size of the Raft log's files.
+   */
+  uint64_t log_bytes;
+  /*
+   * The size of the record store, with its write-ahead log and snapshots in transfer.
+   */
+  uint64_t records_bytes;
+  /*
+   * The space that the node can still use in the file system.
+   */
+  uint64_t free_bytes;
+};
+#define BANDERA__V1__DISK_USE_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__disk_use_response__descriptor) \
+    , 0, 0, 0 }
 
 
 struct  Bandera__V1__DecideProposal
@@ -1069,10 +1246,14 @@ struct  Bandera__V1__HistoryResponse
    * There are older ones before the last.
    */
   protobuf_c_boolean has_more;
+  /*
+   * The rows before the last were pruned.
+   */
+  protobuf_c_boolean pruned;
 };
 #define BANDERA__V1__HISTORY_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__history_response__descriptor) \
-    , 0,NULL, 0, 0 }
+    , 0,NULL, 0, 0, 0 }
 
 
 typedef enum {
@@ -3052,10 +3233,14 @@ struct  Bandera__V1__AuditResponse
    * There are more after the last.
    */
   protobuf_c_boolean has_more;
+  /*
+   * The rows up to this revision were pruned. 0 = none were.
+   */
+  uint64_t pruned_through;
 };
 #define BANDERA__V1__AUDIT_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__audit_response__descriptor) \
-    , 0, 0,NULL, 0 }
+    , 0, 0,NULL, 0, 0 }
 
 
 /*
@@ -3190,7 +3375,7 @@ struct  Bandera__V1__VerifyHistoryResponse
    */
   uint64_t revision;
   /*
-   * How many were checked.
+   * The length of the chain.
    */
   uint64_t rows;
   /*
@@ -3209,10 +3394,14 @@ struct  Bandera__V1__VerifyHistoryResponse
    * Rows that a name was taken out of: their hashes are not checked against their texts.
    */
   uint64_t erased;
+  /*
+   * How many of `rows` were pruned.
+   */
+  uint64_t pruned;
 };
 #define BANDERA__V1__VERIFY_HISTORY_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__verify_history_response__descriptor) \
-    , 0, 0, 0, {0,NULL}, 0, 0 }
+    , 0, 0, 0, {0,NULL}, 0, 0, 0 }
 
 
 /*
@@ -3523,6 +3712,158 @@ Bandera__V1__ErasePerson *
                       const uint8_t       *data);
 void   bandera__v1__erase_person__free_unpacked
                      (Bandera__V1__ErasePerson *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__PruneHistory methods */
+void   bandera__v1__prune_history__init
+                     (Bandera__V1__PruneHistory         *message);
+size_t bandera__v1__prune_history__get_packed_size
+                     (const Bandera__V1__PruneHistory   *message);
+size_t bandera__v1__prune_history__pack
+                     (const Bandera__V1__PruneHistory   *message,
+                      uint8_t             *out);
+size_t bandera__v1__prune_history__pack_to_buffer
+                     (const Bandera__V1__PruneHistory   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__PruneHistory *
+       bandera__v1__prune_history__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__prune_history__free_unpacked
+                     (Bandera__V1__PruneHistory *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__PruneUsage methods */
+void   bandera__v1__prune_usage__init
+                     (Bandera__V1__PruneUsage         *message);
+size_t bandera__v1__prune_usage__get_packed_size
+                     (const Bandera__V1__PruneUsage   *message);
+size_t bandera__v1__prune_usage__pack
+                     (const Bandera__V1__PruneUsage   *message,
+                      uint8_t             *out);
+size_t bandera__v1__prune_usage__pack_to_buffer
+                     (const Bandera__V1__PruneUsage   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__PruneUsage *
+       bandera__v1__prune_usage__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__prune_usage__free_unpacked
+                     (Bandera__V1__PruneUsage *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__OldRowsRequest methods */
+void   bandera__v1__old_rows_request__init
+                     (Bandera__V1__OldRowsRequest         *message);
+size_t bandera__v1__old_rows_request__get_packed_size
+                     (const Bandera__V1__OldRowsRequest   *message);
+size_t bandera__v1__old_rows_request__pack
+                     (const Bandera__V1__OldRowsRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__old_rows_request__pack_to_buffer
+                     (const Bandera__V1__OldRowsRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__OldRowsRequest *
+       bandera__v1__old_rows_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__old_rows_request__free_unpacked
+                     (Bandera__V1__OldRowsRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__OldRowsResponse methods */
+void   bandera__v1__old_rows_response__init
+                     (Bandera__V1__OldRowsResponse         *message);
+size_t bandera__v1__old_rows_response__get_packed_size
+                     (const Bandera__V1__OldRowsResponse   *message);
+size_t bandera__v1__old_rows_response__pack
+                     (const Bandera__V1__OldRowsResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__old_rows_response__pack_to_buffer
+                     (const Bandera__V1__OldRowsResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__OldRowsResponse *
+       bandera__v1__old_rows_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__old_rows_response__free_unpacked
+                     (Bandera__V1__OldRowsResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__OldUsageRequest methods */
+void   bandera__v1__old_usage_request__init
+                     (Bandera__V1__OldUsageRequest         *message);
+size_t bandera__v1__old_usage_request__get_packed_size
+                     (const Bandera__V1__OldUsageRequest   *message);
+size_t bandera__v1__old_usage_request__pack
+                     (const Bandera__V1__OldUsageRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__old_usage_request__pack_to_buffer
+                     (const Bandera__V1__OldUsageRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__OldUsageRequest *
+       bandera__v1__old_usage_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__old_usage_request__free_unpacked
+                     (Bandera__V1__OldUsageRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__OldUsageResponse methods */
+void   bandera__v1__old_usage_response__init
+                     (Bandera__V1__OldUsageResponse         *message);
+size_t bandera__v1__old_usage_response__get_packed_size
+                     (const Bandera__V1__OldUsageResponse   *message);
+size_t bandera__v1__old_usage_response__pack
+                     (const Bandera__V1__OldUsageResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__old_usage_response__pack_to_buffer
+                     (const Bandera__V1__OldUsageResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__OldUsageResponse *
+       bandera__v1__old_usage_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__old_usage_response__free_unpacked
+                     (Bandera__V1__OldUsageResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__DiskUseRequest methods */
+void   bandera__v1__disk_use_request__init
+                     (Bandera__V1__DiskUseRequest         *message);
+size_t bandera__v1__disk_use_request__get_packed_size
+                     (const Bandera__V1__DiskUseRequest   *message);
+size_t bandera__v1__disk_use_request__pack
+                     (const Bandera__V1__DiskUseRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__disk_use_request__pack_to_buffer
+                     (const Bandera__V1__DiskUseRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__DiskUseRequest *
+       bandera__v1__disk_use_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__disk_use_request__free_unpacked
+                     (Bandera__V1__DiskUseRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__DiskUseResponse methods */
+void   bandera__v1__disk_use_response__init
+                     (Bandera__V1__DiskUseResponse         *message);
+size_t bandera__v1__disk_use_response__get_packed_size
+                     (const Bandera__V1__DiskUseResponse   *message);
+size_t bandera__v1__disk_use_response__pack
+                     (const Bandera__V1__DiskUseResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__disk_use_response__pack_to_buffer
+                     (const Bandera__V1__DiskUseResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__DiskUseResponse *
+       bandera__v1__disk_use_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__disk_use_response__free_unpacked
+                     (Bandera__V1__DiskUseResponse *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__V1__DecideProposal methods */
 void   bandera__v1__decide_proposal__init
@@ -5859,6 +6200,30 @@ typedef void (*Bandera__V1__RemoveOrganization_Closure)
 typedef void (*Bandera__V1__ErasePerson_Closure)
                  (const Bandera__V1__ErasePerson *message,
                   void *closure_data);
+typedef void (*Bandera__V1__PruneHistory_Closure)
+                 (const Bandera__V1__PruneHistory *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__PruneUsage_Closure)
+                 (const Bandera__V1__PruneUsage *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__OldRowsRequest_Closure)
+                 (const Bandera__V1__OldRowsRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__OldRowsResponse_Closure)
+                 (const Bandera__V1__OldRowsResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__OldUsageRequest_Closure)
+                 (const Bandera__V1__OldUsageRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__OldUsageResponse_Closure)
+                 (const Bandera__V1__OldUsageResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__DiskUseRequest_Closure)
+                 (const Bandera__V1__DiskUseRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__DiskUseResponse_Closure)
+                 (const Bandera__V1__DiskUseResponse *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__DecideProposal_Closure)
                  (const Bandera__V1__DecideProposal *message,
                   void *closure_data);
@@ -6300,6 +6665,14 @@ struct Bandera__V1__Flags_Service
                          const Bandera__V1__VerifyHistoryRequest *input,
                          Bandera__V1__VerifyHistoryResponse_Closure closure,
                          void *closure_data);
+  void (*old_rows)(Bandera__V1__Flags_Service *service,
+                   const Bandera__V1__OldRowsRequest *input,
+                   Bandera__V1__OldRowsResponse_Closure closure,
+                   void *closure_data);
+  void (*old_usage)(Bandera__V1__Flags_Service *service,
+                    const Bandera__V1__OldUsageRequest *input,
+                    Bandera__V1__OldUsageResponse_Closure closure,
+                    void *closure_data);
 };
 typedef void (*Bandera__V1__Flags_ServiceDestroy)(Bandera__V1__Flags_Service *);
 void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
@@ -6324,7 +6697,9 @@ void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
       function_prefix__ ## removal_list,\
       function_prefix__ ## audit,\
       function_prefix__ ## call_counts,\
-      function_prefix__ ## verify_history  }
+      function_prefix__ ## verify_history,\
+      function_prefix__ ## old_rows,\
+      function_prefix__ ## old_usage  }
 void bandera__v1__flags__write(ProtobufCService *service,
                                const Bandera__V1__WriteRequest *input,
                                Bandera__V1__WriteResponse_Closure closure,
@@ -6393,6 +6768,14 @@ void bandera__v1__flags__verify_history(ProtobufCService *service,
                                         const Bandera__V1__VerifyHistoryRequest *input,
                                         Bandera__V1__VerifyHistoryResponse_Closure closure,
                                         void *closure_data);
+void bandera__v1__flags__old_rows(ProtobufCService *service,
+                                  const Bandera__V1__OldRowsRequest *input,
+                                  Bandera__V1__OldRowsResponse_Closure closure,
+                                  void *closure_data);
+void bandera__v1__flags__old_usage(ProtobufCService *service,
+                                   const Bandera__V1__OldUsageRequest *input,
+                                   Bandera__V1__OldUsageResponse_Closure closure,
+                                   void *closure_data);
 typedef struct Bandera__V1__Cluster_Service Bandera__V1__Cluster_Service;
 struct Bandera__V1__Cluster_Service
 {
@@ -6401,6 +6784,10 @@ struct Bandera__V1__Cluster_Service
                  const Bandera__V1__StatusRequest *input,
                  Bandera__V1__StatusResponse_Closure closure,
                  void *closure_data);
+  void (*disk_use)(Bandera__V1__Cluster_Service *service,
+                   const Bandera__V1__DiskUseRequest *input,
+                   Bandera__V1__DiskUseResponse_Closure closure,
+                   void *closure_data);
   void (*topology)(Bandera__V1__Cluster_Service *service,
                    const Bandera__V1__TopologyRequest *input,
                    Bandera__V1__TopologyResponse_Closure closure,
@@ -6426,6 +6813,7 @@ void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
 #define BANDERA__V1__CLUSTER__INIT(function_prefix__) \
     { BANDERA__V1__CLUSTER__BASE_INIT,\
       function_prefix__ ## status,\
+      function_prefix__ ## disk_use,\
       function_prefix__ ## topology,\
       function_prefix__ ## administer,\
       function_prefix__ ## state_hash,\
@@ -6434,6 +6822,10 @@ void bandera__v1__cluster__status(ProtobufCService *service,
                                   const Bandera__V1__StatusRequest *input,
                                   Bandera__V1__StatusResponse_Closure closure,
                                   void *closure_data);
+void bandera__v1__cluster__disk_use(ProtobufCService *service,
+                                    const Bandera__V1__DiskUseRequest *input,
+                                    Bandera__V1__DiskUseResponse_Closure closure,
+                                    void *closure_data);
 void bandera__v1__cluster__topology(ProtobufCService *service,
                                     const Bandera__V1__TopologyRequest *input,
                                     Bandera__V1__TopologyResponse_Closure closure,
@@ -6622,6 +7014,14 @@ extern const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor
 extern const ProtobufCMessageDescriptor bandera__v1__remove_environment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_organization__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__erase_person__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__prune_history__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__prune_usage__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__old_rows_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__old_rows_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__old_usage_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__old_usage_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__disk_use_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__disk_use_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__decide_proposal__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__open_session__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__raise_format__descriptor;

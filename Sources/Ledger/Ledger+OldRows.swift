@@ -1,0 +1,41 @@
+package import Flags
+internal import GRDB
+
+/// Reads what pruning would delete. May be called from any thread.
+extension Ledger {
+    /// Counts an organization's rows before `time`; `through` is the revision of the last history row.
+    ///
+    /// Rows before that one count even if a wrong clock gave them a later time.
+    package func oldRows(
+        of organization: String,
+        before time: Timestamp
+    ) throws(LedgerError) -> (through: Revision, history: Int, usage: Int) {
+        try self.read { database in
+            let rows = "FROM release_history WHERE organization = ?"
+            let last = try Row.fetchOne(
+                database,
+                sql: "SELECT revision \(rows) AND time_ms < ? ORDER BY id DESC LIMIT 1",
+                arguments: [organization, time.milliseconds]
+            )
+            let through = try last?.revision("revision") ?? .zero
+            let history = try Int.fetchOne(
+                database,
+                sql: "SELECT count(*) \(rows) AND id < ?",
+                arguments: [organization, Self.historyEnd(through)]
+            )
+            let usage = OldUsage(of: organization, before: time, clock: try Self.time(database))
+            return (through, history ?? 0, try usage.count(database))
+        }
+    }
+
+    /// The rows of usage that the next step deletes, as lines of JSON.
+    package func oldUsage(
+        of organization: String,
+        before time: Timestamp
+    ) throws(LedgerError) -> String {
+        try self.read { database in
+            try OldUsage(of: organization, before: time, clock: try Self.time(database))
+                .step(database).lines
+        }
+    }
+}

@@ -1,0 +1,50 @@
+internal import FlagStore
+internal import Flags
+internal import GRDB
+internal import GRDBSQLite
+
+/// Returns the space of pruned rows to the file system, with SQLite's incremental vacuum.
+///
+/// Release 591e845 rejects snapshots in that mode. So a file gets it at format level 2, not when it is
+/// created.
+extension Ledger {
+    /// Call it after `batch` is committed.
+    ///
+    /// It does not throw, because the caller would record the batch again. The next write reports a
+    /// disk failure; after other errors, the next step of pruning tries again.
+    func returnSpace(after batch: [LedgerRecord]) {
+        for record in batch {
+            switch record.effects.first {
+            case .cluster: try? self.useWriter(self.enableShrinking)
+            case .pruning: try? self.useWriter(self.shrink)
+            default: break
+            }
+        }
+    }
+
+    private func enableShrinking(_ database: Database) throws {
+        func setting(_ name: String) throws -> Int {
+            try Int.fetchOne(database, sql: "PRAGMA \(name)") ?? 0
+        }
+        let bytes = try (setting("page_count") - setting("freelist_count")) * setting("page_size")
+        guard try setting("auto_vacuum") == 0, bytes <= self.limits.rebuiltBytesMax,
+            try LedgerSchema.has(FormatLevel.epochs, database)
+        else { return }
+        // VACUUM attaches a temporary database.
+        let limit = unsafe sqlite3_limit(database.sqliteConnection, SQLITE_LIMIT_ATTACHED, 1)
+        defer { unsafe sqlite3_limit(database.sqliteConnection, SQLITE_LIMIT_ATTACHED, limit) }
+        try database.execute(sql: "PRAGMA temp_store = MEMORY")
+        defer { try? database.execute(sql: "PRAGMA temp_store = DEFAULT") }
+        try database.execute(sql: "PRAGMA auto_vacuum = INCREMENTAL; VACUUM")
+    }
+
+    private func shrink(_ database: Database) throws {
+        try self.enableShrinking(database)
+        try database.execute(sql: "PRAGMA incremental_vacuum(\(self.limits.returnedPagesMax))")
+        // The files shrink at a checkpoint. If a reader is in the way, a later checkpoint does it.
+        let timeout = Int32(self.limits.busyTimeoutSeconds * 1_000)
+        unsafe sqlite3_busy_timeout(database.sqliteConnection, 0)
+        defer { unsafe sqlite3_busy_timeout(database.sqliteConnection, timeout) }
+        try self.checkpoint(.truncate, database)
+    }
+}

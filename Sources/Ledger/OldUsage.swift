@@ -1,0 +1,97 @@
+internal import BanderaChecksum
+internal import BanderaUsage
+internal import Flags
+internal import GRDB
+
+/// An organization's rows of usage before a day.
+///
+/// Expired periods are left out: each node removes them at its own pace.
+struct OldUsage {
+    private static let period =
+        "FROM feature_usage WHERE resolution = ? AND start_ms = ? AND organization = ?"
+
+    private let organization: String
+    private let clock: Timestamp
+    private let end: Timestamp
+
+    init(of organization: String, before: Timestamp, clock: Timestamp) {
+        self.organization = organization
+        self.clock = clock
+        self.end = UsageResolution.day.start(of: min(before, clock))
+    }
+
+    /// The arguments of `period`; one search for each avoids reading other organizations' rows.
+    private var periods: [StatementArguments] {
+        UsageResolution.allCases.flatMap { resolution in
+            let first = resolution.oldestKept(at: self.clock).milliseconds
+            return stride(from: first, to: self.end.milliseconds, by: Int(resolution.milliseconds))
+                .map { [resolution.rawValue, $0, self.organization] as StatementArguments }
+        }
+    }
+
+    func count(_ database: Database) throws -> Int {
+        let statement = try database.cachedStatement(sql: "SELECT count(*) \(Self.period)")
+        return try self.periods.reduce(0) { try $0 + (Int.fetchOne(statement, arguments: $1) ?? 0) }
+    }
+
+    /// The rows of the next step, and a line of JSON for each.
+    func step(_ database: Database) throws -> (rows: [Row], lines: String) {
+        let statement = try database.cachedStatement(
+            sql: "SELECT * \(Self.period) ORDER BY \(Database.usageKey)"
+        )
+        var (rows, lines) = ([Row](), "")
+        for period in self.periods {
+            let cursor = try Row.fetchCursor(statement, arguments: period)
+            while let row = try cursor.next() {
+                guard lines.utf8.count < PruningStep.usageBytes else { return (rows, lines) }
+                rows.append(row.copy())
+                lines += Self.line(row)
+            }
+        }
+        return (rows, lines)
+    }
+
+    /// Deletes the rows of the next step if their lines have the hash, and describes them.
+    func prune(expecting sha256: String, _ database: Database, hash: HashFunction) throws -> Value?
+    {
+        let (rows, lines) = try self.step(database)
+        guard !rows.isEmpty, hash(lines.utf8.span).hex == sha256 else { return nil }
+        let statement = try database.cachedStatement(
+            sql: "DELETE FROM feature_usage WHERE (\(Database.usageKey)) = (?, ?, ?, ?, ?, ?, ?, ?)"
+        )
+        for row in rows {
+            try statement.execute(arguments: StatementArguments(row.databaseValues.prefix(8)))
+        }
+        return [
+            "rows": .whole(UInt64(rows.count)), "before_ms": .number(Double(self.end.milliseconds)),
+            "sha256": .string(sha256),
+        ]
+    }
+
+    /// Whether the last step of pruning covered periods from `start` on.
+    static func wasPruned(
+        from start: Timestamp,
+        of organization: String,
+        _ database: Database
+    ) throws -> Bool {
+        let end = try Int64.fetchOne(
+            database,
+            sql: """
+                SELECT json_extract(new_value, '$.before_ms') FROM release_history
+                WHERE organization = ?1 AND environment = '' AND kind = 'usage' AND kind <> 'flag'
+                    AND subject = ?1
+                ORDER BY id DESC LIMIT 1
+                """,
+            arguments: [organization]
+        )
+        return start.milliseconds < end ?? .min
+    }
+
+    private static func line(_ row: Row) -> String {
+        let members = row.map { column, value in
+            let text = String.fromDatabaseValue(value).map { Value.string($0).json }
+            return "\"\(column)\":\(text ?? String(Int64.fromDatabaseValue(value) ?? 0))"
+        }
+        return "{\(members.joined(separator: ","))}\n"
+    }
+}
