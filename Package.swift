@@ -204,6 +204,14 @@ let package = Package(
             ],
             swiftSettings: memorySafe
         ),
+        .target(
+            name: "Notifications",
+            dependencies: [
+                "BanderaChecksum", "BanderaClientProtocol", "BanderaTLS", "Flags", "FlagStore",
+                "Gateway", "Markup", "WebClient",
+            ],
+            swiftSettings: memorySafe
+        ),
         .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         .target(
             name: "PanelAssets",
@@ -234,6 +242,7 @@ let package = Package(
         .target(
             name: "Node",
             dependencies: [
+                "Notifications",
                 "Gateway", "Markup", "Panel", "Replica", "RaftStorage", "Ledger", "Service",
                 "BanderaTransport",
                 "BanderaUsage", "BrowserSDK", "Drills", "OpenID", "Assistants",
@@ -341,6 +350,11 @@ let package = Package(
         .testTarget(
             name: "BanderaReleasesTests",
             dependencies: ["BanderaReleases"],
+            swiftSettings: strict
+        ),
+        .testTarget(
+            name: "NotificationsTests",
+            dependencies: ["Notifications"],
             swiftSettings: strict
         ),
         .testTarget(name: "SheetsTests", dependencies: ["Sheets"], swiftSettings: strict),

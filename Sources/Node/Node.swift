@@ -37,6 +37,8 @@ package final class Node: Sendable {
     private let certificates: NodeCertificates
     private let consensus: NIOLoopBound<ConsensusLoop>
     private let clients: [NIOLoopBound<ClientLoop>]
+    private let notifier: Notifier
+    private let notifying: Task<Void, Never>
     private let clientServer: TransportServer
     private let peerServer: TransportServer
     private let webServer: GatewayServer?
@@ -68,6 +70,7 @@ package final class Node: Sendable {
         certificates: NodeCertificates,
         consensus: NIOLoopBound<ConsensusLoop>,
         clients: [NIOLoopBound<ClientLoop>],
+        notifications: NotificationHost,
         clientServer: TransportServer,
         peerServer: TransportServer,
         webServer: GatewayServer?,
@@ -79,6 +82,8 @@ package final class Node: Sendable {
         self.certificates = certificates
         self.consensus = consensus
         self.clients = clients
+        self.notifier = notifications.node.notifier
+        self.notifying = Task { await notifications.node.notifier.run(on: notifications) }
         self.clientServer = clientServer
         self.peerServer = peerServer
         self.webServer = webServer
@@ -106,6 +111,20 @@ package final class Node: Sendable {
     /// Loads changed certificate files now and logs the result; connections stay open.
     package func reloadCertificates() { self.certificates.reload() }
 
+    /// Reads the notification channels and their secrets again; keeps the old ones if that fails.
+    package func reloadNotifications(from path: String) {
+        do {
+            let settings = try NodeConfiguration.load(path: path).notifications
+            self.notifier.settings.withLock { $0 = settings }
+            self.logger.notice("notification channels reloaded")
+        } catch {
+            self.logger.error(
+                "notification channels not reloaded",
+                metadata: ["error": "\(error.message)"]
+            )
+        }
+    }
+
     /// Lets another node lead before this one stops, so that no write waits for an election.
     private func handOver() async {
         let future = self.consensus.eventLoop.flatSubmit { self.consensus.value.prepareToStop() }
@@ -119,6 +138,8 @@ package final class Node: Sendable {
     /// Stops serving, finishes what the log and the record store were given, and ends all threads.
     package func stop() async {
         self.logger.notice("node stops", metadata: ["node": "\(self.configuration.node.rawValue)"])
+        self.notifying.cancel()
+        await self.notifying.value
         async let web: Void? = self.webServer?.shutdown(grace: NodeLimits.drainTimeout)
         await self.clientServer.shutdown(grace: NodeLimits.drainTimeout)
         await web

@@ -2,9 +2,9 @@ package import BanderaClientProtocol
 package import BanderaWire
 internal import FlagStore
 internal import Flags
-internal import PeerProtocol
+package import PeerProtocol
 internal import Raft
-internal import Replica
+package import Replica
 
 /// How the cluster is, for operators.
 extension StatusRequest: ServedRequest {
@@ -83,7 +83,8 @@ extension NodesReport {
         return behind > ServiceLimits.laggingEntriesMin ? .lagging : .healthy
     }
 
-    fileprivate func status(of view: NodeView, seenFrom local: Member) -> NodeStatus {
+    /// The status of one node.
+    package func status(of view: NodeView, seenFrom local: Member) -> NodeStatus {
         NodeStatus(
             id: view.member.id.rawValue,
             name: view.member.name,

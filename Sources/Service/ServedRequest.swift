@@ -46,6 +46,8 @@ package enum NodeWork: Sendable {
     case readBackup(ReadBackupRequest)
     /// Measure the data folder.
     case diskUse
+    /// Send a test message to the notification channel with this name.
+    case testChannel(String)
     /// Count what an SDK reports.
     case count(UsageReport)
     /// Store a one-time link to the panel for the caller.

@@ -22,6 +22,7 @@ struct Bandera: AsyncParsableCommand {
         version: ProgramVersion.text,
         subcommands: [
             NodeCommand.self, DemoCommand.self, CertificatesCommand.self, ClusterCommand.self,
+            NotificationCommand.self,
             DrillCommand.self,
             FlagCommand.self, EvaluateCommand.self, SegmentCommand.self, ReleaseCommand.self,
             ProposalCommand.self,

@@ -124,6 +124,14 @@ enum TargetTable {
             "Assistants",
             ["BanderaClientProtocol", "BanderaWire", "Flags", "Gateway", "Service"]
         ),
+        TargetRow(
+            4,
+            "Notifications",
+            [
+                "BanderaChecksum", "BanderaClientProtocol", "BanderaTLS", "Flags", "FlagStore",
+                "Gateway", "Markup", "WebClient",
+            ]
+        ),
         TargetRow(2, "CZlib", []),
         TargetRow(4, "PanelAssets", ["BanderaTLS", "CZlib", "Gateway"]),
         TargetRow(4, "BrowserSDK", ["BanderaTLS", "Gateway", "PanelAssets"]),
@@ -141,6 +149,7 @@ enum TargetTable {
             "Node",
             system.union(nio).union(files).union([
                 "BanderaChecksum", "BanderaClientProtocol", "Gateway", "BanderaPatterns",
+                "Notifications",
                 "BanderaReleases", "BrowserSDK", "Drills", "OpenID", "WebClient", "Assistants",
                 "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire", "Flags",
                 "FlagStore", "Ledger", "Logging", "Metrics", "PeerProtocol", "Raft", "RaftStorage",

@@ -273,6 +273,9 @@ struct RoleTableSamples {
             .putOrganization(Organization(id: "another", name: "Another"))
         },
         "cluster add": Self.administer(.transfer(to: nil)),
+        "notification status": { _ in [.notifications(NotificationsRequest())] },
+        "notification log": { _ in [.notifications(NotificationsRequest())] },
+        "notification test": { _ in [.testNotification(TestNotificationRequest(channel: "ops"))] },
         "cluster promote": Self.administer(.promote(1)),
         "cluster remove": Self.administer(.remove(1)),
         "cluster replace": Self.administer(.replace(1, with: 2)),

@@ -8,6 +8,9 @@ import shutil
 import signal
 import subprocess
 
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+
 from cluster import HOST, PORT_BASE, Client, wait_until
 
 
@@ -73,6 +76,17 @@ class Cluster:
                 "tokens": [token],
             }
             node.config.write_text(json.dumps(settings))
+
+    def set_validity(self, node, start, end):
+        """Replaces the certificate of a node with one that has these dates."""
+        path = node.folder / f"node-{node.number}.pem"
+        old = x509.load_pem_x509_certificate(path.read_bytes())
+        key = serialization.load_pem_private_key((self.folder / "pki/ca-key.pem").read_bytes(), None)
+        builder = x509.CertificateBuilder().issuer_name(old.issuer).subject_name(old.subject).public_key(old.public_key())
+        builder = builder.serial_number(1).not_valid_before(start).not_valid_after(end)
+        for extension in old.extensions:
+            builder = builder.add_extension(extension.value, extension.critical)
+        path.write_bytes(builder.sign(key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM))
 
     def trust(self, *folders):
         """Replaces the CA file of all nodes and clients."""

@@ -4,8 +4,6 @@ import json
 from datetime import datetime
 
 import pytest
-from cryptography import x509
-from cryptography.hazmat.primitives import hashes, serialization
 
 from cluster import wait_until
 from events import Stream
@@ -22,14 +20,7 @@ def cluster(tmp_path):
 
 def expire(cluster):
     """Replaces the certificate of node 1 with one that expired in 2020."""
-    path = cluster.folder / "node-1/node-1.pem"
-    old = x509.load_pem_x509_certificate(path.read_bytes())
-    key = serialization.load_pem_private_key((cluster.folder / "pki/ca-key.pem").read_bytes(), None)
-    builder = x509.CertificateBuilder().issuer_name(old.issuer).subject_name(old.subject).public_key(old.public_key())
-    builder = builder.serial_number(1).not_valid_before(datetime(2019, 1, 1)).not_valid_after(datetime(2020, 1, 1))
-    for extension in old.extensions:
-        builder = builder.add_extension(extension.value, extension.critical)
-    path.write_bytes(builder.sign(key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM))
+    cluster.set_validity(cluster.nodes[0], datetime(2019, 1, 1), datetime(2020, 1, 1))
 
 
 def test_renewal_keeps_names_and_selects_by_expiry(cluster):

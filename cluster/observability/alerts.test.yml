@@ -220,6 +220,23 @@ tests:
           - exp_labels: {severity: critical, job: bandera, instance: a, certificate: node}
             exp_annotations: {summary: "The node certificate of a expires within 3 days."}
 
+  - name: BanderaNotificationsFailing
+    interval: 1m
+    input_series:
+      - series: bandera_notification_delay_seconds{job="bandera", channel="late"}
+        values: "0+60x40"
+      - series: bandera_notifications_total{job="bandera", channel="lossy", result="dropped"}
+        values: "0x20 1x20"
+    alert_rule_test:
+      - {alertname: BanderaNotificationsFailing, eval_time: 10m, exp_alerts: []}
+      - alertname: BanderaNotificationsFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, channel: late}
+            exp_annotations: {summary: "The channel late delays or drops notifications."}
+          - exp_labels: {severity: warning, job: bandera, channel: lossy}
+            exp_annotations: {summary: "The channel lossy delays or drops notifications."}
+
   - name: BanderaClockOffset
     interval: 1m
     input_series:

@@ -101,6 +101,18 @@ groups:
         annotations:
           summary: "The {{ $labels.certificate }} certificate of {{ $labels.instance }} expires within 3 days."
 
+      - alert: BanderaNotificationsFailing
+        expr: >-
+          max by (job, channel) (
+            bandera_notification_delay_seconds > 600
+            or increase(bandera_notifications_total{result="dropped"}[1h]) > 0
+          )
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The channel {{ $labels.channel }} delays or drops notifications."
+
       - alert: BanderaClockOffset
         expr: abs(bandera_clock_offset_seconds) >= 3
         for: 5m

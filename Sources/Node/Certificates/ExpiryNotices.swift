@@ -21,10 +21,16 @@ package struct ExpiryNotices: Sendable {
             self.end = end
             self.said = .max
         }
-        let isYoung = now < end && now - start < (end - start) / 2
-        let reached = Self.days.last { end - now <= $0 * Self.secondsPerDay }
-        guard let reached, reached < self.said, !isYoung else { return false }
+        guard let reached = Self.stage(start: start, end: end, now: now), reached < self.said else {
+            return false
+        }
         self.said = reached
         return true
+    }
+
+    /// The days of the latest notice that is due; `nil` before the first.
+    static func stage(start: Int64, end: Int64, now: Int64) -> Int64? {
+        let isYoung = now < end && now - start < (end - start) / 2
+        return isYoung ? nil : self.days.last { end - now <= $0 * self.secondsPerDay }
     }
 }

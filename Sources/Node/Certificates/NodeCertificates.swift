@@ -91,6 +91,21 @@ final class NodeCertificates: Sendable {
         self.look()
     }
 
+    /// The validity of the certificates in use, in Unix time; that of the authorities starts at 0.
+    var validities: [(name: String, start: Int64, end: Int64)] {
+        let tls = self.clientServer.current
+        let own = [("node", tls.certificate), ("web", self.webServer?.current.certificate)]
+            .compactMap { name, certificate in
+                certificate.map {
+                    (
+                        name: name, start: $0.validity.notBeforeSeconds,
+                        end: $0.validity.notAfterSeconds
+                    )
+                }
+            }
+        return own + [("ca", 0, tls.authorities.expiresAt)]
+    }
+
     /// When the last of the trusted authorities expires.
     var authorityExpiresAt: Timestamp {
         Timestamp(milliseconds: self.clientServer.current.authorities.expiresAt * 1_000)

@@ -157,6 +157,7 @@ extension ClientLoop {
         case .diskUse:
             let folder = self.surroundings.dataFolder
             self.compute(call, for: "") { DiskUseResponse(measuring: folder) }
+        case .testChannel(let name): try self.testChannel(name, for: call)
         case .createSignInLink: try self.createSignInLink(for: call, caller)
         case .wait(let request, let milliseconds):
             try self.wait(for: request, milliseconds: milliseconds, call)

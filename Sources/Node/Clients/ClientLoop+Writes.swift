@@ -54,7 +54,7 @@ extension ClientLoop {
         }
     }
 
-    private func submitOwn(_ write: WriteRequest, _ pending: PendingCall) {
+    func submitOwn(_ write: WriteRequest, _ pending: PendingCall) {
         let surroundings = self.surroundings
         self.ask(pending) { id in
             .submit(

@@ -30,6 +30,7 @@ final class ClientLoop: TransportService {
         let answers: AnswerThread
         let downloads: BackupDownloads
         let usage: UsageCounter
+        let notifier: Notifier
         let watches: WatchCounts
         let metrics: NodeMetrics
         let dataFolder: String
@@ -85,12 +86,14 @@ final class ClientLoop: TransportService {
         case write(any ServiceCall, CallCount, warnings: [String])
         case routed(any ServiceCall, EvaluateRequest)
         /// How the nodes are, and what is done with that.
-        case nodes(any ServiceCall, (NodesReport) -> Void)
+        case nodes((any ServiceCall)?, (NodesReport) -> Void)
         case administer(any ServiceCall)
         /// What the node itself writes of what it counted.
         case usage
         /// A change of the panel's sessions, and how the call goes on with its revision.
         case signIn(any ServiceCall, (Revision) -> Void)
+        /// A write of the notifier, which is told whether it was committed.
+        case notification((Bool) -> Void)
         /// A linearizable read, and how it goes on with the revision that it must see.
         case read(any ServiceCall, (Revision) -> Void)
         /// Whether the cluster has the revision that a watch continues from.
@@ -99,10 +102,11 @@ final class ClientLoop: TransportService {
         /// `nil` when nobody called.
         var call: (any ServiceCall)? {
             switch self {
-            case .write(let call, _, _), .routed(let call, _), .nodes(let call, _),
+            case .write(let call, _, _), .routed(let call, _),
                 .administer(let call), .read(let call, _), .signIn(let call, _):
                 call
-            case .usage, .basis: nil
+            case .nodes(let call, _): call
+            case .usage, .notification, .basis: nil
             }
         }
     }
@@ -252,6 +256,8 @@ final class ClientLoop: TransportService {
         case (.write(let call, let attempt, _), .judged(.refused(let refusal))):
             if refusal.code == .permissionDenied { self.surroundings.usage.denied(attempt) }
             call.refuse(self.status(refusal, of: call))
+        case (.notification(let proceed), .judged(.done)): proceed(true)
+        case (.notification(let proceed), _): proceed(false)
         case (.signIn(_, let proceed), .judged(.done(let revision))):
             proceed(revision)
         case (.signIn(let call, _), .judged(.refused(let refusal))):

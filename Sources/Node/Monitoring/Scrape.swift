@@ -1,4 +1,3 @@
-internal import BanderaTLS
 internal import PeerProtocol
 internal import Raft
 internal import Replica
@@ -7,7 +6,8 @@ internal import Synchronization
 
 /// One response of `/metrics`.
 ///
-/// No label depends on tenants or clients: size and cost grow only with nodes and client loops.
+/// No label depends on tenants or clients: size and cost grow only with nodes, client loops
+/// and notification channels.
 struct Scrape: Sendable {
     let node: ClientLoop.Surroundings
     let report: NodesReport
@@ -19,6 +19,7 @@ struct Scrape: Sendable {
         self.addNode(to: &text)
         self.addConsensus(to: &text)
         self.addPeers(to: &text)
+        self.node.notifier.metrics.add(to: &text, now: self.node.time.now)
         self.addStorage(to: &text)
         self.addClients(to: &text)
         text.addDisk(of: self.node.dataFolder)
@@ -46,19 +47,11 @@ struct Scrape: Sendable {
             "How far the node's clock is ahead of the cluster time.",
             self.own?.clockAheadMilliseconds.map { Double($0) / 1e3 }
         )
-        let tls = self.node.certificates.clientServer.current
-        let expiries: [(String, Int64?)] = [
-            ("node", tls.certificate?.validity.notAfterSeconds), ("ca", tls.authorities.expiresAt),
-            (
-                "web",
-                self.node.certificates.webServer?.current.certificate?.validity.notAfterSeconds
-            ),
-        ]
         text.add(
             "bandera_certificate_expiry_timestamp_seconds",
             "Expiry of the certificates in use, in Unix time.",
             by: "certificate",
-            expiries.map { name, time in (name, time.map { Double($0) }) }
+            self.node.certificates.validities.map { ($0.name, Double($0.end)) }
         )
     }
 

@@ -1,5 +1,6 @@
 internal import Flags
 internal import FoundationEssentials
+internal import Notifications
 internal import PeerProtocol
 internal import Raft
 internal import Replica
@@ -41,6 +42,7 @@ extension NodeConfiguration {
     }
 
     private static let names = [
+        "notifications",
         "cluster", "node", "data", "members", "tls", "tokens", "timing", "listen", "client_threads",
         "join", "priorities", "reads", "snapshots", "compaction", "drills", "web",
     ]
@@ -80,6 +82,10 @@ extension NodeConfiguration {
         )
         self.join = try reader.bool("join", default: false)
         self.allowsDrills = try reader.bool("drills", default: false)
+        self.notifications = try NotificationSettings(
+            in: reader,
+            files: NotificationFiles(resolve: resolve)
+        )
         self.reads = try Reads(reader)
         self.compaction = try CompactionPolicy(reader)
         if let snapshots = try reader.partIfAny("snapshots", ["bytes_per_second"]) {

@@ -1,4 +1,5 @@
 internal import FoundationEssentials
+package import Notifications
 package import OpenID
 package import PeerProtocol
 package import Raft
@@ -117,6 +118,8 @@ package struct NodeConfiguration: Sendable {
     /// How many bytes of snapshots the node makes and sends in a second.
     package var snapshotBytesPerSecond = ReplicaLimits.snapshotBytesPerSecond
     package var listen = Listen()
+    /// Where alerts are sent.
+    package var notifications = NotificationSettings()
     /// `nil` serves no HTTP.
     package var web: Web?
     /// Threads that serve clients.

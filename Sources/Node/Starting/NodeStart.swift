@@ -188,6 +188,7 @@ struct NodeStart {
             certificates: certificates,
             consensus: consensus,
             clients: clients.map(\.loop),
+            notifications: NotificationHost(loop: clients[0].loop, node: surroundings),
             clientServer: servers.client,
             peerServer: servers.peer,
             webServer: web,
@@ -229,6 +230,7 @@ struct NodeStart {
                 region: self.configuration.local.region,
                 loopCount: max(1, self.configuration.clientThreads)
             ),
+            notifier: Notifier(self.configuration.notifications),
             watches: WatchCounts(),
             metrics: self.metrics,
             dataFolder: self.configuration.data,

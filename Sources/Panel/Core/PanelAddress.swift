@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 internal import Gateway
 
 /// An address of the panel: `/panel/ORGANIZATION/ENVIRONMENT/SECTION/…`.
@@ -40,6 +40,16 @@ package struct PanelAddress: Hashable, Sendable {
     func link(_ query: [(String, String)]) -> String {
         let given = query.filter { !$0.1.isEmpty }
         return given.isEmpty ? self.link : "\(self.link)?\(WebAddress.encode(query: given))"
+    }
+
+    /// The link to the page of an alert.
+    package static func link(to alert: Alert) -> String {
+        Self(alert.environment, .alerts, [alert.id.description]).link
+    }
+
+    /// The link to the page of a flag.
+    package static func link(toFlag key: String, in environment: EnvironmentID) -> String {
+        Self(environment, .flags, [key]).link
     }
 
     /// A link to any path below the root.

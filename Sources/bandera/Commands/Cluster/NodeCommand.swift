@@ -30,7 +30,8 @@ struct NodeCommand: AsyncParsableCommand {
 
             Relative paths are relative to the file's folder. "members" is only used to start the \
             cluster; later changes are made with 'bandera cluster'. Logs are written to standard \
-            error. SIGHUP reloads the certificates; connections stay open.
+            error. SIGHUP reloads the certificates and "notifications" (the channels for alerts); \
+            connections stay open.
             """
     )
 
@@ -91,7 +92,12 @@ struct NodeCommand: AsyncParsableCommand {
             in: environment,
             logger: logger
         )
-        let reloads = Task { for await _ in hangups { node.reloadCertificates() } }
+        let reloads = Task {
+            for await _ in hangups {
+                node.reloadCertificates()
+                node.reloadNotifications(from: self.config)
+            }
+        }
         defer { reloads.cancel() }
         logger.notice(
             "node serves",

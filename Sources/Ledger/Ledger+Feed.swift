@@ -1,0 +1,60 @@
+package import BanderaChecksum
+package import Flags
+internal import GRDB
+
+/// Consecutive history rows of all organizations.
+package struct FeedPage<Item: Sendable>: Sendable {
+    /// Oldest first.
+    package var items: [Item] = []
+    /// The id after which the next page starts.
+    package var end: UInt64
+    /// Whether the page ends before the requested revision.
+    package var hasMore: Bool
+}
+
+extension Ledger {
+    /// Revisions that one page covers, so that a read stays short if few rows match.
+    private static let feedRevisionsMax: Int64 = 100_000
+
+    /// Reads the rows of some kinds after the id `cursor`, and keeps at most `limit` results of `select`.
+    ///
+    /// Rows have no old values, and rows of flags no values at all. May be called from any thread.
+    package func feed<Item>(
+        kinds: [String],
+        after cursor: UInt64,
+        through revision: Revision,
+        limit: Int,
+        select: @escaping @Sendable (ChainedRow) -> Item?
+    ) throws(LedgerError) -> FeedPage<Item> {
+        let (start, last) = (Int64(clamping: cursor), Int64(clamping: revision.rawValue << 3 | 7))
+        let end = start + min(last - start, Self.feedRevisionsMax << 3)
+        return try self.read { database in
+            let statement = try database.cachedStatement(
+                sql: """
+                    SELECT id, organization, environment, kind, subject, time_ms, actor, action, reason, hash,
+                        '' AS old_value, CASE kind WHEN 'flag' THEN '' ELSE new_value END AS new_value
+                    FROM release_history NOT INDEXED
+                    WHERE id > ? AND id <= ? AND kind IN (\(databaseQuestionMarks(count: kinds.count)))
+                    ORDER BY id
+                    """
+            )
+            var page = FeedPage<Item>(end: UInt64(end), hasMore: end < last)
+            let rows = try Row.fetchCursor(
+                statement,
+                arguments: [start, end] + StatementArguments(kinds)
+            )
+            while let row = try rows.next() {
+                let chained = try ChainedRow(row, previousHash: "")
+                if let item = select(chained) { page.items.append(item) }
+                if page.items.count >= limit {
+                    return FeedPage(items: page.items, end: chained.link.id, hasMore: true)
+                }
+            }
+            guard !page.hasMore else { return page }
+            // Ends at a row, not at the revision: storing a cursor must not move it again.
+            let sql = "SELECT max(id) FROM release_history WHERE id <= ?"
+            page.end = max(cursor, try UInt64.fetchOne(database, sql: sql, arguments: [end]) ?? 0)
+            return page
+        }
+    }
+}

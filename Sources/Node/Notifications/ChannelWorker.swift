@@ -1,0 +1,120 @@
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import Notifications
+
+/// Sends the events of one channel, in order.
+struct ChannelWorker {
+    private let host: NotificationHost
+    private var channel: ChannelSettings
+    private var progress: ChannelProgress
+    /// The revision through which no event is left.
+    private var drained: Revision?
+    private var leaderLoss = IncidentDebounce()
+    /// The loss of the leader, if this node has reported it; it cannot be replicated.
+    private var reported: [NodeIncident] = []
+    private var nextRefresh = Pause()
+
+    init(_ channel: ChannelSettings, host: NotificationHost) {
+        self.host = host
+        self.channel = channel
+        self.progress = ChannelProgress(channel: channel.name, node: host.id)
+    }
+
+    mutating func work(_ cluster: ClusterObservation) async {
+        let name = self.channel.name
+        if let reloaded = cluster.settings[name], reloaded != self.channel {
+            self.channel = reloaded
+            self.progress.resetBackoff()
+        }
+        let isSender = cluster.sender(for: name) == cluster.node
+        if !isSender { self.host.metrics.setOldest(nil, of: name) }
+        await self.reportLeaderLoss(cluster, isSender: isSender)
+        if cluster.leader != nil,
+            let stored = cluster.state.channels.first(where: { $0.name == name })
+        {
+            self.progress.adopt(stored.cursor)
+            // What is sent but not saved is sent again after a crash, so it must not grow.
+            if isSender, self.progress.unsaved.isEmpty {
+                await self.sendHistory(through: cluster.applied)
+            }
+            if let report = self.progress.report(at: self.host.now),
+                await self.host.write(.progress(report))
+            {
+                self.progress.saved(at: self.host.now)
+            }
+        }
+        // A refresh must not overtake the queue.
+        if isSender, cluster.leader == nil || self.drained == cluster.applied {
+            await self.refresh(cluster.state.incidents + self.reported)
+        }
+    }
+
+    private mutating func sendHistory(through revision: Revision) async {
+        guard self.drained != revision, self.progress.isDue(at: self.host.now),
+            let page = await self.host.events(
+                self.channel.filter,
+                after: self.progress.cursor,
+                through: revision
+            )
+        else { return }
+        var queue = page.items[...]
+        if let dropped = self.progress.dropExpired(&queue, now: self.host.now) {
+            self.host.report(dropped)
+        }
+        // A short round saves often, and stops soon when another node takes over.
+        let end = ContinuousClock.now + .milliseconds(NotificationLimits.interval)
+        for _ in 0..<NotificationLimits.roundAttemptsMax {
+            guard let batch = EventBatch(queue.prefix(self.channel.batchMax)),
+                await self.attempt(batch)
+            else { break }
+            queue.removeFirst(batch.events.count)
+            if end < .now { break }
+        }
+        self.host.metrics.setOldest(queue.first?.time, of: self.channel.name)
+        guard queue.isEmpty else { return }
+        self.progress.skip(to: page.end)
+        if !page.hasMore { self.drained = revision }
+    }
+
+    private mutating func reportLeaderLoss(_ cluster: ClusterObservation, isSender: Bool) async {
+        let isLost = cluster.leader == nil && (isSender || !self.reported.isEmpty)
+        let changes = self.leaderLoss.changes(
+            observed: isLost
+                ? [NodeIncident(kind: .noLeader, node: cluster.node, startedAt: cluster.now)] : [],
+            open: self.reported,
+            delay: cluster.settings.healthDelayMilliseconds,
+            now: cluster.now
+        )
+        guard let change = changes.first, self.progress.isDue(at: self.host.now) else { return }
+        let event = NotificationEvent(change, now: cluster.now)
+        guard self.channel.filter.matches(event), await self.attempt(EventBatch(event)) else {
+            return
+        }
+        self.reported = change.isResolved ? [] : [change]
+    }
+
+    private mutating func refresh(_ open: [NodeIncident]) async {
+        let now = self.host.now
+        guard self.channel.needsRefresh, self.nextRefresh.isOver(at: now) else { return }
+        self.nextRefresh = Pause(NotificationLimits.refreshInterval, from: now)
+        let events = open.map { NotificationEvent($0, now: now) }.filter(
+            self.channel.filter.matches
+        )
+        guard let batch = EventBatch(events),
+            let failure = await self.host.send(batch, to: self.channel)
+        else { return }
+        self.host.report(
+            batch.delivery(to: self.channel.name, from: self.host.id, failure: failure, now: now)
+        )
+    }
+
+    /// - Returns: whether the batch needs no further attempt.
+    private mutating func attempt(_ batch: EventBatch) async -> Bool {
+        let failure = await self.host.send(batch, to: self.channel)
+        guard !Task.isCancelled else { return false }
+        let delivery = self.progress.attempted(batch, failure: failure, now: self.host.now)
+        self.host.report(delivery)
+        return delivery.result != .failed
+    }
+}

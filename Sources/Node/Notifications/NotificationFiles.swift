@@ -1,0 +1,41 @@
+internal import BanderaTLS
+internal import Flags
+internal import FoundationEssentials
+internal import Notifications
+
+/// Reads the files that notification channels name.
+struct NotificationFiles: SettingFiles {
+    /// Completes a relative path.
+    let resolve: (String) -> String
+
+    func secret(at path: String) throws(FlagsError) -> String {
+        let path = self.resolve(path)
+        guard let contents = try? Data(contentsOf: URL(filePath: path)) else {
+            throw FlagsError(
+                .invalidDocument,
+                "cannot read \(path); check the path and the permissions"
+            )
+        }
+        let text = String(decoding: SavedText.utf8(Array(contents)) ?? [], as: UTF8.self)
+        var line = text.drop(while: \.isWhitespace).prefix { !$0.isNewline }
+        while line.last?.isWhitespace == true { line.removeLast() }
+        let bytesMax = NotificationLimits.secretBytesMax
+        guard !line.isEmpty, contents.count <= bytesMax else {
+            throw FlagsError(
+                .invalidDocument,
+                "\(path) must contain a text of 1 to \(bytesMax) bytes"
+            )
+        }
+        return String(line)
+    }
+
+    func authority(at path: String) throws(FlagsError) -> String {
+        let path = self.resolve(path)
+        do {
+            _ = try CertificateDescription.load(path: path)
+        } catch {
+            throw FlagsError(.invalidDocument, "ca: \(error)")
+        }
+        return path
+    }
+}

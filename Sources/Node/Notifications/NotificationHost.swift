@@ -1,0 +1,130 @@
+internal import Flags
+internal import Ledger
+internal import Logging
+internal import NIOCore
+internal import Notifications
+internal import Panel
+internal import PeerProtocol
+internal import Raft
+internal import WebClient
+
+/// The effects that notifications need.
+///
+/// Each returns at once when its task is cancelled, so that no receiver delays the stop of a node.
+struct NotificationHost: Sendable {
+    let loop: NIOLoopBound<ClientLoop>
+    let node: ClientLoop.Surroundings
+
+    var id: UInt64 { self.node.local.id.rawValue }
+    var now: Timestamp { self.node.time.now }
+    var metrics: NotificationMetrics { self.node.notifier.metrics }
+
+    /// `nil` while the cluster's format level has no notifications.
+    func observe() async -> ClusterObservation? {
+        await Self.wait(otherwise: nil) { done in
+            self.loop.eventLoop.execute { self.loop.value.observeCluster(then: done) }
+        }
+    }
+
+    /// - Returns: whether the change is known to be committed.
+    func write(_ change: NotificationChange) async -> Bool {
+        await Self.wait(otherwise: false) { done in
+            self.loop.eventLoop.execute { self.loop.value.submit(change, then: done) }
+        }
+    }
+
+    /// `nil` if the history cannot be read now.
+    func events(
+        _ filter: EventFilter,
+        after cursor: UInt64,
+        through revision: Revision
+    ) async -> FeedPage<NotificationEvent>? {
+        await Self.wait(otherwise: nil) { done in
+            let read = LedgerThread.Read(atLeast: revision) { ledger in
+                do {
+                    let page = try ledger?.feed(
+                        kinds: filter.rowKinds,
+                        after: cursor,
+                        through: revision,
+                        limit: NotificationLimits.pageMax
+                    ) { row in
+                        NotificationEvent(row).flatMap { filter.matches($0) ? $0 : nil }
+                    }
+                    done(page)
+                } catch {
+                    self.node.logger.error(
+                        "cannot read the history for notifications",
+                        metadata: ["error": "\(error)"]
+                    )
+                    done(nil)
+                }
+            }
+            if !self.node.ledger.submit(.read(read)) { done(nil) }
+        }
+    }
+
+    /// Makes one attempt; `nil` if it succeeds.
+    func send(_ batch: EventBatch, to channel: ChannelSettings) async -> DeliveryFailure? {
+        let writer = MessageWriter(
+            channel: channel,
+            cluster: self.node.cluster,
+            link: self.link(to: batch.first),
+            now: self.now
+        )
+        let client = WebClient(
+            authorityPath: channel.authorityPath,
+            timeoutMilliseconds: NotificationLimits.timeout
+        )
+        return await Self.wait(otherwise: DeliveryFailure("the node stops")) { done in
+            Task {
+                do throws(WebClientError) {
+                    switch writer.message(for: batch) {
+                    case .request(let request):
+                        done(DeliveryFailure(status: try await client.send(request).status))
+                    case .mail(let mail):
+                        try await client.send(mail)
+                        done(nil)
+                    }
+                } catch {
+                    done(DeliveryFailure(error.message, isContentRejected: error.isContentRejected))
+                }
+            }
+        }
+    }
+
+    /// Counts and logs an attempt.
+    func report(_ delivery: NotificationDelivery) {
+        self.metrics.count(delivery)
+        let metadata: Logger.Metadata = [
+            "channel": "\(delivery.channel)", "id": "\(delivery.id)", "event": "\(delivery.event)",
+            "count": .stringConvertible(delivery.count), "error": "\(delivery.error)",
+        ]
+        switch delivery.result {
+        case .delivered: self.node.logger.debug("notification delivered", metadata: metadata)
+        case .failed: self.node.logger.warning("notification failed", metadata: metadata)
+        case .dropped: self.node.logger.error("notification dropped", metadata: metadata)
+        }
+    }
+
+    private func link(to event: NotificationEvent) -> String? {
+        guard let origin = self.node.web?.url else { return nil }
+        return switch event.subject {
+        case .alert(let alert): origin + PanelAddress.link(to: alert)
+        case .flag(let environment, let key, _):
+            origin + PanelAddress.link(toFlag: key, in: environment)
+        case .incident, .test: nil
+        }
+    }
+
+    /// The value that `start` passes to its callback, or `fallback` if the task is cancelled first.
+    private static func wait<Found: Sendable>(
+        otherwise fallback: Found,
+        _ start: (@escaping @Sendable (Found) -> Void) -> Void
+    ) async -> Found {
+        guard !Task.isCancelled else { return fallback }
+        let (stream, continuation) = AsyncStream<Found>.makeStream()
+        start { continuation.yield($0) }
+        for await found in stream { return found }
+        return fallback
+    }
+}

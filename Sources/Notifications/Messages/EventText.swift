@@ -1,0 +1,97 @@
+internal import Flags
+internal import Markup
+
+/// An event in words, as plain text.
+struct EventText {
+    let event: NotificationEvent
+    let language: Language
+
+    /// One line.
+    var title: String {
+        let flag =
+            self.event.flag.map { "\($0.key) \(self.say("in", "en")) \($0.environment)" } ?? ""
+        return switch self.event.subject {
+        case .alert(let alert):
+            "\(self.name(of: alert.kind) ?? "\(self.say("Alert", "Alerta")) \(alert.kind.rawValue)"): \(flag)"
+        case .flag: "\(self.say("Flag changed", "Flag modificado")): \(flag)"
+        case .incident(let incident): self.title(of: incident)
+        case .test(let node):
+            self.say("Test message from node \(node)", "Mensaje de prueba del nodo \(node)")
+        }
+    }
+
+    /// Lines such as `Reason: checkout fails`.
+    var details: [String] {
+        var facts = [
+            (self.say("By", "Por"), self.event.actor),
+            (self.say("Reason", "Motivo"), self.event.reason),
+        ]
+        switch self.event.subject {
+        case .alert(let alert) where alert.kind != .emergencyRollback:
+            // The stored message is in English.
+            if self.language == .english || self.name(of: alert.kind) == nil {
+                facts.append((self.say("Details", "Detalles"), alert.message))
+            }
+        case .flag(_, _, let action): facts.append((self.say("Action", "Acción"), action))
+        case .incident(let incident) where !incident.isResolved:
+            facts.append((self.say("Expiry", "Vencimiento"), incident.expiresAt?.rfc3339 ?? ""))
+        default: break
+        }
+        facts.append((self.say("Time", "Hora"), self.event.time.rfc3339))
+        return facts.filter { !$0.1.isEmpty }.map { "\($0): \(Self.line($1))" }
+    }
+
+    /// Shortens a text and keeps it on one line, so that it cannot imitate other lines.
+    static func line(_ text: String) -> String {
+        var line = ""
+        for (index, scalar) in text.unicodeScalars.enumerated() {
+            guard index < NotificationLimits.textScalarsMax else { return line + "…" }
+            let properties = scalar.properties
+            let isBlank =
+                properties.isWhitespace || properties.isBidiControl
+                || properties.generalCategory == .control
+            line.unicodeScalars.append(isBlank ? " " : scalar)
+        }
+        return line
+    }
+
+    /// `nil` for a kind without a translation, which is sent with its stored message.
+    private func name(of kind: Alert.Kind) -> String? {
+        let names: [Alert.Kind: String] = [
+            .emergencyRollback: self.say("Emergency rollback", "Rollback de emergencia"),
+            .rollback: "Rollback",
+            .releaseStopped: self.say("Release stopped", "Lanzamiento detenido"),
+        ]
+        return names[kind]
+    }
+
+    private func title(of incident: NodeIncident) -> String {
+        let node = self.say("Node", "El nodo") + " \(incident.node) "
+        let certificate = self.say(
+            "Certificate \"\(incident.certificate)\" of node \(incident.node) ",
+            "El certificado \"\(incident.certificate)\" del nodo \(incident.node) "
+        )
+        return switch (incident.kind, incident.isResolved, incident.cause) {
+        case (_, true, NodeIncident.removed): node + self.say("was removed", "fue retirado")
+        case (.nodeUnhealthy, true, _): node + self.say("is healthy again", "se recuperó")
+        case (.nodeUnhealthy, _, "unreachable"): node + self.say("is unreachable", "no responde")
+        case (.nodeUnhealthy, _, "disk_full"):
+            node + self.say("has a full disk", "tiene el disco lleno")
+        case (.nodeUnhealthy, _, _): node + self.say("is behind the leader", "está atrasado")
+        case (.noLeader, true, _): node + self.say("has a leader again", "vuelve a tener líder")
+        case (.noLeader, _, _):
+            node
+                + self.say(
+                    "has no leader and rejects writes",
+                    "no tiene líder y rechaza escrituras"
+                )
+        case (.certificateExpiring, true, _): certificate + self.say("was renewed", "fue renovado")
+        case (.certificateExpiring, _, "expired"): certificate + self.say("has expired", "venció")
+        case (.certificateExpiring, _, _): certificate + self.say("expires soon", "vence pronto")
+        }
+    }
+
+    private func say(_ english: String, _ spanish: String) -> String {
+        self.language.either(english, spanish)
+    }
+}

@@ -1,0 +1,94 @@
+internal import Flags
+
+/// The JSON that each type of receiver expects.
+extension MessageWriter {
+    private static let sentryActorScalarsMax = 100
+
+    func webhook(_ event: NotificationEvent) -> Value {
+        let change = Value.document([
+            "revision": .whole(event.row >> 3), "actor": .text(event.actor),
+            "reason": .text(event.reason),
+        ])
+        let flag = Value.document(self.place(of: event), and: change)
+        let data: Value =
+            switch event.subject {
+            case .alert(let alert): .document(flag, and: ["message": .string(alert.message)])
+            case .flag(_, _, let action): .document(flag, and: ["action": .string(action)])
+            case .incident(let incident): incident.document
+            case .test(let node): ["node": .whole(node)]
+            }
+        return .document([
+            "id": .string(event.id), "type": .string(event.type), "timestamp": .moment(event.time),
+            "cluster": .string(self.cluster), "severity": .string(event.severity),
+            "summary": .string(self.text(event).title), "url": .text(self.link ?? ""), "data": data,
+        ])
+    }
+
+    func slack(_ event: NotificationEvent) -> Value {
+        var text = ""
+        for scalar in self.lines(event).joined(separator: "\n").unicodeScalars {
+            switch scalar {
+            case "&": text += "&amp;"
+            case "<": text += "&lt;"
+            case ">": text += "&gt;"
+            // Compatible services can ignore `mrkdwn`. A zero-width space breaks their mentions and links.
+            case "@": text += "@\u{200B}"
+            case "(" where text.unicodeScalars.last == "]": text += "\u{200B}("
+            default: text.unicodeScalars.append(scalar)
+            }
+        }
+        return [
+            "text": .string(text), "mrkdwn": false, "unfurl_links": false, "unfurl_media": false,
+        ]
+    }
+
+    /// Labels identify an alert, so they are the same at the start and the end of an incident.
+    func alertmanager(_ event: NotificationEvent) -> Value {
+        let (incident, text) = (event.incident, self.text(event))
+        let name = event.topic.split(separator: "_").map {
+            $0.prefix(1).uppercased() + $0.dropFirst()
+        }
+        let labels = Value.document([
+            "alertname": .string("Bandera" + name.joined()), "severity": .string(event.severity),
+            "cluster_name": .string(self.cluster),
+            "node_id": .text(incident?.node.description ?? ""),
+            "certificate": .text(incident?.certificate ?? ""),
+            "event_id": .text(incident == nil ? event.id : ""),
+        ])
+        let lifetime = incident?.isResolved == true ? 0 : NotificationLimits.alertLifetime
+        return .document([
+            "labels": .document(labels, and: self.place(of: event)),
+            "annotations": [
+                "summary": .string(text.title),
+                "description": .string(text.details.joined(separator: "\n")),
+            ],
+            "startsAt": .moment(min(incident?.startedAt ?? event.time, self.now)),
+            "endsAt": .moment(self.now.advanced(by: lifetime)),
+            "generatorURL": .text(self.link ?? ""),
+        ])
+    }
+
+    /// `nil` for a test, which must not record a change.
+    func sentry(_ event: NotificationEvent) -> Value? {
+        guard case .flag(_, let key, let action) = event.subject else { return nil }
+        let verb: Value =
+            switch HistoryAction(rawValue: action) {
+            case .create: "created"
+            case .archive, .remove: "deleted"
+            default: "updated"
+            }
+        let actor = String(event.actor.unicodeScalars.suffix(Self.sentryActorScalarsMax))
+        return [
+            "action": verb, "change_id": .whole(event.row), "created_at": .moment(event.time),
+            "created_by": ["id": .string(actor), "type": "name"], "flag": .string(key),
+        ]
+    }
+
+    private func place(of event: NotificationEvent) -> Value {
+        guard let (place, key) = event.flag else { return [:] }
+        return [
+            "organization": .string(place.organization), "environment": .string(place.environment),
+            "flag": .string(key),
+        ]
+    }
+}

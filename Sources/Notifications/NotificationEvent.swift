@@ -1,0 +1,115 @@
+package import BanderaChecksum
+package import Flags
+
+/// Something that channels report.
+package struct NotificationEvent: Hashable, Sendable {
+    /// What happened.
+    package enum Subject: Hashable, Sendable {
+        case alert(Alert)
+        case flag(EnvironmentID, key: String, action: String)
+        case incident(NodeIncident)
+        case test(node: UInt64)
+    }
+
+    static let flagChanged = "flag_changed"
+
+    /// The same for every attempt and on every node.
+    package let id: String
+    package let subject: Subject
+    package let time: Timestamp
+    /// The id of the history row; 0 if there is none.
+    var row: UInt64 = 0
+    var actor = ""
+    var reason = ""
+
+    /// An event that is not in the history.
+    package init(id: String, _ subject: Subject, at time: Timestamp) {
+        self.id = id
+        self.subject = subject
+        self.time = time
+    }
+
+    /// An incident that is sent without the history.
+    package init(_ incident: NodeIncident, now: Timestamp) {
+        let id = "\(incident.eventType)-\(incident.node)-\(incident.startedAt.milliseconds)"
+        self.init(id: id, .incident(incident), at: incident.isResolved ? now : incident.startedAt)
+    }
+
+    /// `nil` if the row is no event.
+    package init?(_ chained: ChainedRow) {
+        let row = chained.link
+        let subject: Subject
+        switch ObjectHistoryRow.Kind(rawValue: row.kind) {
+        case .alert where row.action == HistoryAction.create.rawValue:
+            guard let alert = try? Alert(document: JSONReader.value(row.after)) else { return nil }
+            subject = .alert(alert)
+        case .incident:
+            guard let incident = try? NodeIncident(document: JSONReader.value(row.after)) else {
+                return nil
+            }
+            subject = .incident(incident)
+        case nil where row.kind == "flag":
+            let place = EnvironmentID(organization: row.organization, environment: row.environment)
+            subject = .flag(place, key: row.subject, action: row.action)
+        default: return nil
+        }
+        // The hash tells clusters apart, and revisions that are used again after a restore.
+        self.init(
+            id: "\(row.revision)-\(chained.hash.prefix(12))",
+            subject,
+            at: Timestamp(milliseconds: row.time)
+        )
+        self.row = row.id
+        self.actor = self.incident == nil ? RecordedActor(row.actor).actor : ""
+        self.reason = row.reason
+    }
+
+    /// Such as `emergency_rollback` or `node_recovered`.
+    var type: String {
+        switch self.subject {
+        case .alert(let alert): alert.kind.rawValue
+        case .flag: Self.flagChanged
+        case .incident(let incident): incident.eventType
+        case .test: "test"
+        }
+    }
+
+    /// The type, except that the start and the end of an incident have the same topic.
+    var topic: String { self.incident?.kind.rawValue ?? self.type }
+
+    var incident: NodeIncident? {
+        if case .incident(let incident) = self.subject { incident } else { nil }
+    }
+
+    /// `nil` for events of the cluster.
+    var flag: (environment: EnvironmentID, key: String)? {
+        switch self.subject {
+        case .alert(let alert): (alert.environment, alert.flag.rawValue)
+        case .flag(let environment, let key, _): (environment, key)
+        case .incident, .test: nil
+        }
+    }
+
+    var severity: String {
+        switch self.subject {
+        case .alert(let alert): alert.kind == .emergencyRollback ? "critical" : "warning"
+        case .incident(let incident): incident.kind == .noLeader ? "critical" : "warning"
+        case .flag, .test: "info"
+        }
+    }
+}
+
+extension NodeIncident {
+    /// The cause of a resolved incident whose node has left the cluster.
+    package static let removed = "removed"
+
+    fileprivate var eventType: String {
+        guard self.isResolved else { return self.kind.rawValue }
+        guard self.cause != Self.removed else { return "node_removed" }
+        return switch self.kind {
+        case .nodeUnhealthy: "node_recovered"
+        case .certificateExpiring: "certificate_renewed"
+        case .noLeader: "leader_elected"
+        }
+    }
+}

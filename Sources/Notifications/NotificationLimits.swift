@@ -1,0 +1,34 @@
+/// The limits and intervals of notifications; times are in milliseconds.
+package enum NotificationLimits {
+    /// Channels in the configuration of a node.
+    static let channelsMax = 64
+    static let nameBytesMax = 64
+    static let recipientsMax = 50
+    static let signingKeyBytesMin = 16
+    /// Of a file with a secret.
+    package static let secretBytesMax = 4_096
+    /// Of a text of users in a message for people.
+    static let textScalarsMax = 1_000
+    /// How often a node looks for work.
+    package static let interval = 500
+    /// For one attempt.
+    package static let timeout = 10_000
+    /// Events that a channel holds in memory.
+    package static let pageMax = 1_000
+    /// Changes in one request to Sentry.
+    static let batchMax = 100
+    /// Attempts after which a channel stores its progress.
+    package static let roundAttemptsMax = 100
+    static let retryDelayMin: Int64 = 1_000
+    static let retryDelayMax: Int64 = 60_000
+    /// An event whose content the receiver rejects so often in a row is dropped.
+    static let rejectionsMax = 3
+    /// Older events are dropped.
+    static let ageMax: Int64 = 86_400_000
+    /// How often a cursor is stored that has only passed unwanted rows.
+    static let cursorInterval: Int64 = 60_000
+    /// How often open incidents are sent to Alertmanager again.
+    package static let refreshInterval: Int64 = 60_000
+    /// After this time, Alertmanager resolves an alert that was not sent again.
+    static let alertLifetime: Int64 = 3_600_000
+}

@@ -1,0 +1,49 @@
+package import Flags
+
+/// Opens and resolves incidents only after a delay, so that restarts and elections notify nobody.
+package struct IncidentDebounce: Sendable {
+    /// Since when the observation of each key differs from the open incidents.
+    private var differences: [String: (isResolved: Bool, since: Timestamp)] = [:]
+
+    package init() {}
+
+    /// The incidents to open or resolve; they are returned again until `open` reflects them.
+    package mutating func changes(
+        observed: [NodeIncident],
+        open: [NodeIncident],
+        delay: UInt32,
+        now: Timestamp
+    ) -> [NodeIncident] {
+        let openKeys = Set(open.map(\.key))
+        let earlier = self.differences
+        self.differences = [:]
+        var due: [NodeIncident] = []
+        for var change in observed.filter({ !openKeys.contains($0.key) })
+            + open.resolved(unlessIn: observed)
+        {
+            var since = now
+            if let known = earlier[change.key], known.isResolved == change.isResolved {
+                since = known.since
+            }
+            self.differences[change.key] = (change.isResolved, since)
+            if !change.isResolved { change.startedAt = since }
+            if Pause(Int64(delay), from: since).isOver(at: now) { due.append(change) }
+        }
+        return due
+    }
+}
+
+extension [NodeIncident] {
+    /// The ends of the incidents that are no longer observed.
+    package func resolved(
+        unlessIn observed: [NodeIncident] = [],
+        cause: String = ""
+    ) -> [NodeIncident] {
+        let keys = Set(observed.map(\.key))
+        return self.filter { !keys.contains($0.key) }.map { incident in
+            var end = incident
+            (end.isResolved, end.cause, end.expiresAt) = (true, cause, nil)
+            return end
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package import BanderaClientProtocol
+package import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import PeerProtocol
+internal import Raft
+internal import Replica
+
+/// Channels, incidents and the delivery log.
+extension NotificationsRequest: ServedRequest {
+    package func answer(
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<NotificationsResponse> {
+        let state = context.store.cluster.notifications
+        return .nodes { report in
+            NotificationsResponse(
+                revision: context.store.applied,
+                channels: state.channels,
+                senders: report.nodes.map(\.member.id.rawValue).map {
+                    NotificationSender(node: $0, channels: state.channels(of: $0))
+                },
+                incidents: state.incidents,
+                deliveries: state.deliveries.reversed()
+            )
+        }
+    }
+}
+
+/// A test message.
+extension TestNotificationRequest: ServedRequest {
+    package func answer(
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<TestNotificationResponse> {
+        .node(.testChannel(self.channel))
+    }
+}
