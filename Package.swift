@@ -197,6 +197,11 @@ let package = Package(
             swiftSettings: memorySafe
         ),
         .target(
+            name: "Backups",
+            dependencies: ["BanderaChecksum", "BanderaTLS", "Flags", "RaftStorage", "WebClient"],
+            swiftSettings: strict
+        ),
+        .target(
             name: "Gateway",
             dependencies: [
                 "BanderaClientProtocol", "BanderaPlatform", "BanderaTLS", "BanderaUsage", "Service",
@@ -242,7 +247,7 @@ let package = Package(
         .target(
             name: "Node",
             dependencies: [
-                "Notifications",
+                "Backups", "Notifications",
                 "Gateway", "Markup", "Panel", "Replica", "RaftStorage", "Ledger", "Service",
                 "BanderaTransport",
                 "BanderaUsage", "BrowserSDK", "Drills", "OpenID", "Assistants",
@@ -289,7 +294,7 @@ let package = Package(
             name: "bandera",
             dependencies: [
                 "BanderaClient", "BanderaChecksum", "DrillRunner", "Drills", "LocalCluster",
-                "FlagStore", "Markup", "Node", "Assistants",
+                "FlagStore", "Markup", "Node", "Assistants", "Backups",
                 "BanderaReleases",
                 "Sheets", "BanderaTLS",
                 "TimeZones", "BanderaUsage", arguments, lifecycle, unixSignals, logging, yaml,
@@ -325,6 +330,7 @@ let package = Package(
             name: "bandera-fuzz",
             dependencies: [
                 "Assistants", "Gateway", "Ledger", "Linearizability", "Panel", "Simulation",
+                "Backups",
             ],
             swiftSettings: memorySafe
         ),
@@ -357,6 +363,7 @@ let package = Package(
             dependencies: ["Notifications"],
             swiftSettings: strict
         ),
+        .testTarget(name: "BackupsTests", dependencies: ["Backups"], swiftSettings: strict),
         .testTarget(name: "SheetsTests", dependencies: ["Sheets"], swiftSettings: strict),
         .testTarget(
             name: "BanderaUsageTests",

@@ -1,61 +1,25 @@
-internal import CBanderaOpenSSL
-
 /// Texts that only who has the key can read or make: AES-256-GCM with a random nonce.
 package enum SealedText {
-    private static let nonceBytes = 12
-    private static let tagBytes = 16
-
     /// Seals a text for an address: letters, digits, `-` and `_`.
     ///
     /// - Parameter secret: what the key is made from; it needs 128 bits that nobody can guess.
     package static func seal(_ text: [UInt8], with secret: String) throws(TLSError) -> String {
         var generator = SystemRandomNumberGenerator()
-        let nonce = (0..<self.nonceBytes).map { _ in UInt8.random(in: 0...255, using: &generator) }
-        guard let context = EVP_CIPHER_CTX_new() else { throw Self.failed }
-        defer { EVP_CIPHER_CTX_free(context) }
-        var sealed = [UInt8](repeating: 0, count: text.count)
-        var tag = [UInt8](repeating: 0, count: self.tagBytes)
-        var count: CInt = 0
-        var rest: CInt = 0
-        var end: UInt8 = 0
-        guard EVP_EncryptInit_ex(context, EVP_aes_256_gcm(), nil, Self.key(secret), nonce) == 1,
-            EVP_EncryptUpdate(context, &sealed, &count, text, CInt(text.count)) == 1,
-            EVP_EncryptFinal_ex(context, &end, &rest) == 1,
-            EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_GET_TAG, CInt(self.tagBytes), &tag) == 1
-        else { throw Self.failed }
-        return Base64Address.encode(nonce + sealed + tag)
+        let nonce = (0..<GCMKey.nonceBytes).map { _ in UInt8.random(in: 0...255, using: &generator)
+        }
+        return Base64Address.encode(nonce + (try self.key(secret).seal(text, nonce: nonce)))
     }
 
     /// The text that was sealed; `nil` if it was sealed with another secret, or changed.
     package static func open(_ sealed: String, with secret: String) -> [UInt8]? {
-        guard let bytes = Base64Address.decode(sealed),
-            bytes.count >= self.nonceBytes + self.tagBytes
-        else { return nil }
-        defer { OpenSSLFailure.clear() }
-        guard let context = EVP_CIPHER_CTX_new() else { return nil }
-        defer { EVP_CIPHER_CTX_free(context) }
-        let nonce = Array(bytes.prefix(self.nonceBytes))
-        var tag = Array(bytes.suffix(self.tagBytes))
-        let body = Array(bytes.dropFirst(self.nonceBytes).dropLast(self.tagBytes))
-        var text = [UInt8](repeating: 0, count: body.count)
-        var count: CInt = 0
-        var rest: CInt = 0
-        var end: UInt8 = 0
-        guard EVP_DecryptInit_ex(context, EVP_aes_256_gcm(), nil, Self.key(secret), nonce) == 1,
-            EVP_DecryptUpdate(context, &text, &count, body, CInt(body.count)) == 1,
-            EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_SET_TAG, CInt(self.tagBytes), &tag) == 1,
-            EVP_DecryptFinal_ex(context, &end, &rest) == 1
-        else { return nil }
-        return text
+        guard let bytes = Base64Address.decode(sealed) else { return nil }
+        let nonce = Array(bytes.prefix(GCMKey.nonceBytes))
+        return self.key(secret).open(Array(bytes[nonce.count...]), nonce: nonce)
     }
 
-    private static func key(_ secret: String) -> [UInt8] {
+    private static func key(_ secret: String) -> GCMKey {
         let digest = SHA256.digest(Array("bandera sealed text\n\(secret)".utf8).span)
-        return digest.indices.map { digest[$0] }
-    }
-
-    private static var failed: TLSError {
-        TLSError(.allocation, "OpenSSL could not seal a text", cause: OpenSSLFailure.take().text)
+        return GCMKey(digest.indices.map { digest[$0] })
     }
 }
 

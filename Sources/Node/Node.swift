@@ -43,6 +43,7 @@ package final class Node: Sendable {
     private let peerServer: TransportServer
     private let webServer: GatewayServer?
     private let threads: NodeThreads
+    private let backupSchedule: BackupSchedule?
     private let failure: FailureSignal
 
     /// Opens the data folder, recovers what it holds, listens on both ports and joins the others.
@@ -88,6 +89,11 @@ package final class Node: Sendable {
         self.peerServer = peerServer
         self.webServer = webServer
         self.threads = threads
+        self.backupSchedule = start.configuration.backup.map { settings in
+            BackupSchedule(settings, start: start, copier: threads.backups) {
+                try? consensus.eventLoop.submit { consensus.value.revisionWhileLeading }.wait()
+            }
+        }
         self.failure = failure
     }
 
@@ -143,6 +149,7 @@ package final class Node: Sendable {
         async let web: Void? = self.webServer?.shutdown(grace: NodeLimits.drainTimeout)
         await self.clientServer.shutdown(grace: NodeLimits.drainTimeout)
         await web
+        await self.backupSchedule?.stop()
         // While the log still takes it.
         if let first = self.clients.first {
             try? await first.eventLoop.flatSubmit { first.value.postLastUsage() }.get()

@@ -34,11 +34,7 @@ struct SnapshotCommand: AsyncParsableCommand {
     @Option(help: "Bytes of snapshots that a node sends in a second; otherwise the product's.")
     var bytesPerSecond: UInt64?
 
-    private static let fillClients = 16
-    private static let fillValueBytes = 60_000
-    private static let fillWritesPerLook = 256
     private static let steadyClients = 64
-    private static let tailBytes: UInt64 = 16 << 20
 
     func validate() throws {
         guard (1...65_536).contains(self.megabytes), (1...5_000).contains(self.writesPerSecond),
@@ -50,12 +46,7 @@ struct SnapshotCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        var configuration = LocalClusterConfiguration(cluster: "bench")
-        // What the new node needs is not in the log any more.
-        configuration.tuning.compaction = [
-            "tail_entries": 1_000, "tail_bytes": Self.tailBytes, "step_entries": 1_000,
-            "step_bytes": Self.tailBytes,
-        ]
+        var configuration = StoreFill.configuration
         configuration.tuning.snapshots = self.bytesPerSecond.map { ["bytes_per_second": $0] }
         let report = try await self.options.withCluster(configuration) { cluster in
             try await self.measure(cluster)
@@ -70,8 +61,13 @@ struct SnapshotCommand: AsyncParsableCommand {
         try await tenant.prepare()
         let environment = try await tenant.environment("snapshot")
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-        let fill = try await self.fill(cluster, environment, on: group.next())
-        let steady = try await self.load(
+        let fill = try await StoreFill.run(
+            cluster,
+            environment,
+            megabytes: self.megabytes,
+            on: group.next()
+        )
+        let steady = try await StoreFill.load(
             cluster,
             environment,
             clients: Self.steadyClients,
@@ -93,69 +89,6 @@ struct SnapshotCommand: AsyncParsableCommand {
 
     // MARK: - Steps
 
-    /// What was filled.
-    private struct Fill {
-        var seconds = 0.0
-        var writes = 0
-        var ledgerBytes: UInt64 = 0
-        var logBytes: UInt64 = 0
-    }
-
-    /// Writes until the leader's record store is large enough, or time is over.
-    private func fill(
-        _ cluster: LocalCluster,
-        _ environment: EnvironmentID,
-        on eventLoop: any EventLoop
-    ) async throws -> Fill {
-        let leader = try await cluster.leader(within: LocalClusterLimits.electionTimeout)
-        let folder = try cluster.node(leader).dataFolder
-        let load = try await self.load(
-            cluster,
-            environment,
-            clients: Self.fillClients,
-            valueBytes: Self.fillValueBytes,
-            on: eventLoop
-        )
-        defer { load.close() }
-        let goal = UInt64(self.megabytes) << 20
-        let start = BenchProcess.nanoseconds()
-        var fill = Fill()
-        while fill.ledgerBytes < goal, fill.seconds < Double(BenchLimits.fillSecondsMax) {
-            _ = try await load.run(writes: Self.fillWritesPerLook)
-            fill.writes += Self.fillWritesPerLook
-            fill.seconds = Double(BenchProcess.nanoseconds() - start) / 1e9
-            fill.ledgerBytes = FolderSize.ledger(in: folder)
-            BenchProcess.progress("filled \(fill.ledgerBytes >> 20) of \(self.megabytes) MiB")
-        }
-        BenchProcess.progress("waiting until the log is compacted")
-        try await Patience.wait(.seconds(60), for: "the log to be compacted") {
-            FolderSize.log(in: folder) < 8 * Self.tailBytes ? () : nil
-        }
-        fill.ledgerBytes = FolderSize.ledger(in: folder)
-        fill.logBytes = FolderSize.log(in: folder)
-        return fill
-    }
-
-    private func load(
-        _ cluster: LocalCluster,
-        _ environment: EnvironmentID,
-        clients: Int,
-        valueBytes: Int,
-        on eventLoop: any EventLoop
-    ) async throws -> WriteLoad {
-        let leader = try await cluster.leader(within: LocalClusterLimits.electionTimeout)
-        let dialer = try LoadDialer(cluster.access, on: eventLoop)
-        let load = try await WriteLoad.make(
-            connections: dialer.dial(cluster.node(leader).client, count: min(8, clients)),
-            clients: clients,
-            environment: environment,
-            valueBytes: valueBytes,
-            on: eventLoop
-        )
-        try await load.prepare()
-        return load
-    }
-
     /// Seconds until the new node has everything, and the size of what it has then.
     private func addNode(_ cluster: LocalCluster) async throws -> (Double, UInt64) {
         let client = try cluster.access.client(timeout: .seconds(20))
@@ -176,7 +109,7 @@ struct SnapshotCommand: AsyncParsableCommand {
     // MARK: - Report
 
     private func report(
-        _ fill: Fill,
+        _ fill: StoreFill,
         _ before: WriteOutcome,
         _ meanwhile: WriteOutcome,
         _ added: (seconds: Double, bytes: UInt64)

@@ -42,6 +42,7 @@ package struct FuzzTarget: Sendable {
         FuzzTarget("replica") { ReplicaFuzz.run($0) },
         FuzzTarget("log", bytesMax: 16 << 10) { LogFuzz.run($0) },
         FuzzTarget("snapshot", bytesMax: 64 << 10) { SnapshotFuzz.run($0) },
+        FuzzTarget("backup") { BackupFuzz.run($0) },
         FuzzTarget("history") { HistoryFuzz.run($0) },
         FuzzTarget("web-request") { WebFuzz.run($0) },
         FuzzTarget("mcp") { MCPFuzz.run($0) },

@@ -108,6 +108,11 @@ enum TargetTable {
                 "Raft", "Replica", "Synchronization",
             ]
         ),
+        TargetRow(
+            4,
+            "Backups",
+            system.union(["BanderaChecksum", "BanderaTLS", "Flags", "RaftStorage", "WebClient"])
+        ),
         TargetRow(4, "CCurl", []),
         TargetRow(4, "WebClient", system.union(["CCurl"])),
         TargetRow(4, "OpenID", ["BanderaTLS", "Flags", "Gateway", "Synchronization", "WebClient"]),
@@ -149,7 +154,7 @@ enum TargetTable {
             "Node",
             system.union(nio).union(files).union([
                 "BanderaChecksum", "BanderaClientProtocol", "Gateway", "BanderaPatterns",
-                "Notifications",
+                "Backups", "Notifications",
                 "BanderaReleases", "BrowserSDK", "Drills", "OpenID", "WebClient", "Assistants",
                 "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire", "Flags",
                 "FlagStore", "Ledger", "Logging", "Metrics", "PeerProtocol", "Raft", "RaftStorage",
@@ -188,7 +193,7 @@ enum TargetTable {
                 "ArgumentParser", "BanderaChecksum", "BanderaPatterns", "BanderaReleases",
                 "BanderaTLS", "BanderaUsage", "DrillRunner", "Drills", "LocalCluster", "Logging",
                 "Markup", "Node", "ServiceLifecycle", "Sheets", "TimeZones", "UnixSignals", "Yams",
-                "FlagStore", "Assistants",
+                "FlagStore", "Assistants", "Backups",
             ])
         ),
         TargetRow(5, "bandera-sim", ["ArgumentParser", "Glibc", "Linearizability", "Simulation"]),
@@ -204,6 +209,7 @@ enum TargetTable {
                 "BanderaChecksum", "BanderaClientProtocol", "BanderaReleases", "BanderaWire",
                 "Flags", "FlagStore", "Gateway", "Glibc", "Ledger", "Linearizability", "Panel",
                 "PeerProtocol", "Raft", "RaftStorage", "Replica", "Simulation", "Assistants",
+                "Backups",
             ]
         ),
         TargetRow(5, "CMallocCount", []),

@@ -280,6 +280,9 @@ struct RoleTableSamples {
         "cluster remove": Self.administer(.remove(1)),
         "cluster replace": Self.administer(.replace(1, with: 2)),
         "cluster transfer": Self.administer(.transfer(to: nil)),
+        "cluster backup": { _ in
+            [.startBackup(StartBackupRequest()), .readBackup(ReadBackupRequest(id: 1, offset: 0))]
+        },
         "cluster verify": { _ in [.stateHash(.hold)] },
         "certificates revoke": Self.write { _ in
             .cluster(.revoke(.holder("operator/eva"), CertificateRevocationTerms()))

@@ -21,6 +21,7 @@ import BanderaWire
 
     /// Commands that ask no cluster, or another one than they change.
     private static let local: Set<String> = [
+        "cluster restore", "cluster verify-backup",
         "node", "demo", "version", "certificates init", "certificates issue",
         "certificates renew", "certificates show", "drill list", "drill report",
         "explain", "man-pages",

@@ -237,6 +237,37 @@ tests:
           - exp_labels: {severity: warning, job: bandera, channel: lossy}
             exp_annotations: {summary: "The channel lossy delays or drops notifications."}
 
+  - name: BanderaBackupOverdue
+    interval: 1m
+    input_series:
+      - series: bandera_backup_interval_seconds{job="bandera", instance="a"}
+        values: "300x60"
+      - series: bandera_backup_last_success_timestamp_seconds{job="bandera", instance="a"}
+        values: "0x60"
+      - series: bandera_backup_last_success_timestamp_seconds{job="bandera", instance="b"}
+        values: "0+60x30 1800x29"
+    alert_rule_test:
+      - {alertname: BanderaBackupOverdue, eval_time: 50m, exp_alerts: []}
+      - alertname: BanderaBackupOverdue
+        eval_time: 59m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: bandera}
+            exp_annotations: {summary: "The newest backup of bandera is older than two intervals."}
+
+  - name: BanderaBackupFailing
+    interval: 1m
+    input_series:
+      - series: bandera_backup_failures_total{job="bandera", instance="a"}
+        values: "0+1x40"
+      - series: bandera_backup_failures_total{job="bandera", instance="b"}
+        values: "0 1x39"
+    alert_rule_test:
+      - alertname: BanderaBackupFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, instance: a}
+            exp_annotations: {summary: "Scheduled backups fail repeatedly on a."}
+
   - name: BanderaClockOffset
     interval: 1m
     input_series:

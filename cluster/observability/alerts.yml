@@ -113,6 +113,24 @@ groups:
         annotations:
           summary: "The channel {{ $labels.channel }} delays or drops notifications."
 
+      - alert: BanderaBackupOverdue
+        expr: >-
+          time() - max by (job) (bandera_backup_last_success_timestamp_seconds)
+          > 2 * max by (job) (bandera_backup_interval_seconds)
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The newest backup of {{ $labels.job }} is older than two intervals."
+
+      - alert: BanderaBackupFailing
+        expr: increase(bandera_backup_failures_total[3h]) >= 2
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Scheduled backups fail repeatedly on {{ $labels.instance }}."
+
       - alert: BanderaClockOffset
         expr: abs(bandera_clock_offset_seconds) >= 3
         for: 5m

@@ -1,3 +1,4 @@
+internal import Backups
 internal import Flags
 internal import Glibc
 internal import Ledger
@@ -6,13 +7,6 @@ internal import Synchronization
 
 /// The thread that copies the record store for backups, one copy at a time.
 final class BackupCopier: Sendable {
-    /// Why there is no copy.
-    struct Failure: Error, CustomStringConvertible {
-        let description: String
-
-        static let interrupted = Failure(description: "the node is stopping or installs a snapshot")
-    }
-
     /// Space that a copy leaves free for the log and the record store.
     private static let reserveBytes = Double(256 << 20)
 
@@ -38,7 +32,7 @@ final class BackupCopier: Sendable {
             let goesOn = { isWanted() && self.suspensions.load(ordering: .acquiring) == 0 }
             done(Result { try self.makeCopy(atLeast: revision, while: goesOn) })
         }
-        if !isTaken { done(.failure(Failure.interrupted)) }
+        if !isTaken { done(.failure(BackupError.interrupted)) }
     }
 
     /// Cancels the copy in progress and then runs `body`; copies fail until it calls `resume`.
@@ -63,7 +57,7 @@ final class BackupCopier: Sendable {
         let summary = try ledger.copy(to: path, bytesPerSecond: self.bytesPerSecond, while: goesOn)
         try self.folder.checkBackup(summary)
         guard let file = try files.open(path) else {
-            throw Failure(description: "another program removed \(path)")
+            throw BackupError("another program removed \(path)")
         }
         return BackupCopy(summary, file: file)
     }
@@ -73,27 +67,31 @@ final class BackupCopier: Sendable {
         through revision: Revision,
         while goesOn: () -> Bool
     ) throws -> Ledger {
-        let answer = Mutex<Result<Ledger, Failure>?>(nil)
+        let answer = Mutex<Result<Ledger, BackupError>?>(nil)
         let read = LedgerThread.Read(atLeast: revision) { ledger in
             answer.withLock { $0 = ledger.map { .success($0) } ?? .failure(.interrupted) }
         }
-        guard goesOn(), self.ledger.submit(.read(read)) else { throw Failure.interrupted }
+        guard goesOn(), self.ledger.submit(.read(read)) else { throw BackupError.interrupted }
         while goesOn() {
             if let result = answer.withLock({ $0 }) { return try result.get() }
             usleep(2_000)
         }
-        throw Failure.interrupted
+        throw BackupError.interrupted
     }
 
     /// A copy that filled the disk would stop the node's writes.
-    private func checkSpace() throws(Failure) {
+    private func checkSpace() throws(BackupError) {
         var (disk, file) = (statvfs(), stat())
         let path = self.folder.ledgerPath
         guard unsafe statvfs(path, &disk) == 0, unsafe stat(path, &file) == 0 else { return }
         let needed = Double(file.st_size) + Self.reserveBytes
         guard Double(disk.f_bavail) * Double(disk.f_frsize) < needed else { return }
-        throw Failure(
-            description: "a backup needs \(Int(needed) >> 20) MiB of free space beside \(path)"
+        throw BackupError(
+            "a backup needs \(Int(needed) >> 20) MiB of free space beside \(path)"
         )
     }
+}
+
+extension BackupError {
+    static let interrupted = BackupError("the node is stopping or installing a snapshot; try again")
 }

@@ -60,8 +60,9 @@ final class BackupDownloads: Sendable {
             )
         }
         do {
-            guard let copy = try download.copy?.get() else { return ReadBackupResponse() }
-            if request.offset >= copy.summary.bytes { self.remove(request.id) }
+            let copy = try download.copy?.get()
+            if request.offset >= copy?.summary.bytes ?? .max { self.remove(request.id) }
+            guard let copy else { return ReadBackupResponse() }
             let count = max(1, min(Self.partBytesMax, answerBytesMax / 2))
             return ReadBackupResponse(
                 size: copy.summary.bytes,

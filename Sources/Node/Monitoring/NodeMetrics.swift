@@ -12,6 +12,7 @@ final class NodeMetrics: Sendable {
     /// Updated before each report about the nodes.
     let consensus = Mutex(ConsensusMetrics())
     let readiness = Mutex(Readiness())
+    let backups = Mutex<BackupMetrics?>(nil)
     let loops = Mutex<[ClientMetrics]>([])
 
     /// Adds the measurements of a client loop.

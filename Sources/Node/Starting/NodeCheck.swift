@@ -1,3 +1,4 @@
+internal import Backups
 internal import BanderaTLS
 package import Flags
 package import Logging
@@ -15,6 +16,9 @@ package enum NodeCheck {
             logger: logger
         )
         _ = try start.makeAccessPolicy()
+        _ = try NodeError.wrapping {
+            try configuration.backup?.open(now: { start.time.now }, isCancelled: { true })
+        }
         try self.rejectExpiredCertificate(of: configuration, now: start.time.now)
         let certificates = try start.makeCertificates()
         do throws(TLSError) {

@@ -1,3 +1,4 @@
+internal import Backups
 internal import Flags
 internal import FoundationEssentials
 internal import Notifications
@@ -44,7 +45,7 @@ extension NodeConfiguration {
     private static let names = [
         "notifications",
         "cluster", "node", "data", "members", "tls", "tokens", "timing", "listen", "client_threads",
-        "join", "priorities", "reads", "snapshots", "compaction", "drills", "web",
+        "join", "priorities", "reads", "snapshots", "compaction", "drills", "web", "backup",
     ]
 
     private init(_ file: Value, in folder: String) throws {
@@ -86,6 +87,9 @@ extension NodeConfiguration {
             in: reader,
             files: NotificationFiles(resolve: resolve)
         )
+        self.backup = try reader.partIfAny("backup", BackupSettings.names).map {
+            try BackupSettings($0, resolve: resolve)
+        }
         self.reads = try Reads(reader)
         self.compaction = try CompactionPolicy(reader)
         if let snapshots = try reader.partIfAny("snapshots", ["bytes_per_second"]) {

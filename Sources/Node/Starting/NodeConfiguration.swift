@@ -1,3 +1,4 @@
+package import Backups
 internal import FoundationEssentials
 package import Notifications
 package import OpenID
@@ -117,6 +118,8 @@ package struct NodeConfiguration: Sendable {
     package var allowsDrills = false
     /// How many bytes of snapshots the node makes and sends in a second.
     package var snapshotBytesPerSecond = ReplicaLimits.snapshotBytesPerSecond
+    /// `nil` schedules no backups.
+    package var backup: BackupSettings?
     package var listen = Listen()
     /// Where alerts are sent.
     package var notifications = NotificationSettings()

@@ -25,6 +25,7 @@ struct NodeCommand: AsyncParsableCommand {
             "timing" (heartbeat_ms, election_ms_min, election_ms_max), "reads" (lease_ms, \
             clock_drift_permille), "compaction" (tail_entries, tail_bytes, step_entries, \
             step_bytes), "snapshots" (bytes_per_second), "listen" (peer, client), \
+            "backup" (interval, keep, folder or s3, passphrase_file), \
             "client_threads" and "drills" (true: operators can inject faults, see 'bandera help \
             drill').
 

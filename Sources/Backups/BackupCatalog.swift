@@ -1,0 +1,54 @@
+package import Flags
+
+/// The scheduled backups of one cluster in a destination.
+///
+/// Their names are the schedule's only state, so it survives restarts and changes of the leader.
+package struct BackupCatalog {
+    private static let suffix = ".backup"
+    /// A name further in the future comes from a wrong clock.
+    ///
+    /// It must not postpone backups.
+    private static let skewMillisecondsMax: Int64 = 60_000
+
+    /// Oldest first.
+    private let entries: [(time: Timestamp, name: String)]
+
+    /// Ignores every name that the schedule of this cluster cannot have written until `now`.
+    package init(names: [String], cluster: String, now: Timestamp) {
+        let latest = now.advanced(by: Self.skewMillisecondsMax)
+        self.entries = names.sorted().compactMap { name in
+            Self.time(of: name, cluster: cluster).flatMap { $0 <= latest ? ($0, name) : nil }
+        }
+    }
+
+    /// The time of the newest backup.
+    package var newest: Timestamp? { self.entries.last?.time }
+
+    /// The names of all but the newest `count` backups.
+    package func expired(keeping count: Int) -> [String] {
+        self.entries.dropLast(count).map(\.name)
+    }
+
+    /// Such as `acme-flags-20261225T101500Z-r4711.backup`.
+    package static func name(of header: BackupHeader) -> String {
+        "\(header.cluster)-\(header.createdAt.compact)-r\(header.revision.rawValue)\(self.suffix)"
+    }
+
+    static func time(of name: String, cluster: String) -> Timestamp? {
+        guard name.hasPrefix(cluster + "-"), name.hasSuffix(self.suffix) else { return nil }
+        let middle = name.dropFirst(cluster.count + 1).dropLast(self.suffix.count)
+        let parts = middle.split(separator: "-", omittingEmptySubsequences: false)
+        guard parts.count == 2, parts[1].first == "r", UInt64(parts[1].dropFirst()) != nil else {
+            return nil
+        }
+        var letters = parts[0].makeIterator()
+        let text = String("....-..-.....:..:...".compactMap { $0 == "." ? letters.next() : $0 })
+        guard let time = try? Timestamp(parsing: text), time.compact == parts[0] else { return nil }
+        return time
+    }
+}
+
+extension Timestamp {
+    /// The basic format of ISO 8601, in seconds: `20261225T101500Z`.
+    var compact: String { self.rfc3339.prefix(19).filter { $0 != "-" && $0 != ":" } + "Z" }
+}

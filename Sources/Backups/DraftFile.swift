@@ -1,0 +1,62 @@
+internal import Glibc
+internal import RaftStorage
+
+/// A file that gets its final name only when it is complete and durable.
+package final class DraftFile: BackupOutput {
+    private static let marker = ".partial-"
+    /// One large sync would delay the log of a node on the same disk.
+    private static let unsynchronizedBytesMax = 16 << 20
+
+    private let destination: String
+    private let file: OpenFile
+    private let verify: (String) throws -> Void
+    private var unsynchronizedBytes = 0
+
+    init(for destination: String, verify: @escaping (String) throws -> Void = { _ in }) throws {
+        var status = stat()
+        guard lstat(destination, &status) != 0 || status.st_mode & S_IFMT == S_IFREG else {
+            throw BackupError("\(destination) is not a regular file; choose another name")
+        }
+        self.destination = destination
+        self.verify = verify
+        self.file = try OpenFile(
+            creating: destination + Self.marker + String(UInt32.random(in: 0 ... .max))
+        )
+    }
+
+    /// Starts a backup file, which `commit` reads back before it renames it.
+    package convenience init(backup destination: String, passphrase: String?) throws {
+        try self.init(for: destination) { try BackupReader(path: $0).read(passphrase: passphrase) }
+    }
+
+    var path: String { self.file.path }
+
+    /// Removes the drafts that killed processes left for the final names that `isOwn` accepts.
+    static func removeAbandoned(in folder: String, isOwn: (String) -> Bool) throws {
+        for name in try PosixFileSystem().list(folder) {
+            guard let marker = name.firstRange(of: self.marker),
+                isOwn(String(name[..<marker.lowerBound]))
+            else { continue }
+            unlink("\(folder)/\(name)")
+        }
+    }
+
+    package func write(_ bytes: [UInt8]) throws {
+        try self.file.write(bytes)
+        self.unsynchronizedBytes += bytes.count
+        guard self.unsynchronizedBytes >= Self.unsynchronizedBytesMax else { return }
+        self.unsynchronizedBytes = 0
+        try self.file.synchronize()
+    }
+
+    package func commit() throws {
+        try self.file.synchronize()
+        try self.verify(self.path)
+        let files = PosixFileSystem()
+        try files.rename(self.path, to: self.destination)
+        let folder = self.path.lastIndex(of: "/").map { String(self.path[...$0]) }
+        try files.synchronizeDirectory(folder ?? ".")
+    }
+
+    package func discard() { unlink(self.path) }
+}

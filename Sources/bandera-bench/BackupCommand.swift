@@ -1,0 +1,96 @@
+internal import ArgumentParser
+internal import BanderaClient
+internal import BanderaTLS
+internal import FoundationEssentials
+internal import LocalCluster
+internal import NIOPosix
+
+/// Backs up and restores a large record store with the real commands.
+struct BackupCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "backup",
+        abstract: "Measures backup, verification and restore, beside a synchronized disk copy.",
+        discussion: "Needs free disk space of about six times the size."
+    )
+
+    @Option(help: "The size to which the record store is filled.")
+    var megabytes = 1_024
+
+    @Option(help: "The bandera executable to start; otherwise BANDERA_BINARY, or the one beside.")
+    var binary: String?
+
+    func validate() throws {
+        guard (1...65_536).contains(self.megabytes) else {
+            throw ValidationError("--megabytes must be from 1 to 65536")
+        }
+    }
+
+    func run() async throws {
+        try await ClusterOptions.withCluster(of: self.binary, StoreFill.configuration) { cluster in
+            let client = try cluster.access.client(timeout: .seconds(20))
+            defer { client.shutdown() }
+            let tenant = LoadTenant(client: client)
+            try await tenant.prepare()
+            let fill = try await StoreFill.run(
+                cluster,
+                tenant.environment("backup"),
+                megabytes: self.megabytes,
+                on: MultiThreadedEventLoopGroup.singleton.next()
+            )
+            let key = "\(try cluster.node(1).folder)/backup.key"
+            try Data(Base64Address.random().utf8).write(to: URL(filePath: key))
+            var report = Report()
+            report.add("bench", "backup")
+            report.add("ledger_mib", Int(fill.ledgerBytes >> 20))
+            for (name, options) in [("plain", []), ("encrypted", ["--passphrase-file", key])] {
+                report.add(name, .object(try await self.measure(cluster, options: options)))
+            }
+            print(report.json())
+        }
+    }
+
+    private func measure(_ cluster: LocalCluster, options: [String]) async throws -> Report {
+        let node = try cluster.node(1)
+        guard
+            case .certificate(let authority, let certificate, let key) = cluster.access.credentials
+        else { throw BenchError("the cluster has no operator's certificate") }
+        let connection = [
+            "--endpoint", node.client.address, "--cluster", cluster.access.cluster, "--ca",
+            authority,
+            "--certificate", certificate, "--key", key,
+        ]
+        let scratch = try ScratchFolder(under: node.folder)
+        defer { scratch.remove() }
+        let (file, copy) = ("\(scratch.path)/flags.backup", "\(scratch.path)/copy")
+        let configuration = "\(scratch.path)/node.json"
+        let settings = """
+            {"cluster": "\(cluster.access.cluster)", "node": 9, "data": "data",
+             "members": [{"id": 9, "region": "MX", "peer": "localhost:1", "client": "localhost:2"}],
+             "tls": {"ca": "ca.pem", "certificate": "node-9.pem", "key": "node-9-key.pem"}}
+            """
+        try Data(settings.utf8).write(to: URL(filePath: configuration))
+        let bandera = try BanderaExecutable.locate(self.binary)
+        let steps: [(String, String, [String])] = [
+            ("backup", bandera, ["cluster", "backup", file] + connection + options),
+            ("verify", bandera, ["cluster", "verify-backup", file] + options),
+            (
+                "restore", bandera,
+                ["cluster", "restore", file, "--config", configuration] + options
+            ),
+            ("disk_copy", "/bin/dd", ["if=\(file)", "of=\(copy)", "bs=1M", "conv=fsync"]),
+        ]
+        var report = Report()
+        for (name, program, arguments) in steps {
+            BenchProcess.progress(name)
+            let start = BenchProcess.nanoseconds()
+            let outcome = try await CommandOutcome.run(
+                program,
+                arguments: arguments,
+                limit: .seconds(3_600)
+            )
+            guard outcome.code == 0 else { throw BenchError("\(name) failed: \(outcome.error)") }
+            report.add("\(name)_seconds", Double(BenchProcess.nanoseconds() - start) / 1e9)
+        }
+        return report
+    }
+}

@@ -1,0 +1,52 @@
+import Flags
+import Testing
+
+@testable import Backups
+
+@Suite struct BackupScheduleTests {
+    @Test func retentionTouchesOnlyThePastBackupsOfThisCluster() throws {
+        let own = ["acme-20261224T100000Z-r90.backup", "acme-20261225T090000Z-r100.backup"]
+        let others = [
+            "acme-20991225T090000Z-r1.backup", "acme-eu-20261201T090000Z-r1.backup",
+            "acme-20261301T090000Z-r1.backup", "acme-before-release.backup", "acme-.backup",
+            own[0] + ".partial-1", "acme-20261201T090000Z-r1-keep.backup",
+        ]
+        let now = try Timestamp(parsing: "2026-12-25T10:00:00Z")
+        let catalog = BackupCatalog(names: others + own.reversed(), cluster: "acme", now: now)
+        #expect(catalog.newest == now.advanced(by: -3_600_000))
+        #expect((0...3).map(catalog.expired) == [own, [own[0]], [], []])
+    }
+
+    @Test(arguments: [
+        #""keep": 1"#, #""folder": """#, #""folder": "f", "keep": 0"#,
+        #""folder": "f", "interval": "0s""#, #""folder": "f", "interval": "32d""#,
+        #""s3": {"url": "http://s3.example.com/b", "credentials_file": "c"}"#,
+        #""s3": {"url": "https://s3.example.com/b/c", "credentials_file": "c"}"#,
+        #""s3": {"url": "https://s3.example.com", "prefix": "../a", "credentials_file": "c"}"#,
+        #""folder": "f", "s3": {}"#,
+    ])
+    func invalidSettingsAreRejected(members: String) throws {
+        let part = try JSONReader.settings(Array("{\(members)}".utf8))
+        let reader = try DocumentReader(part, "backup", BackupSettings.names)
+        #expect(throws: BackupError.self) { try BackupSettings(reader) { $0 } }
+    }
+
+    /// The example "Get Bucket (List Objects)" of Amazon S3's documentation.
+    @Test func theSignatureMatchesThePublishedExample() throws {
+        let credentials = S3Signature.Credentials(
+            id: "example",
+            secret: "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY",
+            token: nil
+        )
+        let headers = S3Signature(credentials: credentials, region: "us-east-1").headers(
+            "GET",
+            host: "examplebucket.s3.amazonaws.com",
+            path: "/",
+            query: S3Signature.query(["prefix": "J", "max-keys": "2"]),
+            body: [],
+            at: try Timestamp(parsing: "2013-05-24T00:00:00Z")
+        )
+        let expected = "34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7"
+        #expect(headers.last?.value.hasSuffix(expected) == true)
+    }
+}
