@@ -1,0 +1,91 @@
+/// The value of a metric in one group of units.
+package struct Sample: Hashable, Sendable {
+    /// The number of units.
+    package var count: Double
+    package var value: Double
+    /// The variance per unit.
+    package var variance: Double
+    /// What a covariate adds to the value in comparisons.
+    package var adjustment: Double
+
+    package init(count: Double, value: Double, variance: Double, adjustment: Double = 0) {
+        self.count = count
+        self.value = value
+        self.variance = variance
+        self.adjustment = adjustment
+    }
+
+    /// Creates the sample of a metric that is 0 or 1 for each unit.
+    package init(count: Double, proportion: Double) {
+        self.init(count: count, value: proportion, variance: proportion * (1 - proportion))
+    }
+
+    /// The variance of the value.
+    package var squaredError: Double { self.variance / self.count }
+
+    /// The value with its standard error.
+    package var estimate: Estimate {
+        Estimate(
+            value: self.value,
+            standardError: self.squaredError.squareRoot(),
+            count: self.count
+        )
+    }
+
+    /// The difference to `control`.
+    package func difference(to control: Sample) -> Estimate {
+        Estimate(
+            value: (self.value - control.value) + (self.adjustment - control.adjustment),
+            standardError: (self.squaredError + control.squaredError).squareRoot(),
+            count: self.count + control.count
+        )
+    }
+
+    /// The difference as a fraction of the value of `control`, which must not be zero (delta method).
+    package func lift(over control: Sample) -> Estimate {
+        var lift = self.difference(to: control)
+        let ratio = self.value / control.value
+        lift.value /= abs(control.value)
+        lift.standardError =
+            (self.squaredError + control.squaredError * ratio * ratio).squareRoot()
+            / abs(control.value)
+        return lift
+    }
+
+    /// Wilson's score interval of a proportion.
+    package func wilsonInterval(criticalValue z: Double) -> Interval {
+        let weight = z * z / self.count
+        let halfWidth = (weight * (self.value * (1 - self.value) + weight / 4)).squareRoot()
+        return Interval(
+            center: (self.value + weight / 2) / (1 + weight),
+            halfWidth: halfWidth / (1 + weight)
+        )
+    }
+}
+
+/// An approximately normal estimate.
+package struct Estimate: Hashable, Sendable {
+    package var value: Double
+    package var standardError: Double
+    /// The number of units behind it.
+    package var count: Double
+
+    /// The distance from zero in standard errors.
+    package var score: Double { self.value == 0 ? 0 : self.value / self.standardError }
+
+    /// The interval that extends `criticalValue` standard errors to each side.
+    package func interval(criticalValue: Double) -> Interval {
+        Interval(center: self.value, halfWidth: criticalValue * self.standardError)
+    }
+}
+
+/// A confidence interval or a credible interval.
+package struct Interval: Hashable, Sendable {
+    package let lower: Double
+    package let upper: Double
+
+    init(center: Double, halfWidth: Double) {
+        self.lower = center - halfWidth
+        self.upper = center + halfWidth
+    }
+}
