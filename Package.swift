@@ -41,6 +41,7 @@ let arguments = Target.Dependency.product(
     name: "ArgumentParser",
     package: "swift-argument-parser"
 )
+let numerics = Target.Dependency.product(name: "RealModule", package: "swift-numerics")
 let yaml = Target.Dependency.product(name: "Yams", package: "Yams")
 let histogram = Target.Dependency.product(name: "Histogram", package: "hdrhistogram-swift")
 
@@ -61,6 +62,7 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
         .package(url: "https://github.com/apple/swift-nio-http2", from: "1.46.0"),
         .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
+        .package(url: "https://github.com/apple/swift-numerics", from: "1.0.0"),
         .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),
         .package(url: "https://github.com/apple/swift-metrics", from: "2.13.0"),
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
@@ -98,6 +100,12 @@ let package = Package(
         .target(
             name: "BanderaUsage",
             dependencies: ["BanderaChecksum", "Flags"],
+            swiftSettings: memorySafe
+        ),
+        .target(name: "Statistics", dependencies: [numerics], swiftSettings: memorySafe),
+        .target(
+            name: "Experiments",
+            dependencies: ["Flags", "FlagStore", "Statistics"],
             swiftSettings: memorySafe
         ),
         .target(name: "Markup", swiftSettings: memorySafe),
@@ -182,7 +190,9 @@ let package = Package(
         ),
         .target(
             name: "Service",
-            dependencies: ["BanderaClientProtocol", "Ledger", "Replica", "BanderaTLS"],
+            dependencies: [
+                "BanderaClientProtocol", "Experiments", "Ledger", "Replica", "BanderaTLS",
+            ],
             swiftSettings: memorySafe
         ),
         .systemLibrary(

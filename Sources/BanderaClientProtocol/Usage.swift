@@ -39,6 +39,8 @@ package struct UsageReport: Hashable, Sendable {
     package var client: UInt64
     /// The client's number of the report, from 1: under the same number it is counted once.
     package var number: UInt64
+    /// Exposures and outcomes of experiments in the report's environment.
+    package var observations: [Observations] = []
 
     package init(
         environment: EnvironmentID,

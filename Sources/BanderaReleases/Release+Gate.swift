@@ -43,6 +43,11 @@ extension Release {
         self.plan.steps.indices.contains(Int(self.step)) ? self.plan.steps[Int(self.step)] : nil
     }
 
+    /// Whether each step also waits for guardrails.
+    ///
+    /// Only a `SteeringDecision` then advances it.
+    package var isGuarded: Bool { !self.plan.guardrails.isEmpty }
+
     /// Whether it runs or is paused: only then does anything change it.
     package var isUnfinished: Bool { self.state == .running || self.state == .paused }
 
@@ -72,7 +77,7 @@ extension Release {
 
     /// When it is due if nothing but time passes; `nil` when it waits for anything else.
     package func nextDue(evaluations: UInt64) -> Timestamp? {
-        guard self.state == .running else { return nil }
+        guard self.state == .running, !self.isGuarded else { return nil }
         let gate = self.gate(evaluations: evaluations)
         return gate.waitsForTimeOnly ? gate.holdsUntil : nil
     }

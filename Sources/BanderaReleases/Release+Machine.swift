@@ -215,7 +215,9 @@ extension Release {
         repeat {
             let startsAt = self.currentStep.flatMap { step -> Timestamp? in
                 // When people or evaluations opened a gate is not known: it is now.
-                guard step.approvals == 0, step.evaluationsMin == 0 else { return nil }
+                guard step.approvals == 0, step.evaluationsMin == 0, !self.isGuarded else {
+                    return nil
+                }
                 return self.gate(evaluations: evaluations).holdsUntil
             }
             let step = self.begin(
@@ -226,7 +228,7 @@ extension Release {
                 revision: revision
             )
             effect.append(step)
-        } while self.isDue(now: now, evaluations: evaluations)
+        } while !self.isGuarded && self.isDue(now: now, evaluations: evaluations)
         return effect
     }
 

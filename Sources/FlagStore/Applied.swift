@@ -135,6 +135,7 @@ package enum Effect: Hashable, Sendable {
     case proposalForgotten(Revision)
     case segment(EnvironmentID, Segment)
     case segmentRemoved(EnvironmentID, key: String, revision: Revision)
+    case experiment(ExperimentEffect)
     case release(Release)
     /// A release that had ended, and is no longer among the last ones that the store keeps.
     case releaseForgotten(Revision)

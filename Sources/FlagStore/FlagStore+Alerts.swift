@@ -9,15 +9,27 @@ extension FlagStore {
         _ message: String,
         _ stamp: CommandStamp
     ) -> [Effect] {
+        self.raise(kind, of: row.after.key, in: row.environment, message, isWarning: false, stamp)
+    }
+
+    mutating func raise(
+        _ kind: Alert.Kind,
+        of key: FlagKey,
+        in environment: EnvironmentID,
+        _ message: String,
+        isWarning: Bool,
+        _ stamp: CommandStamp
+    ) -> [Effect] {
         let alert = Alert(
             id: stamp.revision,
-            environment: row.environment,
-            flag: row.after.key,
+            environment: environment,
+            flag: key,
             kind: kind,
             message: message,
             // What is measured from here on are moments of nodes' clocks, not of the store's.
             raisedAt: stamp.time,
-            raisedBy: stamp.actor
+            raisedBy: stamp.actor,
+            isWarning: isWarning
         )
         var effects: [Effect] = [.alert(alert)]
         if let forgotten = self.keep(alert) { effects.append(.alertForgotten(forgotten)) }

@@ -85,6 +85,9 @@ extension FlagStore {
             window = try self.countWrite(command)
             try self.rejectLostBase(stamp)
             var effects = try self.approvedEffects(of: command, self.current(stamp, authority))
+            if !self.openExperimentHomes.isEmpty {
+                effects += self.followPhase(after: effects, self.current(stamp, authority))
+            }
             if let window { effects.append(window) }
             return Judgement(outcome: .done(stamp.revision), effects: effects)
         } catch {
@@ -128,7 +131,7 @@ extension FlagStore {
             try self.revokeToken(id, of: organization, stamp)
         case .acknowledgeAlert(let organization, let id):
             try self.acknowledge(id, of: organization, stamp)
-        case .recordUsage(let batch): self.record(batch)
+        case .recordUsage(let batch): self.record(batch) + self.record(batch.observations)
         case .putSegment(let environment, let definition):
             try self.put(definition, in: environment, stamp)
         case .removeSegment(let environment, let key):

@@ -70,6 +70,8 @@ extension Command {
         case .createToken(let token):
             token.contextKey.isEmpty && token.scopes.isEmpty
                 ? FormatLevel.first : FormatLevel.epochs
+        case .startRelease(_, _, let plan):
+            plan.guardrails.isEmpty ? FormatLevel.first : FormatLevel.epochs
         case .tenancy: FormatLevel.epochs
         default: FormatLevel.first
         }

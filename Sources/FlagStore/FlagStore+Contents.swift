@@ -26,6 +26,9 @@ extension FlagStore {
         for proposal in contents.proposals.sorted(by: {
             ($0.revision, $0.id) < ($1.revision, $1.id)
         }) { _ = self.store(proposal) }
+        for stored in contents.experiments.sorted(by: {
+            $0.experiment.revision < $1.experiment.revision
+        }) { _ = self.store(stored) }
         self.sessions = SessionTable(restoring: contents.sessions)
     }
 
@@ -102,6 +105,9 @@ extension FlagStore {
             tokens: self.tokens(),
             signIns: self.signIns.all,
             codeScans: environments.flatMap { self.codeScans(in: $0.id) },
+            experiments: tenants.flatMap(\.experiments.sorted).sorted {
+                $0.experiment.id < $1.experiment.id
+            },
             segments: environments.flatMap { environment in
                 (self.segments(in: environment.id) ?? [])
                     .map { .init(environment: environment.id, segment: $0) }

@@ -94,6 +94,7 @@ extension FlagStore {
             basedOn: proposal.basedOn
         )
         own.memberToken = proposal.proposedWith
+        if let command = proposal.experimentCommand { return try self.change(command, own) }
         if let plan = proposal.plan {
             return try self.startRelease(plan, of: FlagKey(proposal.subject), in: environment, own)
         }

@@ -10,6 +10,7 @@ extension FlagStore {
     mutating func rollBack(
         _ key: FlagKey,
         in environment: EnvironmentID,
+        message: String? = nil,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         // Nothing that changed meanwhile is a reason to wait.
@@ -29,7 +30,7 @@ extension FlagStore {
             + self.raise(
                 .emergencyRollback,
                 of: row,
-                "\(stamp.actor) rolled back flag \(key) in \(environment)"
+                message ?? "\(stamp.actor) rolled back flag \(key) in \(environment)"
                     + (because.isEmpty ? "" : ": \(String(because))"),
                 stamp
             )

@@ -73,7 +73,7 @@ extension FlagStore {
         return effects
     }
 
-    /// Releases, proposals and alerts.
+    /// Releases, proposals, experiments and alerts.
     private mutating func eraseDecisions(of person: ErasedPerson) -> [Effect] {
         let organization = person.organization
         var effects: [Effect] = []
@@ -99,6 +99,14 @@ extension FlagStore {
             guard proposal != before else { continue }
             self.tenants[organization]?.proposals.set(proposal, for: proposal.id)
             effects.append(.proposal(proposal))
+        }
+        for var stored in self.tenants[organization]?.experiments.sorted ?? [] {
+            let before = stored.experiment
+            person.erase(&stored.experiment.startedBy)
+            person.erase(&stored.experiment.stoppedBy)
+            guard stored.experiment != before else { continue }
+            self.tenants[organization]?.experiments.set(stored, for: before.id)
+            effects.append(.experiment(.changed(stored.experiment)))
         }
         for var alert in self.tenants[organization]?.alerts.sorted ?? [] {
             let before = alert

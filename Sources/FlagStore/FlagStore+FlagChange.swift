@@ -16,12 +16,19 @@ extension FlagStore {
         _ changed: (Flag) throws(Refusal) -> (Flag, HistoryAction)?
     ) throws(Refusal) -> HistoryRow? {
         let time = self.time
+        let experiment = self.runningExperiment(of: key, in: environment)
         // Within one access: each further look at the flag would hash its names again.
         let row = try self.states[environment]?
-            .change(key, stamp, time, reason: reason, mayBeArchived, changed)
+            .change(key, stamp, time, reason: reason, mayBeArchived) { (before) throws(Refusal) in
+                guard case (var flag, let action)? = try changed(before) else { return nil }
+                if let experiment {
+                    try flag.settlePhase(of: experiment, since: before, action, at: stamp.revision)
+                }
+                return (flag, action)
+            }
         if let row {
             self.noteChange(from: row.before, to: row.after, in: environment)
-            if namesOthers {
+            if namesOthers || experiment != nil {
                 self.states[environment]?.noteReferences(from: row.before, to: row.after)
             }
             return row

@@ -29,7 +29,7 @@ extension FlagStore {
                     + "the release, and propose another one"
             )
         }
-        if case .tenancy = command {
+        if case .tenancy(let command) = command, case .removeEnvironment = command.kind {
             throw Refusal(
                 code: .illegalTransition,
                 message:
@@ -70,8 +70,11 @@ extension FlagStore {
         case .emergencyRollback, .recordSchedule, .advanceRelease: return false
         case .putEnvironment(let environment): place = environment.id
         case .tenancy(let command):
-            if case .decideProposal = command.kind { return false }
-            place = command.place
+            switch command.kind {
+            // A stop without a winner returns the flag to a state that was approved.
+            case .decideProposal, .steer, .stopExperiment(_, _, winner: ""): return false
+            default: place = command.place
+            }
         default: place = command.place
         }
         return place.map { self.approvals(of: $0) > 0 } ?? false
@@ -165,6 +168,13 @@ extension FlagStore {
                     var proposal = make(row.environment, .release, key, row.action, base: base)
                     proposal.plan = plan
                     return proposal
+                }
+                if case .tenancy(let command) = command, row.before?.phase != row.after.phase {
+                    let action: HistoryAction = row.after.phase == nil ? .complete : .create
+                    return make(row.environment, .experiment, key, action, base: base).with(
+                        command,
+                        leaving: row.after
+                    )
                 }
                 var proposal = make(row.environment, nil, key, row.action, base: base)
                 proposal.flag = row.after.isArchived ? nil : row.after.definition

@@ -20,20 +20,35 @@ extension FlagStore {
             at: self.time,
             evaluations: self.evaluations(of: key, in: environment)
         )
+        var experiment: Experiment?
+        if started.release.isGuarded {
+            try self.checkRoomForExperiment(of: environment.organization)
+            experiment = self.newExperiment(
+                ExperimentPlan(share: .all, guardrails: plan.guardrails),
+                of: key,
+                in: environment,
+                stamp
+            )
+            experiment?.releaseSteps = UInt32(plan.steps.count)
+        }
         let time = self.time
         let comparesBytes = self.equality.comparesBytes
         let row = try self.change(key, in: environment, stamp, reason: stamp.reason) {
             (previous) throws(Refusal) in
-            if let release = previous.release { throw .releaseRuns(release, key) }
+            try previous.checkIdle()
             try previous.checkServing()
             try plan.checkSteps(of: previous, at: time)
             var flag = previous
             started.effect.apply(to: &flag, comparesBytes: comparesBytes)
             flag.release = started.release.id
+            flag.phase = experiment?.currentPhase
             return (flag, .releaseStart)
         }
         guard let row else { return [] }
-        return [.flag(row)] + self.keep(started.release, since: nil, .releaseStart, stamp)
+        let effects = [.flag(row)] + self.keep(started.release, since: nil, .releaseStart, stamp)
+        guard var experiment else { return effects }
+        experiment.adoptArms(of: row.after)
+        return effects + self.begin(experiment, stamp)
     }
 
     mutating func control(
@@ -196,6 +211,13 @@ extension FlagStore {
         // The command is based on the release; its flag may have changed since.
         let unbased = stamp.withoutBase
         let equality = self.equality
+        // A step has its own data. So has a release that a guardrail paused: the old data would hold it forever.
+        let experiment = self.runningExperiment(of: after.flag, in: after.environment)
+        let wasStopped = experiment?.decisions.contains {
+            $0.phase == experiment?.phase && ($0.action == .pause || $0.cause == .brokenSplit)
+        }
+        let beginsPhase =
+            after.step != before.step || action == .releaseResume && wasStopped == true
         let row = try self.change(
             after.flag,
             in: after.environment,
@@ -204,7 +226,11 @@ extension FlagStore {
         ) { (previous) in
             var flag = previous
             effect.apply(to: &flag, comparesBytes: equality.comparesBytes)
-            if !after.isUnfinished { flag.release = nil }
+            if !after.isUnfinished {
+                flag.release = nil
+            } else if beginsPhase {
+                flag.phase?.id = stamp.revision
+            }
             return equality.holds(flag, previous) ? nil : (flag, action)
         }
         let effects = self.keep(after, since: before, action, stamp)

@@ -20,6 +20,11 @@ extension FlagStore {
             try self.prune(.usage(before: time, sha256: sha256), of: organization, stamp)
         case .decideProposal(let environment, let id, let isApproved):
             try self.decide(id, in: environment, isApproved: isApproved, stamp)
+        case .startExperiment(let environment, let key, let plan):
+            try self.startExperiment(plan, of: key, in: environment, stamp)
+        case .stopExperiment(let environment, let key, let winner):
+            try self.stopExperiment(of: key, in: environment, winner: winner, stamp)
+        case .steer(let command): try self.steer(command, stamp)
         case .putCodeScan(let scan): try self.put(scan, stamp)
         case .removeCodeScan(let environment, let repository):
             try self.removeCodeScan(of: repository, in: environment, stamp)
@@ -138,6 +143,10 @@ extension FlagStore {
         }
         self.tenants[id.organization]?.alerts.removeAll { $0.environment == id }
         self.tenants[id.organization]?.proposals.removeAll { $0.environment == id }
+        for stored in self.experiments(in: id) {
+            self.openExperimentHomes[stored.experiment.id] = nil
+        }
+        self.tenants[id.organization]?.experiments.removeAll { $0.experiment.environment == id }
         self.noteApprovals(self.states[id]?.environment, nil)
         for scan in self.codeScans(in: id) { self.setCodeScan(nil, of: scan.repository, in: id) }
         self.states[id] = nil

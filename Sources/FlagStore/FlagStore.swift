@@ -91,6 +91,7 @@ package struct FlagStore: Sendable {
         var releases = RecentItems<StoredRelease>()
         var alerts = RecentItems<Alert>()
         var proposals = RecentItems<Proposal>()
+        var experiments = RecentItems<StoredExperiment>()
         /// The size of the code scans of all environments.
         var codeScanBytes = 0
         /// Who used any of its flags.
@@ -118,6 +119,8 @@ package struct FlagStore: Sendable {
     var signIns = SignInTable()
     /// The organizations that the kept alerts are of.
     var alertHomes: TreeDictionary<Revision, String>
+    /// The organizations of the experiments without a final result.
+    var openExperimentHomes: TreeDictionary<Revision, String> = [:]
     var agenda: Agenda
     /// Dates that are recorded and have not come: the time was ahead, and was corrected.
     var earlyDates = SortedChunks<Agenda.Item>()

@@ -24,6 +24,7 @@ extension FlagStoreContents {
         digest.feed(documents: self.tokens)
         if !self.signIns.isEmpty { digest.feed(documents: self.signIns) }
         if !self.codeScans.isEmpty { digest.feed(documents: self.codeScans) }
+        for stored in self.experiments { digest.feed(stored) }
         digest.feed(UInt64(self.segments.count))
         for placed in self.segments {
             digest.feed([placed.environment.organization, placed.environment.environment])

@@ -62,6 +62,8 @@ package struct FlagStoreContents: Hashable, Sendable {
     package var signIns: [SignIn]
     /// Sorted by environment and repository.
     package var codeScans: [CodeScan]
+    /// Sorted by id.
+    package var experiments: [StoredExperiment]
     /// Sorted by environment and key.
     package var segments: [EnvironmentSegment]
     /// Sorted by id: those that run, and the last ones that ended.
@@ -93,6 +95,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         tokens: [AccessToken] = [],
         signIns: [SignIn] = [],
         codeScans: [CodeScan] = [],
+        experiments: [StoredExperiment] = [],
         segments: [EnvironmentSegment] = [],
         releases: [Release] = [],
         alerts: [Alert] = [],
@@ -114,6 +117,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         self.tokens = tokens
         self.signIns = signIns
         self.codeScans = codeScans
+        self.experiments = experiments
         self.segments = segments
         self.releases = releases
         self.alerts = alerts

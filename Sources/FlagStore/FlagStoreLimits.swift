@@ -26,6 +26,16 @@ package struct FlagStoreLimits: Hashable, Sendable {
     package var openProposalsMax = 1_000
     /// Proposals of one organization that have ended and are still kept; history keeps them all.
     package var endedProposalsMax = 1_000
+    /// Running experiments and guarded releases of one organization.
+    package var experimentsPerOrganizationMax = 100
+    /// The same of all organizations.
+    package var experimentsMax = 2_000
+    /// Finished ones that an organization keeps.
+    package var endedExperimentsMax = 200
+    /// Units in the running experiments of one organization.
+    package var unitsPerOrganizationMax = 4_000_000
+    /// The same of all organizations.
+    package var unitsMax = 16_000_000
     /// Reports of how an alert's change was delivered, one of each node.
     package var deliveriesPerAlertMax = 256
     /// Revocations of certificates; those whose certificates have expired are forgotten.

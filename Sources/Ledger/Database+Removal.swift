@@ -20,6 +20,10 @@ extension Database {
                 arguments: [id.organization, id.environment]
             )
         }
+        try self.removeExperiments(
+            where: "organization = ? AND environment = ?",
+            [id.organization, id.environment]
+        )
         try self.remove(Flags.Environment.self, [id.organization, id.environment])
     }
 
@@ -30,6 +34,7 @@ extension Database {
         for table in Self.inEnvironments + Self.inOrganizations {
             try self.execute(sql: "DELETE FROM \(table) WHERE organization = ?", arguments: [id])
         }
+        try self.removeExperiments(where: "organization = ?", [id])
         try self.remove(Organization.self, [id])
     }
 }

@@ -48,7 +48,7 @@ extension FlagStoreContents {
             self.flags.map(\.environment), self.segments.map(\.environment),
             self.releases.map(\.environment), self.alerts.map(\.environment),
             self.totals.map(\.environment), self.proposals.map(\.environment),
-            self.codeScans.map(\.environment),
+            self.codeScans.map(\.environment), self.experiments.map(\.experiment.environment),
         ]
         return !owners.joined().allSatisfy(organizations.contains)
             || !places.joined().allSatisfy(environments.contains)
@@ -63,7 +63,7 @@ extension FlagStoreContents {
             self.segments.map(\.segment.revision), self.releases.map(\.revision),
             self.releases.map(\.id), self.alerts.map(\.id), self.sessions.map(\.id),
             self.proposals.map(\.revision), self.proposals.map(\.id),
-            self.codeScans.map(\.revision),
+            self.codeScans.map(\.revision), self.experiments.map(\.experiment.revision),
             self.sessions.map(\.lastUsed), self.cluster.epochs.map(\.start),
         ]
         return Array(revisions.joined())

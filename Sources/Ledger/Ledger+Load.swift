@@ -27,6 +27,8 @@ extension Ledger {
                 ? try database.objects() : [],
             codeScans: try LedgerSchema.has(FormatLevel.epochs, database)
                 ? try database.objects() : [],
+            experiments: try LedgerSchema.has(FormatLevel.epochs, database)
+                ? try database.experiments() : [],
             segments: try database.objects(),
             releases: try database.objects(),
             alerts: try database.objects(),

@@ -13,7 +13,8 @@ enum LedgerTables {
 
     /// What schema version 3 has more than the one before.
     static let later =
-        Self.proposals + Self.pruned + Self.reads + Self.signIns + Self.codeScans + Self.cluster
+        Self.proposals + Self.pruned + Self.reads + Self.signIns + Self.codeScans + Self.experiments
+        + Self.cluster
 
     private static let common =
         Self.state + Self.tenancy + Self.objects + Self.history + Self.usage

@@ -90,6 +90,7 @@ struct LedgerTransaction {
                 FlagStoreContents.EnvironmentSegment.self,
                 [environment.organization, environment.environment, key]
             )
+        case .experiment(let effect): try self.database.write(effect)
         case .release(let release): try self.database.write(release)
         case .releaseForgotten(let id): try self.database.remove(Release.self, id)
         case .proposal(let proposal): try self.database.write(proposal)

@@ -47,6 +47,8 @@ enum TargetTable {
             "FlagStore",
             ["BanderaReleases", "BanderaUsage", "Flags", "HashTreeCollections"]
         ),
+        TargetRow(1, "Statistics", ["RealModule"]),
+        TargetRow(1, "Experiments", ["Flags", "FlagStore", "Statistics"]),
         TargetRow(1, "Linearizability", []),
         TargetRow(1, "Markup", []),
         TargetRow(1, "Drills", ["Flags", "Markup"]),

@@ -79,6 +79,10 @@ def main() -> None:
     for file in spoken:
         name = Path(file.path).stem.capitalize() + "+Messages.swift"
         (folder / name).write_text(wire.file(file, partial(declaration, contract)))
+    # Commands contain these types, but they are no part of the SDK's interface.
+    experiments = files["bandera/flags/v1/experiments.proto"]
+    spoken.remove(experiments)
+    (sources / "Flags" / "Generated" / "Experiments.swift").write_text(values(contract, [experiments], "Flags", "package"))
     for module, access in (("Flags", "public"), ("BanderaReleases", "package")):
         target = sources / module / "Generated" / "Values.swift"
         target.write_text(values(contract, spoken, module, access))

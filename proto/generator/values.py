@@ -148,6 +148,8 @@ def form(
             return f".ifTrue({value})", f'reader.bool("{name}", default: false)'
         return f".bool({value})", f'reader.bool("{name}")'
     if item.kind == Kind.TYPE_ENUM:
+        if isOptional:
+            return f"{value}.map {{ .string($0.rawValue) }} ?? .null", f'reader.choiceIfAny("{name}")'
         read = f'reader.choiceIfAny("{name}") ?? {one.default}' if isOmitted else f'reader.choice("{name}")'
         return f".string({value}.rawValue)", read
     if item.kind == Kind.TYPE_DOUBLE:

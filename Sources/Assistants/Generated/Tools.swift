@@ -84,6 +84,14 @@ extension Tool {
         ),
         Tool(
             verb: "GET",
+            path: "/environments/{environment}/experiments",
+            switches: [],
+            place: "id",
+            listing:
+                #"{"name":"list_experiments","description":"List experiments and guarded releases with their results.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string","description":"Empty = of all flags"},"include_finished":{"type":"boolean","description":"Includes those that have stopped"},"after":{"type":"integer","description":"Experiments older than this one"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+        ),
+        Tool(
+            verb: "GET",
             path: "/environments/{environment}/proposals",
             switches: [],
             place: "id",
@@ -128,7 +136,7 @@ extension Tool {
             switches: [],
             place: "",
             listing:
-                #"{"name":"start_release","description":"Roll an active flag out in steps. In production this only proposes it.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string"},"steps":{"type":"array","items":{"type":"object","properties":{"rollout_percentage":{"type":"number","maximum":100},"audience":{"type":"object","properties":{"plans":{"type":"array","items":{"type":"string"}},"roles":{"type":"array","items":{"type":"string"}},"companies":{"type":"array","items":{"type":"string"}},"regions":{"type":"array","items":{"type":"string"}}}},"regions":{"type":"array","items":{"type":"string"}},"hold":{"type":"string"},"approvals":{"type":"integer"},"evaluations_min":{"type":"integer"}}},"description":"In order, at least one"},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"if_revision":{"type":"integer","description":"The flag's revision that you read; fails if it changed"}},"required":["environment","flag","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
+                #"{"name":"start_release","description":"Roll an active flag out in steps. In production this only proposes it.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string"},"steps":{"type":"array","items":{"type":"object","properties":{"rollout_percentage":{"type":"number","maximum":100},"audience":{"type":"object","properties":{"plans":{"type":"array","items":{"type":"string"}},"roles":{"type":"array","items":{"type":"string"}},"companies":{"type":"array","items":{"type":"string"}},"regions":{"type":"array","items":{"type":"string"}}}},"regions":{"type":"array","items":{"type":"string"}},"hold":{"type":"string"},"approvals":{"type":"integer"},"evaluations_min":{"type":"integer"}}},"description":"In order, at least one"},"guardrails":{"type":"array","items":{"type":"object","properties":{"metric":{"type":"object","required":["event"],"properties":{"event":{"type":"string"},"aggregation":{"type":"string","enum":["share","count","sum","mean","rate"]},"per":{"type":"string"},"lower_is_better":{"type":"boolean"},"covariate":{"type":"string"},"cap":{"type":"number"},"cap_quantile":{"type":"number"},"quantile":{"type":"number"}}},"query":{"type":"string"},"threshold":{"type":"number"},"margin":{"type":"number"},"relative":{"type":"boolean"},"action":{"type":"string","enum":["rollback","pause","warn"]},"pause_on_prediction":{"type":"boolean"}}},"description":"Checked during every step"},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"if_revision":{"type":"integer","description":"The flag's revision that you read; fails if it changed"}},"required":["environment","flag","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
         ),
     ]
 }

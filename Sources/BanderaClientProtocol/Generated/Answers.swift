@@ -232,6 +232,15 @@ extension ReleasesResponse: JSONAnswer {
     }
 }
 
+extension ExperimentsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("experiments", self.experiments)
+        if self.hasMore { json.member("has_more", self.hasMore) }
+        json.endObject()
+    }
+}
+
 extension ProposalsResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

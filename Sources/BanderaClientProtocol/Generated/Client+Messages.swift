@@ -466,6 +466,22 @@ extension TenancyCommand.Kind {
                 message.before_ms = before.milliseconds
                 message.sha256 = arena.bytes(sha256)
             }
+        case .startExperiment(let environment, let flag, let plan):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_START_EXPERIMENT
+            message.start_experiment = arena.message(bandera__v1__start_experiment__init) {
+                message in
+                message.flag = arena.flagID(environment, flag)
+                message.plan = plan.build(in: arena)
+            }
+        case .stopExperiment(let environment, let flag, let winner):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_STOP_EXPERIMENT
+            message.stop_experiment = arena.message(bandera__v1__stop_experiment__init) { message in
+                message.flag = arena.flagID(environment, flag)
+                message.winner = arena.bytes(winner)
+            }
+        case .steer(let value):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_STEER
+            message.steer = value.build(in: arena)
         }
     }
 
@@ -517,6 +533,22 @@ extension TenancyCommand.Kind {
                 Timestamp(milliseconds: raw.before_ms),
                 try raw.sha256.identifier("sha256")
             )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_START_EXPERIMENT:
+            let raw = try require(message.start_experiment, "start experiment").pointee
+            self = .startExperiment(
+                try readPlace(of: raw.flag),
+                try readKey(of: raw.flag),
+                try readMessage(raw.plan, "plan")
+            )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_STOP_EXPERIMENT:
+            let raw = try require(message.stop_experiment, "stop experiment").pointee
+            self = .stopExperiment(
+                try readPlace(of: raw.flag),
+                try readKey(of: raw.flag),
+                winner: try raw.winner.identifier("winner")
+            )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_STEER:
+            self = .steer(try readMessage(message.steer, "steer"))
         default:
             throw WireError(code: .missing, message: "tenancy command without a known kind")
         }
@@ -4763,6 +4795,141 @@ extension ReleasesResponse: WireMessage {
     ) throws(WireError) -> ReleasesResponse {
         try arena.unpack(bytes, with: bandera__v1__releases_response__unpack) {
             (message) throws(WireError) -> ReleasesResponse in try ReleasesResponse(message)
+        }
+    }
+}
+
+/// Asks for the experiments of an environment.
+package struct ExperimentsRequest: Hashable, Sendable {
+    /// Where they run.
+    package var environment: EnvironmentID
+    /// Empty = of all flags.
+    package var flag: String
+    /// Includes those that have stopped.
+    package var includeFinished: Bool
+    /// Answer once the node has applied this.
+    package var atLeast: Revision
+    /// Experiments older than this one.
+    ///
+    /// 0 = from the newest on.
+    package var after: Revision
+
+    package init(
+        environment: EnvironmentID,
+        flag: String = "",
+        includeFinished: Bool = false,
+        atLeast: Revision = .zero,
+        after: Revision = .zero
+    ) {
+        self.environment = environment
+        self.flag = flag
+        self.includeFinished = includeFinished
+        self.atLeast = atLeast
+        self.after = after
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.flag.isSame(as: rhs.flag)
+            && lhs.includeFinished == rhs.includeFinished && lhs.atLeast == rhs.atLeast
+            && lhs.after == rhs.after
+    }
+}
+
+extension ExperimentsRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ExperimentsRequest>?) {
+        bandera__v1__experiments_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ExperimentsRequest, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.flag = arena.bytes(self.flag)
+        message.include_finished = self.includeFinished ? 1 : 0
+        message.at_least = self.atLeast.rawValue
+        message.after = self.after.rawValue
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ExperimentsRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            flag: try raw.flag.identifier("flag"),
+            includeFinished: raw.include_finished != 0,
+            atLeast: Revision(raw.at_least),
+            after: Revision(raw.after)
+        )
+    }
+}
+
+extension ExperimentsRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ExperimentsRequest {
+        try arena.unpack(bytes, with: bandera__v1__experiments_request__unpack) {
+            (message) throws(WireError) -> ExperimentsRequest in try ExperimentsRequest(message)
+        }
+    }
+}
+
+/// Experiments, newest first, as many as one answer holds.
+package struct ExperimentsResponse: Hashable, Sendable {
+    /// The revision that the node had applied.
+    package var revision: Revision
+    /// Newest first.
+    package var experiments: [Experiment]
+    /// There are more after the last.
+    package var hasMore: Bool
+
+    package init(revision: Revision, experiments: [Experiment], hasMore: Bool = false) {
+        self.revision = revision
+        self.experiments = experiments
+        self.hasMore = hasMore
+    }
+}
+
+extension ExperimentsResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ExperimentsResponse>?) {
+        bandera__v1__experiments_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ExperimentsResponse, in arena: Arena) {
+        message.revision = self.revision.rawValue
+        message.n_experiments = self.experiments.count
+        message.experiments = arena.messages(self.experiments)
+        message.has_more = self.hasMore ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ExperimentsResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            revision: Revision(raw.revision),
+            experiments: try readMessages(
+                raw.n_experiments,
+                raw.experiments,
+                max: ListMax.experiment,
+                "experiments"
+            ),
+            hasMore: raw.has_more != 0
+        )
+    }
+}
+
+extension ExperimentsResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ExperimentsResponse {
+        try arena.unpack(bytes, with: bandera__v1__experiments_response__unpack) {
+            (message) throws(WireError) -> ExperimentsResponse in try ExperimentsResponse(message)
         }
     }
 }

@@ -175,6 +175,7 @@ extension Flag: WireStruct {
         }
         message.release = self.release?.rawValue ?? 0
         message.server_only = self.clientSide ? 0 : 1
+        message.phase = self.phase?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Flag>) throws(WireError) {
@@ -217,7 +218,8 @@ extension Flag: WireStruct {
                 == BANDERA__FLAGS__V1__FLAG__RECORDED_END_RECORDED_END_MS
                 ? Timestamp(milliseconds: raw.recorded_end_ms) : nil,
             release: raw.release == 0 ? nil : Revision(raw.release),
-            clientSide: raw.server_only == 0
+            clientSide: raw.server_only == 0,
+            phase: try readMessageIfAny(raw.phase)
         )
     }
 }
@@ -770,12 +772,200 @@ extension ReleasePlan: WireStruct {
     func fill(_ message: inout Bandera__Flags__V1__ReleasePlan, in arena: Arena) {
         message.n_steps = self.steps.count
         message.steps = arena.messages(self.steps)
+        message.n_guardrails = self.guardrails.count
+        message.guardrails = arena.messages(self.guardrails)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ReleasePlan>) throws(WireError) {
         let raw = message.pointee
         self.init(
-            steps: try readMessages(raw.n_steps, raw.steps, max: ListMax.releaseStep, "steps")
+            steps: try readMessages(raw.n_steps, raw.steps, max: ListMax.releaseStep, "steps"),
+            guardrails: try readMessages(
+                raw.n_guardrails,
+                raw.guardrails,
+                max: ListMax.guardrail,
+                "guardrails"
+            )
+        )
+    }
+}
+
+extension FlagMetric: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__FlagMetric>?) {
+        bandera__flags__v1__flag_metric__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__FlagMetric, in arena: Arena) {
+        message.event = arena.bytes(self.event)
+        message.aggregation = self.aggregation.raw
+        message.per = arena.bytes(self.per)
+        message.lower_is_better = self.lowerIsBetter ? 1 : 0
+        message.covariate = arena.bytes(self.covariate)
+        if let cap = self.cap {
+            message.capped_case = BANDERA__FLAGS__V1__FLAG_METRIC__CAPPED_CAP
+            message.cap = cap
+        }
+        if let capQuantile = self.capQuantile {
+            message.winsorized_case = BANDERA__FLAGS__V1__FLAG_METRIC__WINSORIZED_CAP_QUANTILE
+            message.cap_quantile = capQuantile
+        }
+        if let quantile = self.quantile {
+            message.ranked_case = BANDERA__FLAGS__V1__FLAG_METRIC__RANKED_QUANTILE
+            message.quantile = quantile
+        }
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__FlagMetric>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            event: try raw.event.identifier("event"),
+            aggregation: try FlagMetric.Aggregation(raw.aggregation),
+            per: try raw.per.identifier("per"),
+            lowerIsBetter: raw.lower_is_better != 0,
+            covariate: try raw.covariate.identifier("covariate"),
+            cap: raw.capped_case == BANDERA__FLAGS__V1__FLAG_METRIC__CAPPED_CAP
+                ? try finite(raw.cap, "cap") : nil,
+            capQuantile: raw.winsorized_case
+                == BANDERA__FLAGS__V1__FLAG_METRIC__WINSORIZED_CAP_QUANTILE
+                ? try finite(raw.cap_quantile, "cap quantile") : nil,
+            quantile: raw.ranked_case == BANDERA__FLAGS__V1__FLAG_METRIC__RANKED_QUANTILE
+                ? try finite(raw.quantile, "quantile") : nil
+        )
+    }
+}
+
+extension Guardrail: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__Guardrail>?) {
+        bandera__flags__v1__guardrail__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__Guardrail, in arena: Arena) {
+        message.metric = self.metric?.build(in: arena)
+        message.query = arena.bytes(self.query)
+        if let threshold = self.threshold {
+            message.absolute_case = BANDERA__FLAGS__V1__GUARDRAIL__ABSOLUTE_THRESHOLD
+            message.threshold = threshold
+        }
+        if let margin = self.margin {
+            message.tolerated_case = BANDERA__FLAGS__V1__GUARDRAIL__TOLERATED_MARGIN
+            message.margin = margin
+        }
+        message.relative = self.relative ? 1 : 0
+        message.action = self.action.raw
+        message.pause_on_prediction = self.pauseOnPrediction ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__Guardrail>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            metric: try readMessageIfAny(raw.metric),
+            query: try raw.query.text("query"),
+            threshold: raw.absolute_case == BANDERA__FLAGS__V1__GUARDRAIL__ABSOLUTE_THRESHOLD
+                ? try finite(raw.threshold, "threshold") : nil,
+            margin: raw.tolerated_case == BANDERA__FLAGS__V1__GUARDRAIL__TOLERATED_MARGIN
+                ? try finite(raw.margin, "margin") : nil,
+            relative: raw.relative != 0,
+            action: try Guardrail.Action(raw.action),
+            pauseOnPrediction: raw.pause_on_prediction != 0
+        )
+    }
+}
+
+extension BanditPlan: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__BanditPlan>?) {
+        bandera__flags__v1__bandit_plan__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__BanditPlan, in arena: Arena) {
+        message.period_seconds = self.periodSeconds
+        message.floor = self.floor
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__BanditPlan>) throws(WireError) {
+        let raw = message.pointee
+        self.init(periodSeconds: raw.period_seconds, floor: try finite(raw.floor, "floor"))
+    }
+}
+
+extension ExperimentPlan: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__ExperimentPlan>?) {
+        bandera__flags__v1__experiment_plan__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__ExperimentPlan, in arena: Arena) {
+        message.hypothesis = arena.bytes(self.hypothesis)
+        message.n_variations = self.variations.count
+        message.variations = arena.messages(self.variations)
+        message.unit = arena.bytes(self.unit)
+        if let share = self.share {
+            message.set_share_case = BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE_SHARE
+            message.share = share.thousandths
+        }
+        message.goal = self.goal?.build(in: arena)
+        message.n_guardrails = self.guardrails.count
+        message.guardrails = arena.messages(self.guardrails)
+        message.group = arena.bytes(self.group)
+        message.holdout = arena.bytes(self.holdout)
+        message.planned_units = self.plannedUnits
+        message.days_min = self.daysMin
+        if let alpha = self.alpha {
+            message.set_alpha_case = BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA_ALPHA
+            message.alpha = alpha
+        }
+        message.false_discovery_rate = self.falseDiscoveryRate ? 1 : 0
+        message.bandit = self.bandit?.build(in: arena)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentPlan>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            hypothesis: try raw.hypothesis.text("hypothesis"),
+            variations: try readMessages(
+                raw.n_variations,
+                raw.variations,
+                max: ListMax.weightedVariation,
+                "variations"
+            ),
+            unit: try raw.unit.identifier("unit"),
+            share: raw.set_share_case == BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE_SHARE
+                ? try RolloutPercentage(received: raw.share) : nil,
+            goal: try readMessageIfAny(raw.goal),
+            guardrails: try readMessages(
+                raw.n_guardrails,
+                raw.guardrails,
+                max: ListMax.guardrail,
+                "guardrails"
+            ),
+            group: try raw.group.identifier("group"),
+            holdout: try raw.holdout.identifier("holdout"),
+            plannedUnits: raw.planned_units,
+            daysMin: raw.days_min,
+            alpha: raw.set_alpha_case == BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA_ALPHA
+                ? try finite(raw.alpha, "alpha") : nil,
+            falseDiscoveryRate: raw.false_discovery_rate != 0,
+            bandit: try readMessageIfAny(raw.bandit)
+        )
+    }
+}
+
+extension ExperimentPhase: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__ExperimentPhase>?) {
+        bandera__flags__v1__experiment_phase__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__ExperimentPhase, in arena: Arena) {
+        message.id = self.id.rawValue
+        message.experiment = self.experiment.rawValue
+        message.n_events = self.events.count
+        message.events = arena.strings(self.events)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentPhase>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            id: Revision(raw.id),
+            experiment: Revision(raw.experiment),
+            events: try readIdentifiers(raw.n_events, raw.events, max: 256, "events")
         )
     }
 }
@@ -923,6 +1113,7 @@ extension Proposal: WireStruct {
         message.finished_by = arena.bytes(self.finishedBy)
         message.revision = self.revision.rawValue
         message.finished_reason = arena.bytes(self.finishedReason)
+        message.experiment = self.experiment?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Proposal>) throws(WireError) {
@@ -953,7 +1144,8 @@ extension Proposal: WireStruct {
                 ? Timestamp(milliseconds: raw.finished_at_ms) : nil,
             finishedBy: try raw.finished_by.identifier("finished by"),
             revision: Revision(raw.revision),
-            finishedReason: try raw.finished_reason.text("finished reason")
+            finishedReason: try raw.finished_reason.text("finished reason"),
+            experiment: try readMessageIfAny(raw.experiment)
         )
     }
 }
@@ -1002,6 +1194,7 @@ extension Alert: WireStruct {
         message.acknowledged_by = arena.bytes(self.acknowledgedBy)
         message.n_deliveries = self.deliveries.count
         message.deliveries = arena.messages(self.deliveries)
+        message.is_warning = self.isWarning ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Alert>) throws(WireError) {
@@ -1023,7 +1216,8 @@ extension Alert: WireStruct {
                 raw.deliveries,
                 max: ListMax.delivery,
                 "deliveries"
-            )
+            ),
+            isWarning: raw.is_warning != 0
         )
     }
 }
@@ -1806,6 +2000,28 @@ extension OverrideLevel: WireEnum {
         case .plan: BANDERA__FLAGS__V1__OVERRIDE_LEVEL__OVERRIDE_LEVEL_PLAN
         case .company: BANDERA__FLAGS__V1__OVERRIDE_LEVEL__OVERRIDE_LEVEL_COMPANY
         case .user: BANDERA__FLAGS__V1__OVERRIDE_LEVEL__OVERRIDE_LEVEL_USER
+        }
+    }
+}
+
+extension FlagMetric.Aggregation: WireEnum {
+    var raw: Bandera__Flags__V1__Aggregation {
+        switch self {
+        case .share: BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_SHARE
+        case .count: BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_COUNT
+        case .sum: BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_SUM
+        case .mean: BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_MEAN
+        case .rate: BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_RATE
+        }
+    }
+}
+
+extension Guardrail.Action: WireEnum {
+    var raw: Bandera__Flags__V1__GuardrailAction {
+        switch self {
+        case .rollback: BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_ROLLBACK
+        case .pause: BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_PAUSE
+        case .warn: BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_WARN
         }
     }
 }

@@ -15,6 +15,7 @@ enum ListMax {
     static let clause = 256
     static let segmentRule = 1_024
     static let segment = 16_384
+    static let guardrail = 64
     static let releaseStep = 1_024
     static let releaseApproval = 16_384
     static let release = 16_384
@@ -33,6 +34,7 @@ enum ListMax {
     static let explanationStep = 16_384
     static let callCount = 4_096
     static let deliveryReport = 4_096
+    static let observations = 4_096
     static let featureMetrics = 20_000
     static let staleFlag = 20_000
     static let codeLocation = 1_000
@@ -42,6 +44,12 @@ enum ListMax {
     static let flagReferences = 20_000
     static let removalBlocker = 1_000
     static let flagRemoval = 20_000
+    static let armResult = 256
+    static let guardrailResult = 64
+    static let armSize = 256
+    static let checkpoint = 1_024
+    static let steeringDecision = 1_024
+    static let experiment = 16_384
     static let writePreview = 4_096
     static let flagValue = 20_000
     static let nodeStatus = 1_024

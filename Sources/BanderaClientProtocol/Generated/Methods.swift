@@ -144,6 +144,10 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``ReleaseWaitRequest`` → ``ReleaseWaitResponse``.
     case waitForRelease = "bandera.v1.Releases/Wait"
+    /// Experiments and guarded releases with their current results, newest first.
+    ///
+    /// ``ExperimentsRequest`` → ``ExperimentsResponse``.
+    case experiments = "bandera.v1.Releases/Experiments"
     /// Changes that wait for approvals, and earlier ones, newest first.
     ///
     /// ``ProposalsRequest`` → ``ProposalsResponse``.
@@ -224,6 +228,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .signInLink: SignInLinkRequest.self
         case .releases: ReleasesRequest.self
         case .waitForRelease: ReleaseWaitRequest.self
+        case .experiments: ExperimentsRequest.self
         case .proposals: ProposalsRequest.self
         case .alerts: AlertsRequest.self
         case .reportUsage: UsageReport.self
@@ -279,6 +284,7 @@ package enum MethodCall: Hashable, Sendable {
     case signInLink(SignInLinkRequest)
     case releases(ReleasesRequest)
     case waitForRelease(ReleaseWaitRequest)
+    case experiments(ExperimentsRequest)
     case proposals(ProposalsRequest)
     case alerts(AlertsRequest)
     case reportUsage(UsageReport)
@@ -324,6 +330,7 @@ package enum MethodCall: Hashable, Sendable {
         case .signInLink: self = .signInLink(try SignInLinkRequest.decode(body))
         case .releases: self = .releases(try ReleasesRequest.decode(body))
         case .waitForRelease: self = .waitForRelease(try ReleaseWaitRequest.decode(body))
+        case .experiments: self = .experiments(try ExperimentsRequest.decode(body))
         case .proposals: self = .proposals(try ProposalsRequest.decode(body))
         case .alerts: self = .alerts(try AlertsRequest.decode(body))
         case .reportUsage: self = .reportUsage(try UsageReport.decode(body))
@@ -371,6 +378,7 @@ package enum MethodCall: Hashable, Sendable {
         case .signInLink(let request): request
         case .releases(let request): request
         case .waitForRelease(let request): request
+        case .experiments(let request): request
         case .proposals(let request): request
         case .alerts(let request): request
         case .reportUsage(let request): request
@@ -418,6 +426,7 @@ package enum MethodCall: Hashable, Sendable {
         case .signInLink(let request): request.question(own: own)
         case .releases(let request): request.question(own: own)
         case .waitForRelease(let request): request.question(own: own)
+        case .experiments(let request): request.question(own: own)
         case .proposals(let request): request.question(own: own)
         case .alerts(let request): request.question(own: own)
         case .reportUsage(let request): request.question(own: own)
@@ -906,6 +915,33 @@ extension ReleaseWaitRequest: MethodRequest {
 }
 
 extension ReleaseWaitRequest: JSONRequest {}
+
+extension ExperimentsRequest: MethodRequest {
+    package typealias Answer = ExperimentsResponse
+    package static let method = ClientMethod.experiments
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readReleases, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension ExperimentsRequest: JSONRequest {}
+
+extension ExperimentsRequest: PortionRequest {}
+
+extension ExperimentsResponse: Portion {
+    package var next: Revision? {
+        self.hasMore ? self.experiments.last?.id : nil
+    }
+
+    package mutating func append(_ part: Self) {
+        self.experiments += part.experiments
+        // Nothing more came: asking again would give the same.
+        self.hasMore = part.hasMore && !part.experiments.isEmpty
+    }
+}
 
 extension ProposalsRequest: MethodRequest {
     package typealias Answer = ProposalsResponse

@@ -137,6 +137,9 @@ extension TenancyCommand {
         case .pruneHistory(let id, _): ("prune", "history", id)
         case .pruneUsage(let id, _, _): ("prune", "usage", id)
         case .erasePerson(_, let name): ("erase", "member", name)
+        case .startExperiment(_, let key, _): ("start", "experiment", key.rawValue)
+        case .stopExperiment(_, let key, _): ("stop", "experiment", key.rawValue)
+        case .steer(let command): ("steer", "experiment", command.flag.rawValue)
         case .putCodeScan(let scan): ("put", "scan", scan.repository)
         case .removeCodeScan(_, let repository): ("remove", "scan", repository)
         case .decideProposal(_, let id, let isApproved):

@@ -233,6 +233,8 @@ package struct Proposal: Hashable, Sendable {
     package var revision: Revision
     /// Why, in the words of who made it or rejected it.
     package var finishedReason: String
+    /// The experiment that will start.
+    package var experiment: ExperimentPlan?
 
     package init(
         id: Revision,
@@ -254,7 +256,8 @@ package struct Proposal: Hashable, Sendable {
         finishedAt: Timestamp? = nil,
         finishedBy: String = "",
         revision: Revision,
-        finishedReason: String = ""
+        finishedReason: String = "",
+        experiment: ExperimentPlan? = nil
     ) {
         self.id = id
         self.environment = environment
@@ -276,6 +279,7 @@ package struct Proposal: Hashable, Sendable {
         self.finishedBy = finishedBy
         self.revision = revision
         self.finishedReason = finishedReason
+        self.experiment = experiment
     }
 
     /// Compares bytes: texts that only look the same differ.
@@ -288,7 +292,7 @@ package struct Proposal: Hashable, Sendable {
             && lhs.proposedWith.isSame(as: rhs.proposedWith) && lhs.proposedAt == rhs.proposedAt
             && lhs.approvals == rhs.approvals && lhs.finishedAt == rhs.finishedAt
             && lhs.finishedBy.isSame(as: rhs.finishedBy) && lhs.revision == rhs.revision
-            && lhs.finishedReason.isSame(as: rhs.finishedReason)
+            && lhs.finishedReason.isSame(as: rhs.finishedReason) && lhs.experiment == rhs.experiment
     }
 }
 
@@ -296,12 +300,13 @@ extension Proposal: Documented {
     private static let names = [
         "id", "environment", "kind", "subject", "action", "based_on", "flag", "segment", "plan",
         "setting", "state", "reason", "proposed_by", "proposed_with", "proposed_at", "approvals",
-        "finished_at", "finished_by", "revision", "finished_reason",
+        "finished_at", "finished_by", "revision", "finished_reason", "experiment",
     ]
 
     /// An object of `id`, `environment`, `kind`, `subject`, `action`, `based_on`, `flag`,
     /// `segment`, `plan`, `setting`, `state`, `reason`, `proposed_by`, `proposed_with`,
-    /// `proposed_at`, `approvals`, `finished_at`, `finished_by`, `revision`, `finished_reason`.
+    /// `proposed_at`, `approvals`, `finished_at`, `finished_by`, `revision`, `finished_reason`,
+    /// `experiment`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -316,6 +321,7 @@ extension Proposal: Documented {
             "approvals": .documents(self.approvals), "finished_at": .moment(self.finishedAt),
             "finished_by": .text(self.finishedBy), "revision": .whole(self.revision.rawValue),
             "finished_reason": .text(self.finishedReason),
+            "experiment": self.experiment.map(\.document) ?? .null,
         ])
     }
 
@@ -346,7 +352,8 @@ extension Proposal: Documented {
             finishedAt: try reader.momentIfAny("finished_at"),
             finishedBy: try reader.text("finished_by", default: ""),
             revision: try Revision(reader.whole("revision")),
-            finishedReason: try reader.text("finished_reason", default: "")
+            finishedReason: try reader.text("finished_reason", default: ""),
+            experiment: try reader.itemIfAny("experiment")
         )
     }
 }

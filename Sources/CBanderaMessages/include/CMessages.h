@@ -7,6 +7,7 @@
 #include "bandera/client/v1/copies.pb-c.h"
 #include "bandera/client/v1/notifications.pb-c.h"
 #include "bandera/flags/v1/deliveries.pb-c.h"
+#include "bandera/flags/v1/experiments.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"
 #include "bandera/peer/v1/peer.pb-c.h"
 #include "bandera/wire/v1/wire.pb-c.h"

@@ -49,6 +49,12 @@ public enum Command: Hashable, Sendable {
     package var isUrgent: Bool {
         switch self {
         case .emergencyRollback, .restoreFlag: true
+        case .tenancy(let command):
+            if case .steer(let steering) = command.kind {
+                steering.decision?.action == .rollback
+            } else {
+                false
+            }
         default: false
         }
     }

@@ -21,6 +21,11 @@ public struct TenancyCommand: Hashable, Sendable {
         case putCodeScan(CodeScan)
         /// Removes the code references of a repository.
         case removeCodeScan(EnvironmentID, String)
+        case startExperiment(EnvironmentID, FlagKey, ExperimentPlan)
+        /// Without a winner, the flag returns to its state before the experiment.
+        case stopExperiment(EnvironmentID, FlagKey, winner: String)
+        /// By the leader: a decision or a result of an experiment.
+        case steer(SteeringCommand)
     }
 
     package let kind: Kind
@@ -36,6 +41,8 @@ extension TenancyCommand {
             .decideProposal(let place, _, _), .removeCodeScan(let place, _):
             place
         case .pruneHistory, .pruneUsage: nil
+        case .startExperiment(let place, _, _), .stopExperiment(let place, _, _): place
+        case .steer(let command): command.environment
         case .putCodeScan(let scan): scan.environment
         case .removeOrganization, .erasePerson: nil
         }
@@ -58,6 +65,8 @@ extension TenancyCommand {
         // Anybody may withdraw what they proposed.
         case .decideProposal(_, _, let isApproved): isApproved ? .release : .prepare
         case .erasePerson: .manageAccess
+        case .startExperiment, .stopExperiment: .release
+        case .steer: .manageCluster
         case .putCodeScan, .removeCodeScan: .uploadReferences
         }
     }

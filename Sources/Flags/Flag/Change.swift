@@ -117,6 +117,7 @@ public struct ObjectHistoryRow: Hashable, Sendable {
         case proposal
         case history
         case usage
+        case experiment
         case certificate
         /// A problem of a node, such as an expiring certificate.
         case incident

@@ -17,7 +17,8 @@ extension Flag {
             createdRevision: revision,
             recordedStart: nil,
             recordedEnd: nil,
-            release: nil
+            release: nil,
+            phase: nil
         )
     }
 
@@ -47,7 +48,7 @@ extension Flag {
         var fields = self.changes(since: before)
         fields.subtract(Self.stamped)
         fields.subtract(FlagLabels.fields.union([.name, .description]))
-        fields.subtract([.recordedStart, .recordedEnd, .release])
+        fields.subtract([.recordedStart, .recordedEnd, .release, .phase])
         return !fields.isEmpty
     }
 }

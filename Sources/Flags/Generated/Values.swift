@@ -1020,6 +1020,7 @@ extension FlagDefinition: Packed {
 public struct Flag: Hashable, Sendable {
     /// `@unchecked Sendable`: they change only while a single value holds them.
     private final class Parts: @unchecked Sendable {
+        var phase: ExperimentPhase?
         var release: Revision?
         var recordedEnd: Timestamp?
         var recordedStart: Timestamp?
@@ -1033,6 +1034,7 @@ public struct Flag: Hashable, Sendable {
         var definition: FlagDefinition
 
         init(
+            phase: ExperimentPhase?,
             release: Revision?,
             recordedEnd: Timestamp?,
             recordedStart: Timestamp?,
@@ -1045,6 +1047,7 @@ public struct Flag: Hashable, Sendable {
             isArchived: Bool,
             definition: FlagDefinition
         ) {
+            self.phase = phase
             self.release = release
             self.recordedEnd = recordedEnd
             self.recordedStart = recordedStart
@@ -1065,6 +1068,7 @@ public struct Flag: Hashable, Sendable {
     private mutating func own() {
         if isKnownUniquelyReferenced(&self.parts) { return }
         self.parts = Parts(
+            phase: self.parts.phase,
             release: self.parts.release,
             recordedEnd: self.parts.recordedEnd,
             recordedStart: self.parts.recordedStart,
@@ -1082,7 +1086,7 @@ public struct Flag: Hashable, Sendable {
     /// Compares bytes: texts that only look the same differ.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         if lhs.parts === rhs.parts { return true }
-        return lhs.parts.release == rhs.parts.release
+        return lhs.parts.phase == rhs.parts.phase && lhs.parts.release == rhs.parts.release
             && lhs.parts.recordedEnd == rhs.parts.recordedEnd
             && lhs.parts.recordedStart == rhs.parts.recordedStart
             && lhs.parts.createdRevision == rhs.parts.createdRevision
@@ -1097,6 +1101,7 @@ public struct Flag: Hashable, Sendable {
 
     /// Hashes all parts.
     public func hash(into hasher: inout Hasher) {
+        hasher.combine(self.parts.phase)
         hasher.combine(self.parts.release)
         hasher.combine(self.parts.recordedEnd)
         hasher.combine(self.parts.recordedStart)
@@ -1138,7 +1143,8 @@ public struct Flag: Hashable, Sendable {
         recordedStart: Timestamp? = nil,
         recordedEnd: Timestamp? = nil,
         release: Revision? = nil,
-        clientSide: Bool = true
+        clientSide: Bool = true,
+        phase: ExperimentPhase? = nil
     ) {
         self.init(
             definition: FlagDefinition(
@@ -1169,7 +1175,8 @@ public struct Flag: Hashable, Sendable {
             createdRevision: createdRevision,
             recordedStart: recordedStart,
             recordedEnd: recordedEnd,
-            release: release
+            release: release,
+            phase: phase
         )
     }
 
@@ -1185,9 +1192,11 @@ public struct Flag: Hashable, Sendable {
         createdRevision: Revision,
         recordedStart: Timestamp?,
         recordedEnd: Timestamp?,
-        release: Revision?
+        release: Revision?,
+        phase: ExperimentPhase?
     ) {
         self.parts = Parts(
+            phase: phase,
             release: release,
             recordedEnd: recordedEnd,
             recordedStart: recordedStart,
@@ -1459,6 +1468,15 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
+    /// What SDKs report while an experiment or a guarded release measures the flag.
+    public var phase: ExperimentPhase? {
+        get { self.parts.phase }
+        set {
+            self.own()
+            self.parts.phase = newValue
+        }
+    }
+
 }
 
 extension Flag {
@@ -1495,6 +1513,7 @@ extension Flag {
         case recordedStart = "recorded_start"
         case recordedEnd = "recorded_end"
         case release
+        case phase
         case createdAt = "created_at"
         case createdBy = "created_by"
         case updatedAt = "updated_at"
@@ -1506,7 +1525,7 @@ extension Flag {
         public static let inOrder = Field.allCases
 
         /// Those that the first release did not have.
-        public static let later: FieldSet<Field> = [.temporaryUntil, .clientSide]
+        public static let later: FieldSet<Field> = [.temporaryUntil, .clientSide, .phase]
 
         /// Its place among them.
         public var position: Int {
@@ -1542,12 +1561,13 @@ extension Flag {
             case .recordedStart: 28
             case .recordedEnd: 29
             case .release: 30
-            case .createdAt: 31
-            case .createdBy: 32
-            case .updatedAt: 33
-            case .updatedBy: 34
-            case .revision: 35
-            case .createdRevision: 36
+            case .phase: 31
+            case .createdAt: 32
+            case .createdBy: 33
+            case .updatedAt: 34
+            case .updatedBy: 35
+            case .revision: 36
+            case .createdRevision: 37
             }
         }
 
@@ -1556,6 +1576,7 @@ extension Flag {
             switch self {
             case .temporaryUntil: 2
             case .clientSide: 2
+            case .phase: 2
             default: 1
             }
         }
@@ -1570,6 +1591,7 @@ extension Flag: Fielded {
         case .recordedStart: .moment(self.recordedStart)
         case .recordedEnd: .moment(self.recordedEnd)
         case .release: self.release.map { .whole($0.rawValue) } ?? .null
+        case .phase: self.phase.map(\.document) ?? .null
         case .createdAt: .moment(self.createdAt)
         case .createdBy: .string(self.createdBy)
         case .updatedAt: .moment(self.updatedAt)
@@ -1587,6 +1609,7 @@ extension Flag: Fielded {
         case .recordedStart: json.member("recorded_start", self.recordedStart, isSparse)
         case .recordedEnd: json.member("recorded_end", self.recordedEnd, isSparse)
         case .release: json.member("release", self.release, isSparse)
+        case .phase: json.member("phase", self.phase, isSparse)
         case .createdAt: json.member("created_at", self.createdAt, isSparse)
         case .createdBy: json.member("created_by", self.createdBy, isSparse)
         case .updatedAt: json.member("updated_at", self.updatedAt, isSparse)
@@ -1605,6 +1628,7 @@ extension Flag: Fielded {
         if self.parts.recordedStart != other.parts.recordedStart { fields.insert(.recordedStart) }
         if self.parts.recordedEnd != other.parts.recordedEnd { fields.insert(.recordedEnd) }
         if self.parts.release != other.parts.release { fields.insert(.release) }
+        if self.parts.phase != other.parts.phase { fields.insert(.phase) }
         if self.parts.createdAt != other.parts.createdAt { fields.insert(.createdAt) }
         if !self.parts.createdBy.isSame(as: other.parts.createdBy) { fields.insert(.createdBy) }
         if self.parts.updatedAt != other.parts.updatedAt { fields.insert(.updatedAt) }
@@ -1622,7 +1646,7 @@ extension Flag: Documented {
         .key, .name, .description, .enabled, .status, .archived, .rollout, .plans, .roles,
         .companies, .regions, .start, .end, .variations, .onVariation, .offVariation, .salt,
         .bucketBy, .tags, .owner, .schema, .temporaryUntil, .prerequisites, .overrides, .targets,
-        .rules, .weights, .clientSide, .recordedStart, .recordedEnd, .release, .createdAt,
+        .rules, .weights, .clientSide, .recordedStart, .recordedEnd, .release, .phase, .createdAt,
         .createdBy, .updatedAt, .updatedBy, .revision, .createdRevision,
     ]
     private static let names = Self.fields.map(\.rawValue)
@@ -1645,7 +1669,8 @@ extension Flag: Documented {
             createdRevision: try Revision(reader.whole("created_revision")),
             recordedStart: try reader.momentIfAny("recorded_start"),
             recordedEnd: try reader.momentIfAny("recorded_end"),
-            release: try reader.wholeIfAny("release").map { Revision($0) }
+            release: try reader.wholeIfAny("release").map { Revision($0) },
+            phase: try reader.itemIfAny("phase")
         )
     }
 }
@@ -1653,13 +1678,13 @@ extension Flag: Documented {
 extension Flag: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 27 + self.key.packedBytesMax + self.name.packedBytesMax
+        fieldBytesMax * 28 + self.key.packedBytesMax + self.name.packedBytesMax
             + self.description.packedBytesMax + self.audience.packedBytesMax
             + self.variations.packedBytesMax + self.onVariation.packedBytesMax
             + self.offVariation.packedBytesMax + self.salt.packedBytesMax
             + self.bucketBy.packedBytesMax + self.createdBy.packedBytesMax
             + self.updatedBy.packedBytesMax + self.labels.packedBytesMax
-            + self.targeting.packedBytesMax
+            + self.targeting.packedBytesMax + self.phase.packedBytesMax
     }
 }
 
@@ -2445,24 +2470,33 @@ extension Segment: Packed {
 public struct ReleasePlan: Hashable, Sendable {
     /// In order, at least one.
     public var steps: [ReleaseStep]
+    /// Checked during every step.
+    ///
+    /// A step ends only when all of them pass.
+    public var guardrails: [Guardrail]
 
     /// Creates it from its parts, unchecked.
-    public init(steps: [ReleaseStep]) {
+    public init(steps: [ReleaseStep], guardrails: [Guardrail] = []) {
         self.steps = steps
+        self.guardrails = guardrails
     }
 }
 
 extension ReleasePlan: Packed {
     /// At least as many bytes as it takes on the wire.
-    package var packedBytesMax: Int { fieldBytesMax * 1 + self.steps.packedBytesMax }
+    package var packedBytesMax: Int {
+        fieldBytesMax * 2 + self.steps.packedBytesMax + self.guardrails.packedBytesMax
+    }
 }
 
 extension ReleasePlan: Documented {
-    private static let names = ["steps"]
+    private static let names = ["steps", "guardrails"]
 
-    /// An object of `steps`.
+    /// An object of `steps`, `guardrails`.
     public var document: Value {
-        .document(["steps": .array(self.steps.map(\.document))])
+        .document([
+            "steps": .array(self.steps.map(\.document)), "guardrails": .documents(self.guardrails),
+        ])
     }
 
     /// Reads `document`.
@@ -2472,7 +2506,437 @@ extension ReleasePlan: Documented {
 
     /// Reads the members, which may be among others.
     init(_ reader: DocumentReader) throws(FlagsError) {
-        self.init(steps: try reader.items("steps"))
+        self.init(steps: try reader.items("steps"), guardrails: try reader.items("guardrails"))
+    }
+}
+
+/// A number that is computed for each variation from the events of its units.
+public struct FlagMetric: Hashable, Sendable {
+    /// `evaluation`, `view`, `click`, `error`, `conversion`, `latency` (milliseconds),
+    /// `feedback`, or a name that the application tracks.
+    public var event: String
+    /// How events become a number.
+    public var aggregation: FlagMetric.Aggregation
+    /// The event in the denominator of a rate.
+    public var per: String
+    /// Whether a decrease is an improvement.
+    public var lowerIsBetter: Bool
+    /// An event whose value describes the unit before the experiment (CUPED).
+    ///
+    /// Not for means, rates and quantiles.
+    public var covariate: String
+    /// The largest count or sum of one unit; larger ones are replaced by it.
+    public var cap: Double?
+    /// Caps counts or sums at this quantile of all units with events, such as 0.99.
+    ///
+    /// Only for goals.
+    public var capQuantile: Double?
+    /// Compares this quantile of the units' values, such as 0.95, instead of their mean.
+    ///
+    /// Only for goals.
+    public var quantile: Double?
+
+    /// Creates it from its parts, unchecked.
+    public init(
+        event: String,
+        aggregation: FlagMetric.Aggregation = .share,
+        per: String = "",
+        lowerIsBetter: Bool = false,
+        covariate: String = "",
+        cap: Double? = nil,
+        capQuantile: Double? = nil,
+        quantile: Double? = nil
+    ) {
+        self.event = event
+        self.aggregation = aggregation
+        self.per = per
+        self.lowerIsBetter = lowerIsBetter
+        self.covariate = covariate
+        self.cap = cap
+        self.capQuantile = capQuantile
+        self.quantile = quantile
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.event.isSame(as: rhs.event) && lhs.aggregation == rhs.aggregation
+            && lhs.per.isSame(as: rhs.per) && lhs.lowerIsBetter == rhs.lowerIsBetter
+            && lhs.covariate.isSame(as: rhs.covariate) && lhs.cap == rhs.cap
+            && lhs.capQuantile == rhs.capQuantile && lhs.quantile == rhs.quantile
+    }
+}
+
+extension FlagMetric: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 8 + self.event.packedBytesMax + self.per.packedBytesMax
+            + self.covariate.packedBytesMax
+    }
+}
+
+extension FlagMetric: Documented {
+    private static let names = [
+        "event", "aggregation", "per", "lower_is_better", "covariate", "cap", "cap_quantile",
+        "quantile",
+    ]
+
+    /// An object of `event`, `aggregation`, `per`, `lower_is_better`, `covariate`, `cap`,
+    /// `cap_quantile`, `quantile`.
+    public var document: Value {
+        .document([
+            "event": .string(self.event), "aggregation": .string(self.aggregation.rawValue),
+            "per": .text(self.per), "lower_is_better": .ifTrue(self.lowerIsBetter),
+            "covariate": .text(self.covariate), "cap": self.cap.map { .number($0) } ?? .null,
+            "cap_quantile": self.capQuantile.map { .number($0) } ?? .null,
+            "quantile": self.quantile.map { .number($0) } ?? .null,
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a metric", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            event: try reader.text("event"),
+            aggregation: try reader.choiceIfAny("aggregation") ?? .share,
+            per: try reader.text("per", default: ""),
+            lowerIsBetter: try reader.bool("lower_is_better", default: false),
+            covariate: try reader.text("covariate", default: ""),
+            cap: try reader.numberIfAny("cap"),
+            capQuantile: try reader.numberIfAny("cap_quantile"),
+            quantile: try reader.numberIfAny("quantile")
+        )
+    }
+}
+
+/// A metric that can stop a release or an experiment.
+public struct Guardrail: Hashable, Sendable {
+    /// What is measured; absent if there is a query.
+    public var metric: FlagMetric?
+    /// A PromQL expression whose value must not exceed the threshold.
+    public var query: String
+    /// The worst acceptable value.
+    ///
+    /// Without it, the metric is compared with the control group.
+    public var threshold: Double?
+    /// How much worse than in the control group the metric may be.
+    public var margin: Double?
+    /// Whether the margin is a fraction of the control group's value, and not in the unit of
+    /// the metric.
+    public var relative: Bool
+    /// What a breach does.
+    public var action: Guardrail.Action
+    /// Whether a predicted breach pauses the release.
+    ///
+    /// Otherwise it raises an alert.
+    public var pauseOnPrediction: Bool
+
+    /// Creates it from its parts, unchecked.
+    public init(
+        metric: FlagMetric? = nil,
+        query: String = "",
+        threshold: Double? = nil,
+        margin: Double? = nil,
+        relative: Bool = false,
+        action: Guardrail.Action = .rollback,
+        pauseOnPrediction: Bool = false
+    ) {
+        self.metric = metric
+        self.query = query
+        self.threshold = threshold
+        self.margin = margin
+        self.relative = relative
+        self.action = action
+        self.pauseOnPrediction = pauseOnPrediction
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.metric == rhs.metric && lhs.query.isSame(as: rhs.query)
+            && lhs.threshold == rhs.threshold && lhs.margin == rhs.margin
+            && lhs.relative == rhs.relative && lhs.action == rhs.action
+            && lhs.pauseOnPrediction == rhs.pauseOnPrediction
+    }
+}
+
+extension Guardrail: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 7 + self.metric.packedBytesMax + self.query.packedBytesMax
+    }
+}
+
+extension Guardrail: Documented {
+    private static let names = [
+        "metric", "query", "threshold", "margin", "relative", "action", "pause_on_prediction",
+    ]
+
+    /// An object of `metric`, `query`, `threshold`, `margin`, `relative`, `action`,
+    /// `pause_on_prediction`.
+    public var document: Value {
+        .document([
+            "metric": self.metric.map(\.document) ?? .null, "query": .text(self.query),
+            "threshold": self.threshold.map { .number($0) } ?? .null,
+            "margin": self.margin.map { .number($0) } ?? .null, "relative": .ifTrue(self.relative),
+            "action": .string(self.action.rawValue),
+            "pause_on_prediction": .ifTrue(self.pauseOnPrediction),
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a guardrail", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            metric: try reader.itemIfAny("metric"),
+            query: try reader.text("query", default: ""),
+            threshold: try reader.numberIfAny("threshold"),
+            margin: try reader.numberIfAny("margin"),
+            relative: try reader.bool("relative", default: false),
+            action: try reader.choiceIfAny("action") ?? .rollback,
+            pauseOnPrediction: try reader.bool("pause_on_prediction", default: false)
+        )
+    }
+}
+
+/// Moves traffic to the variations with the best goal metric.
+public struct BanditPlan: Hashable, Sendable {
+    /// The shortest time between two changes of the weights.
+    public var periodSeconds: UInt32
+    /// The smallest share of each variation, such as 0.05.
+    public var floor: Double
+
+    /// Creates it from its parts, unchecked.
+    public init(periodSeconds: UInt32, floor: Double) {
+        self.periodSeconds = periodSeconds
+        self.floor = floor
+    }
+}
+
+extension BanditPlan: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 2 }
+}
+
+extension BanditPlan: Documented {
+    private static let names = ["period_seconds", "floor"]
+
+    /// An object of `period_seconds`, `floor`.
+    public var document: Value {
+        .document(["period_seconds": .whole(self.periodSeconds), "floor": .number(self.floor)])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a bandit", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            periodSeconds: try reader.whole("period_seconds"),
+            floor: try reader.number("floor")
+        )
+    }
+}
+
+/// What an experiment compares, for whom and for how long.
+public struct ExperimentPlan: Hashable, Sendable {
+    /// What the team expects, for people.
+    public var hypothesis: String
+    /// The first is the control group.
+    ///
+    /// Empty = the off variation, then all others, with equal weights.
+    public var variations: [WeightedVariation]
+    /// The context attribute that is randomized, such as `targetingKey` or `company`.
+    ///
+    /// Empty = that of the flag.
+    public var unit: String
+    /// The share of the audience that takes part; the others get the off variation.
+    ///
+    /// Absent = all.
+    public var share: RolloutPercentage?
+    /// The metric that decides.
+    ///
+    /// Absent only for guarded releases.
+    public var goal: FlagMetric?
+    /// Metrics that must not get worse.
+    public var guardrails: [Guardrail]
+    /// A flag whose variations are the slots of mutually exclusive experiments.
+    public var group: String
+    /// A flag whose off variation marks the units that are held out.
+    public var holdout: String
+    /// The planned number of units in all variations together; 0 = no plan.
+    public var plannedUnits: UInt64
+    /// No decision is recommended before so many days have passed.
+    public var daysMin: UInt32
+    /// The accepted probability of a false alarm.
+    ///
+    /// Absent = 0.05.
+    public var alpha: Double?
+    /// Corrects for several variations by Benjamini-Hochberg instead of Holm.
+    public var falseDiscoveryRate: Bool
+    /// Makes the experiment a bandit.
+    public var bandit: BanditPlan?
+
+    /// Creates it from its parts, unchecked.
+    public init(
+        hypothesis: String = "",
+        variations: [WeightedVariation] = [],
+        unit: String = "",
+        share: RolloutPercentage? = nil,
+        goal: FlagMetric? = nil,
+        guardrails: [Guardrail] = [],
+        group: String = "",
+        holdout: String = "",
+        plannedUnits: UInt64 = 0,
+        daysMin: UInt32 = 0,
+        alpha: Double? = nil,
+        falseDiscoveryRate: Bool = false,
+        bandit: BanditPlan? = nil
+    ) {
+        self.hypothesis = hypothesis
+        self.variations = variations
+        self.unit = unit
+        self.share = share
+        self.goal = goal
+        self.guardrails = guardrails
+        self.group = group
+        self.holdout = holdout
+        self.plannedUnits = plannedUnits
+        self.daysMin = daysMin
+        self.alpha = alpha
+        self.falseDiscoveryRate = falseDiscoveryRate
+        self.bandit = bandit
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.hypothesis.isSame(as: rhs.hypothesis) && lhs.variations == rhs.variations
+            && lhs.unit.isSame(as: rhs.unit) && lhs.share == rhs.share && lhs.goal == rhs.goal
+            && lhs.guardrails == rhs.guardrails && lhs.group.isSame(as: rhs.group)
+            && lhs.holdout.isSame(as: rhs.holdout) && lhs.plannedUnits == rhs.plannedUnits
+            && lhs.daysMin == rhs.daysMin && lhs.alpha == rhs.alpha
+            && lhs.falseDiscoveryRate == rhs.falseDiscoveryRate && lhs.bandit == rhs.bandit
+    }
+}
+
+extension ExperimentPlan: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 13 + self.hypothesis.packedBytesMax + self.variations.packedBytesMax
+            + self.unit.packedBytesMax + self.goal.packedBytesMax + self.guardrails.packedBytesMax
+            + self.group.packedBytesMax + self.holdout.packedBytesMax + self.bandit.packedBytesMax
+    }
+}
+
+extension ExperimentPlan: Documented {
+    private static let names = [
+        "hypothesis", "variations", "unit", "share", "goal", "guardrails", "group", "holdout",
+        "planned_units", "days_min", "alpha", "false_discovery_rate", "bandit",
+    ]
+
+    /// An object of `hypothesis`, `variations`, `unit`, `share`, `goal`, `guardrails`, `group`,
+    /// `holdout`, `planned_units`, `days_min`, `alpha`, `false_discovery_rate`, `bandit`.
+    public var document: Value {
+        .document([
+            "hypothesis": .text(self.hypothesis), "variations": .documents(self.variations),
+            "unit": .text(self.unit), "share": self.share.map { .number($0.percent) } ?? .null,
+            "goal": self.goal.map(\.document) ?? .null, "guardrails": .documents(self.guardrails),
+            "group": .text(self.group), "holdout": .text(self.holdout),
+            "planned_units": .wholeIfAny(self.plannedUnits), "days_min": .wholeIfAny(self.daysMin),
+            "alpha": self.alpha.map { .number($0) } ?? .null,
+            "false_discovery_rate": .ifTrue(self.falseDiscoveryRate),
+            "bandit": self.bandit.map(\.document) ?? .null,
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "an experiment plan", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            hypothesis: try reader.text("hypothesis", default: ""),
+            variations: try reader.items("variations"),
+            unit: try reader.text("unit", default: ""),
+            share: try reader.percentageIfAny("share"),
+            goal: try reader.itemIfAny("goal"),
+            guardrails: try reader.items("guardrails"),
+            group: try reader.text("group", default: ""),
+            holdout: try reader.text("holdout", default: ""),
+            plannedUnits: try reader.whole("planned_units", default: 0),
+            daysMin: try reader.whole("days_min", default: 0),
+            alpha: try reader.numberIfAny("alpha"),
+            falseDiscoveryRate: try reader.bool("false_discovery_rate", default: false),
+            bandit: try reader.itemIfAny("bandit")
+        )
+    }
+}
+
+/// A period in which the assignment of units does not change: an experiment, a step of a
+/// guarded release, or a period of a bandit.
+public struct ExperimentPhase: Hashable, Sendable {
+    /// The revision that began it.
+    public var id: Revision
+    /// The experiment.
+    ///
+    /// For a guarded release, this is also the id of the release.
+    public var experiment: Revision
+    /// The events that its metrics need.
+    ///
+    /// The first is `evaluation`.
+    public var events: [String]
+
+    /// Creates it from its parts, unchecked.
+    public init(id: Revision, experiment: Revision, events: [String]) {
+        self.id = id
+        self.experiment = experiment
+        self.events = events
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.id == rhs.id && lhs.experiment == rhs.experiment && lhs.events.isSame(as: rhs.events)
+    }
+}
+
+extension ExperimentPhase: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 3 + self.events.packedBytesMax }
+}
+
+extension ExperimentPhase: Documented {
+    private static let names = ["id", "experiment", "events"]
+
+    /// An object of `id`, `experiment`, `events`.
+    public var document: Value {
+        .document([
+            "id": .whole(self.id.rawValue), "experiment": .whole(self.experiment.rawValue),
+            "events": .texts(self.events),
+        ])
+    }
+
+    /// Reads `document`.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a phase", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            id: try Revision(reader.whole("id")),
+            experiment: try Revision(reader.whole("experiment")),
+            events: try reader.texts("events")
+        )
     }
 }
 
@@ -2625,6 +3089,10 @@ public struct Alert: Hashable, Sendable {
     public var acknowledgedBy: String
     /// How the change reached each region, sorted by region and node.
     public var deliveries: [Alert.Delivery]
+    /// A guardrail warns, and nothing was stopped.
+    ///
+    /// The kind is `release_stopped`, because older clients reject other kinds.
+    public var isWarning: Bool
 
     /// Creates it from its parts, unchecked.
     public init(
@@ -2637,7 +3105,8 @@ public struct Alert: Hashable, Sendable {
         raisedBy: String,
         acknowledgedAt: Timestamp? = nil,
         acknowledgedBy: String = "",
-        deliveries: [Alert.Delivery] = []
+        deliveries: [Alert.Delivery] = [],
+        isWarning: Bool = false
     ) {
         self.id = id
         self.environment = environment
@@ -2649,6 +3118,7 @@ public struct Alert: Hashable, Sendable {
         self.acknowledgedAt = acknowledgedAt
         self.acknowledgedBy = acknowledgedBy
         self.deliveries = deliveries
+        self.isWarning = isWarning
     }
 
     /// Compares bytes: texts that only look the same differ.
@@ -2658,13 +3128,14 @@ public struct Alert: Hashable, Sendable {
             && lhs.raisedAt == rhs.raisedAt && lhs.raisedBy.isSame(as: rhs.raisedBy)
             && lhs.acknowledgedAt == rhs.acknowledgedAt
             && lhs.acknowledgedBy.isSame(as: rhs.acknowledgedBy) && lhs.deliveries == rhs.deliveries
+            && lhs.isWarning == rhs.isWarning
     }
 }
 
 extension Alert: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 10 + self.environment.packedBytesMax + self.flag.packedBytesMax
+        fieldBytesMax * 11 + self.environment.packedBytesMax + self.flag.packedBytesMax
             + self.message.packedBytesMax + self.raisedBy.packedBytesMax
             + self.acknowledgedBy.packedBytesMax + self.deliveries.packedBytesMax
     }
@@ -2673,11 +3144,11 @@ extension Alert: Packed {
 extension Alert: Documented {
     private static let names = [
         "id", "environment", "flag", "kind", "message", "raised_at", "raised_by", "acknowledged_at",
-        "acknowledged_by", "deliveries",
+        "acknowledged_by", "deliveries", "warning",
     ]
 
     /// An object of `id`, `environment`, `flag`, `kind`, `message`, `raised_at`, `raised_by`,
-    /// `acknowledged_at`, `acknowledged_by`, `deliveries`.
+    /// `acknowledged_at`, `acknowledged_by`, `deliveries`, `warning`.
     public var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -2685,7 +3156,7 @@ extension Alert: Documented {
             "message": .text(self.message), "raised_at": .moment(self.raisedAt),
             "raised_by": .text(self.raisedBy), "acknowledged_at": .moment(self.acknowledgedAt),
             "acknowledged_by": .text(self.acknowledgedBy),
-            "deliveries": .documents(self.deliveries),
+            "deliveries": .documents(self.deliveries), "warning": .ifTrue(self.isWarning),
         ])
     }
 
@@ -2706,7 +3177,8 @@ extension Alert: Documented {
             raisedBy: try reader.text("raised_by", default: ""),
             acknowledgedAt: try reader.momentIfAny("acknowledged_at"),
             acknowledgedBy: try reader.text("acknowledged_by", default: ""),
-            deliveries: try reader.items("deliveries")
+            deliveries: try reader.items("deliveries"),
+            isWarning: try reader.bool("warning", default: false)
         )
     }
 }

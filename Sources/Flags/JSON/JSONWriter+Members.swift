@@ -75,6 +75,11 @@ extension JSONWriter {
         self.value(value)
     }
 
+    package mutating func member(_ name: StaticString, _ phase: ExperimentPhase?, _ isSparse: Bool)
+    {
+        self.member(name, phase?.document ?? .null, isSparse)
+    }
+
     /// Writes a whole number, however great.
     package mutating func member(_ name: StaticString, _ number: some BinaryInteger) {
         self.plainName(name)

@@ -151,6 +151,9 @@ public struct UsageBatch: Hashable, Sendable {
     /// Evaluations and events that SDKs or the node had no room to count.
     public var dropped: UInt64
 
+    /// Exposures and outcomes of experiments; empty before format level 2.
+    package var observations: [Observations] = []
+
     /// Creates a batch; by default there is nothing in it.
     public init(
         node: UInt64,
@@ -174,6 +177,7 @@ public struct UsageBatch: Hashable, Sendable {
     public var isEmpty: Bool {
         self.rows.isEmpty && self.sketches.isEmpty && self.denied.isEmpty
             && self.reads.isEmpty && self.deliveries.isEmpty && self.dropped == 0
+            && self.observations.isEmpty
     }
 }
 

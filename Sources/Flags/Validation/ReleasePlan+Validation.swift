@@ -10,6 +10,7 @@ extension ReleasePlan {
             "steps",
             max: FlagsLimits.releaseStepsMax
         )
+        try Guardrail.validate(self.guardrails)
         for index in self.steps.indices {
             do {
                 try self.steps[index].validate()
@@ -38,7 +39,7 @@ extension ReleasePlan {
                 }
                 greatest = max(rollout, greatest ?? .none)
             }
-            if step == ReleaseStep() {
+            if step == ReleaseStep(), self.guardrails.isEmpty {
                 warnings.append("step \(index + 1) does nothing and waits for nothing")
             }
         }

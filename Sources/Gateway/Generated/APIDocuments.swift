@@ -2069,6 +2069,117 @@ enum APIDocuments {
         }
         }
         },
+        "/environments/{organization}/{environment}/experiments": {
+        "get": {
+        "operationId": "experiments",
+        "summary": "Experiments and guarded releases with their current results, newest first",
+        "description": "Experiments and guarded releases with their current results, newest first.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "flag",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Empty = of all flags."
+        },
+        {
+        "name": "include_finished",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Includes those that have stopped."
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "after",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Experiments older than this one. 0 = from the newest on."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
         "/environments/{organization}/{environment}/flags": {
         "get": {
         "operationId": "listFlags",
@@ -2452,6 +2563,319 @@ enum APIDocuments {
         "required": [
         "key"
         ]
+        }
+        }
+        }
+        }
+        }
+        },
+        "/environments/{organization}/{environment}/flags/{flag}/experiment": {
+        "post": {
+        "operationId": "startExperiment",
+        "summary": "Start an experiment with the variations of a flag",
+        "description": "Start an experiment with the variations of a flag.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "flag",
+        "in": "path",
+        "required": true,
+        "schema": {}
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "If-Match",
+        "in": "header",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `ETag` or revision that the change is based on."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "description": "What an experiment compares, for whom and for how long.",
+        "properties": {
+        "hypothesis": {
+        "type": "string",
+        "description": "What the team expects, for people."
+        },
+        "variations": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/WeightedVariation"
+        },
+        "description": "The first is the control group. Empty = the off variation, then all others, with equal weights."
+        },
+        "unit": {
+        "type": "string",
+        "description": "The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag."
+        },
+        "share": {
+        "type": "number",
+        "minimum": 0,
+        "maximum": 100
+        },
+        "goal": {
+        "$ref": "#/components/schemas/FlagMetric"
+        },
+        "guardrails": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/Guardrail"
+        },
+        "description": "Metrics that must not get worse."
+        },
+        "group": {
+        "type": "string",
+        "description": "A flag whose variations are the slots of mutually exclusive experiments."
+        },
+        "holdout": {
+        "type": "string",
+        "description": "A flag whose off variation marks the units that are held out."
+        },
+        "planned_units": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The planned number of units in all variations together; 0 = no plan."
+        },
+        "days_min": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "No decision is recommended before so many days have passed."
+        },
+        "alpha": {
+        "type": "number"
+        },
+        "false_discovery_rate": {
+        "type": "boolean",
+        "description": "Corrects for several variations by Benjamini-Hochberg instead of Holm."
+        },
+        "bandit": {
+        "$ref": "#/components/schemas/BanditPlan"
+        }
+        },
+        "additionalProperties": false
+        }
+        }
+        }
+        }
+        }
+        },
+        "/environments/{organization}/{environment}/flags/{flag}/experiment/stop": {
+        "post": {
+        "operationId": "stopExperiment",
+        "summary": "Stop the experiment of a flag",
+        "description": "Stop the experiment of a flag.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "flag",
+        "in": "path",
+        "required": true,
+        "schema": {}
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "If-Match",
+        "in": "header",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `ETag` or revision that the change is based on."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": false,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "properties": {
+        "winner": {
+        "type": "string",
+        "description": "The variation that the whole audience gets. Empty = the flag returns to its state before the experiment."
+        }
+        },
+        "additionalProperties": false
         }
         }
         }
@@ -2868,6 +3292,13 @@ enum APIDocuments {
         "$ref": "#/components/schemas/ReleaseStep"
         },
         "description": "In order, at least one."
+        },
+        "guardrails": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/Guardrail"
+        },
+        "description": "Checked during every step. A step ends only when all of them pass."
         }
         },
         "additionalProperties": false
@@ -9537,6 +9968,26 @@ enum APIDocuments {
         },
         "additionalProperties": false
         },
+        "BanditPlan": {
+        "type": "object",
+        "description": "Moves traffic to the variations with the best goal metric.",
+        "properties": {
+        "period_seconds": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The shortest time between two changes of the weights."
+        },
+        "floor": {
+        "type": "number",
+        "description": "The smallest share of each variation, such as 0.05."
+        }
+        },
+        "required": [
+        "period_seconds",
+        "floor"
+        ],
+        "additionalProperties": false
+        },
         "Branding": {
         "type": "object",
         "description": "How an organization presents itself; every part may be empty.",
@@ -9778,6 +10229,71 @@ enum APIDocuments {
         }
         }
         },
+        "ExperimentPlan": {
+        "type": "object",
+        "description": "What an experiment compares, for whom and for how long.",
+        "properties": {
+        "hypothesis": {
+        "type": "string",
+        "description": "What the team expects, for people."
+        },
+        "variations": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/WeightedVariation"
+        },
+        "description": "The first is the control group. Empty = the off variation, then all others, with equal weights."
+        },
+        "unit": {
+        "type": "string",
+        "description": "The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag."
+        },
+        "share": {
+        "type": "number",
+        "minimum": 0,
+        "maximum": 100
+        },
+        "goal": {
+        "$ref": "#/components/schemas/FlagMetric"
+        },
+        "guardrails": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/Guardrail"
+        },
+        "description": "Metrics that must not get worse."
+        },
+        "group": {
+        "type": "string",
+        "description": "A flag whose variations are the slots of mutually exclusive experiments."
+        },
+        "holdout": {
+        "type": "string",
+        "description": "A flag whose off variation marks the units that are held out."
+        },
+        "planned_units": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The planned number of units in all variations together; 0 = no plan."
+        },
+        "days_min": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "No decision is recommended before so many days have passed."
+        },
+        "alpha": {
+        "type": "number"
+        },
+        "false_discovery_rate": {
+        "type": "boolean",
+        "description": "Corrects for several variations by Benjamini-Hochberg instead of Holm."
+        },
+        "bandit": {
+        "$ref": "#/components/schemas/BanditPlan"
+        }
+        },
+        "additionalProperties": false
+        },
         "FlagDefinition": {
         "type": "object",
         "description": "What the creator of a flag decides.",
@@ -9944,6 +10460,89 @@ enum APIDocuments {
         "required": [
         "key"
         ],
+        "additionalProperties": false
+        },
+        "FlagMetric": {
+        "type": "object",
+        "description": "A number that is computed for each variation from the events of its units.",
+        "properties": {
+        "event": {
+        "type": "string",
+        "description": "`evaluation`, `view`, `click`, `error`, `conversion`, `latency` (milliseconds), `feedback`, or a name that the application tracks."
+        },
+        "aggregation": {
+        "type": "string",
+        "enum": [
+        "share",
+        "count",
+        "sum",
+        "mean",
+        "rate"
+        ],
+        "description": "How events become a number."
+        },
+        "per": {
+        "type": "string",
+        "description": "The event in the denominator of a rate."
+        },
+        "lower_is_better": {
+        "type": "boolean",
+        "description": "Whether a decrease is an improvement."
+        },
+        "covariate": {
+        "type": "string",
+        "description": "An event whose value describes the unit before the experiment (CUPED). Not for means, rates and quantiles."
+        },
+        "cap": {
+        "type": "number"
+        },
+        "cap_quantile": {
+        "type": "number"
+        },
+        "quantile": {
+        "type": "number"
+        }
+        },
+        "required": [
+        "event"
+        ],
+        "additionalProperties": false
+        },
+        "Guardrail": {
+        "type": "object",
+        "description": "A metric that can stop a release or an experiment.",
+        "properties": {
+        "metric": {
+        "$ref": "#/components/schemas/FlagMetric"
+        },
+        "query": {
+        "type": "string",
+        "description": "A PromQL expression whose value must not exceed the threshold."
+        },
+        "threshold": {
+        "type": "number"
+        },
+        "margin": {
+        "type": "number"
+        },
+        "relative": {
+        "type": "boolean",
+        "description": "Whether the margin is a fraction of the control group's value, and not in the unit of the metric."
+        },
+        "action": {
+        "type": "string",
+        "enum": [
+        "rollback",
+        "pause",
+        "warn"
+        ],
+        "description": "What a breach does."
+        },
+        "pause_on_prediction": {
+        "type": "boolean",
+        "description": "Whether a predicted breach pauses the release. Otherwise it raises an alert."
+        }
+        },
         "additionalProperties": false
         },
         "KeyMatches": {
@@ -10158,6 +10757,13 @@ enum APIDocuments {
         "$ref": "#/components/schemas/ReleaseStep"
         },
         "description": "In order, at least one."
+        },
+        "guardrails": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/Guardrail"
+        },
+        "description": "Checked during every step. A step ends only when all of them pass."
         }
         },
         "additionalProperties": false
@@ -10449,11 +11055,14 @@ enum APIDocuments {
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/evaluation</code></summary><p>Evaluates all flags of an environment for one context, for applications that have no rules.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>from</code></td><td>query</td><td>The revision or event that the client has everything up to.</td></tr><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>from</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>Experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Includes those that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Experiments older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>The flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>Unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>description</code></td><td>body</td><td>For people; may have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is switched on.</td></tr><tr><td><code>status</code></td><td>body</td><td>Where it stands in its life: a new one is `draft` or `active`.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Ids of plans.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Names of roles.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Ids of companies.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Ids of regions.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>Names are unique; a new flag without any has the Boolean pair `on` = true, `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>Names the variation that the rollout gives; of a new flag the first unless said.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>Names the variation that everybody else gets; of a new flag the last unless said.</td></tr><tr><td><code>salt</code></td><td>body</td><td>Hashed with the unit into a bucket; of a new flag the key unless said. It is fixed at creation, so that raising a percentage never moves a user out.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that is bucketed by; of a new flag `targetingKey` unless said.</td></tr><tr><td><code>tags</code></td><td>body</td><td>Sorted, each once.</td></tr><tr><td><code>owner</code></td><td>body</td><td>Who answers for it; may be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null when there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>All must be met, else the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>Sorted by level and subject, one for each.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The first that has the unit decides.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The first that matches decides.</td></tr><tr><td><code>weights</code></td><td>body</td><td>How the rollout&#x27;s share is divided among variations; empty gives it all to `onVariation`. Their weights add up to `WeightedVariation.total`. Which variation a unit gets does not depend on the rollout&#x27;s percentage.</td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether applications on users&#x27; devices may know it.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>What the team expects, for people.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td></td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td></td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment/stop</code></summary><p>Stop the experiment of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>winner</code></td><td>body</td><td>The variation that the whole audience gets. Empty = the flag returns to its state before the experiment.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Force a variation at a level: user, company, plan, organization or platform.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>level</code></td><td>body, required</td><td>Which level forces it.</td></tr><tr><td><code>subject</code></td><td>body</td><td>The id of the plan or company, or the user&#x27;s targeting key; empty for the platform and the organization.</td></tr><tr><td><code>variation</code></td><td>body, required</td><td>The name of a variation.</td></tr><tr><td><code>locked</code></td><td>body</td><td>Whether levels below may not decide otherwise.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Remove an override.</p><table><tr><td><code>level</code></td><td>query</td><td></td></tr><tr><td><code>subject</code></td><td>query</td><td></td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release</code></summary><p>Start a release of a flag, step by step.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release</code></summary><p>Start a release of a flag, step by step.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release/{action}</code></summary><p>Approve, pause, resume, skip or abort the step of a release.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>step</code></td><td>body, required</td><td>The step that was seen, as `step` of the release says it: from 0.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>One flag, as it is or was.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>As it was at this revision. 0 = now.</td></tr></table></details>
         <details><summary><b>PATCH</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Change some fields of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body</td><td>Unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>description</code></td><td>body</td><td>For people; may have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is switched on.</td></tr><tr><td><code>status</code></td><td>body</td><td>Where it stands in its life: a new one is `draft` or `active`.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Ids of plans.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Names of roles.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Ids of companies.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Ids of regions.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>Names are unique; a new flag without any has the Boolean pair `on` = true, `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>Names the variation that the rollout gives; of a new flag the first unless said.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>Names the variation that everybody else gets; of a new flag the last unless said.</td></tr><tr><td><code>salt</code></td><td>body</td><td>Hashed with the unit into a bucket; of a new flag the key unless said. It is fixed at creation, so that raising a percentage never moves a user out.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that is bucketed by; of a new flag `targetingKey` unless said.</td></tr><tr><td><code>tags</code></td><td>body</td><td>Sorted, each once.</td></tr><tr><td><code>owner</code></td><td>body</td><td>Who answers for it; may be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null when there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>All must be met, else the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>Sorted by level and subject, one for each.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The first that has the unit decides.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The first that matches decides.</td></tr><tr><td><code>weights</code></td><td>body</td><td>How the rollout&#x27;s share is divided among variations; empty gives it all to `onVariation`. Their weights add up to `WeightedVariation.total`. Which variation a unit gets does not depend on the rollout&#x27;s percentage.</td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether applications on users&#x27; devices may know it.</td></tr></table></details>

@@ -10,14 +10,15 @@ extension APIRoute {
         .callCounts, .callCountsPlatform, .verifyHistory, .verifyHistoryPlatform, .status,
         .topology, .revocations, .listOrganizations, .getOrganization, .listEnvironments,
         .listPlans, .getPlan, .getCompany, .getMember, .getToken, .listCompanys, .listMembers,
-        .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .proposals, .alerts,
-        .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform, .notifications,
-        .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag,
-        .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride, .removeOverride,
-        .putSegment, .removeSegment, .emergencyRollback, .startRelease, .controlRelease,
-        .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag, .removeEnvironment,
-        .removeOrganization, .decideProposal, .erasePerson, .putCodeScan, .removeCodeScan, .addNode,
-        .promoteNode, .removeNode, .replaceNode, .transferNode,
+        .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .experiments,
+        .proposals, .alerts, .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform,
+        .notifications, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
+        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
+        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
+        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
+        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .putCodeScan,
+        .removeCodeScan, .startExperiment, .stopExperiment, .addNode, .promoteNode, .removeNode,
+        .replaceNode, .transferNode,
     ]
 
     /// Parameters that are true or false.
@@ -701,6 +702,24 @@ extension APIRoute {
         )
     }
 
+    private static let experiments = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("experiments")],
+        body: .none,
+        names: ["environment", "flag", "include_finished", "at_least", "after"]
+    ) { reader throws(FlagsError) in
+        .read(
+            ExperimentsRequest(
+                environment: try reader.environment("environment"),
+                flag: try reader.text("flag", default: ""),
+                includeFinished: try reader.bool("include_finished", default: false),
+                atLeast: try reader.revision("at_least"),
+                after: try reader.revision("after")
+            ),
+            MethodCall.experiments
+        )
+    }
+
     private static let proposals = APIRoute(
         .get,
         [.word("environments"), .pair("environment"), .word("proposals")],
@@ -1178,6 +1197,50 @@ extension APIRoute {
                     kind: .removeCodeScan(
                         try reader.environment("environment"),
                         try reader.text("repository")
+                    )
+                )
+            )
+        )
+    }
+
+    private static let startExperiment = APIRoute(
+        .post,
+        [
+            .word("environments"), .pair("environment"), .word("flags"), .name("flag"),
+            .word("experiment"),
+        ],
+        body: .member("plan"),
+        names: ["environment", "flag", "plan"]
+    ) { reader throws(FlagsError) in
+        .change(
+            .tenancy(
+                TenancyCommand(
+                    kind: .startExperiment(
+                        try reader.environment("environment"),
+                        try FlagKey(reader.text("flag")),
+                        try reader.item("plan")
+                    )
+                )
+            )
+        )
+    }
+
+    private static let stopExperiment = APIRoute(
+        .post,
+        [
+            .word("environments"), .pair("environment"), .word("flags"), .name("flag"),
+            .word("experiment"), .word("stop"),
+        ],
+        body: .members,
+        names: ["environment", "flag", "winner"]
+    ) { reader throws(FlagsError) in
+        .change(
+            .tenancy(
+                TenancyCommand(
+                    kind: .stopExperiment(
+                        try reader.environment("environment"),
+                        try FlagKey(reader.text("flag")),
+                        winner: try reader.text("winner", default: "")
                     )
                 )
             )

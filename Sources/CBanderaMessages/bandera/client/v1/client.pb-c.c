@@ -97,6 +97,96 @@ void   bandera__v1__tenancy_command__free_unpacked
   assert(message->base.descriptor == &bandera__v1__tenancy_command__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__start_experiment__init
+                     (Bandera__V1__StartExperiment         *message)
+{
+  static const Bandera__V1__StartExperiment init_value = BANDERA__V1__START_EXPERIMENT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__start_experiment__get_packed_size
+                     (const Bandera__V1__StartExperiment *message)
+{
+  assert(message->base.descriptor == &bandera__v1__start_experiment__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__start_experiment__pack
+                     (const Bandera__V1__StartExperiment *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__start_experiment__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__start_experiment__pack_to_buffer
+                     (const Bandera__V1__StartExperiment *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__start_experiment__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__StartExperiment *
+       bandera__v1__start_experiment__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__StartExperiment *)
+     protobuf_c_message_unpack (&bandera__v1__start_experiment__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__start_experiment__free_unpacked
+                     (Bandera__V1__StartExperiment *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__start_experiment__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__stop_experiment__init
+                     (Bandera__V1__StopExperiment         *message)
+{
+  static const Bandera__V1__StopExperiment init_value = BANDERA__V1__STOP_EXPERIMENT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__stop_experiment__get_packed_size
+                     (const Bandera__V1__StopExperiment *message)
+{
+  assert(message->base.descriptor == &bandera__v1__stop_experiment__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__stop_experiment__pack
+                     (const Bandera__V1__StopExperiment *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__stop_experiment__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__stop_experiment__pack_to_buffer
+                     (const Bandera__V1__StopExperiment *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__stop_experiment__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__StopExperiment *
+       bandera__v1__stop_experiment__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__StopExperiment *)
+     protobuf_c_message_unpack (&bandera__v1__stop_experiment__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__stop_experiment__free_unpacked
+                     (Bandera__V1__StopExperiment *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__stop_experiment__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__remove_environment__init
                      (Bandera__V1__RemoveEnvironment         *message)
 {
@@ -5182,6 +5272,96 @@ void   bandera__v1__releases_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__releases_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__experiments_request__init
+                     (Bandera__V1__ExperimentsRequest         *message)
+{
+  static const Bandera__V1__ExperimentsRequest init_value = BANDERA__V1__EXPERIMENTS_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__experiments_request__get_packed_size
+                     (const Bandera__V1__ExperimentsRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__experiments_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__experiments_request__pack
+                     (const Bandera__V1__ExperimentsRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__experiments_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__experiments_request__pack_to_buffer
+                     (const Bandera__V1__ExperimentsRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__experiments_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ExperimentsRequest *
+       bandera__v1__experiments_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ExperimentsRequest *)
+     protobuf_c_message_unpack (&bandera__v1__experiments_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__experiments_request__free_unpacked
+                     (Bandera__V1__ExperimentsRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__experiments_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__experiments_response__init
+                     (Bandera__V1__ExperimentsResponse         *message)
+{
+  static const Bandera__V1__ExperimentsResponse init_value = BANDERA__V1__EXPERIMENTS_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__experiments_response__get_packed_size
+                     (const Bandera__V1__ExperimentsResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__experiments_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__experiments_response__pack
+                     (const Bandera__V1__ExperimentsResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__experiments_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__experiments_response__pack_to_buffer
+                     (const Bandera__V1__ExperimentsResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__experiments_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ExperimentsResponse *
+       bandera__v1__experiments_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ExperimentsResponse *)
+     protobuf_c_message_unpack (&bandera__v1__experiments_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__experiments_response__free_unpacked
+                     (Bandera__V1__ExperimentsResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__experiments_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__proposals_request__init
                      (Bandera__V1__ProposalsRequest         *message)
 {
@@ -6630,7 +6810,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[9] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[12] =
 {
   {
     "delete_flag",
@@ -6717,6 +6897,42 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "start_experiment",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, start_experiment),
+    &bandera__v1__start_experiment__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "stop_experiment",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, stop_experiment),
+    &bandera__v1__stop_experiment__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "steer",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, steer),
+    &bandera__flags__v1__steering_command__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "prune_history",
     50,
     PROTOBUF_C_LABEL_NONE,
@@ -6745,18 +6961,21 @@ static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   3,   /* field[3] = decide_proposal */
   0,   /* field[0] = delete_flag */
   4,   /* field[4] = erase_person */
-  7,   /* field[7] = prune_history */
-  8,   /* field[8] = prune_usage */
+  10,   /* field[10] = prune_history */
+  11,   /* field[11] = prune_usage */
   5,   /* field[5] = put_code_scan */
   6,   /* field[6] = remove_code_scan */
   1,   /* field[1] = remove_environment */
   2,   /* field[2] = remove_organization */
+  7,   /* field[7] = start_experiment */
+  9,   /* field[9] = steer */
+  8,   /* field[8] = stop_experiment */
 };
 static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 50, 7 },
-  { 0, 9 }
+  { 50, 10 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -6766,11 +6985,113 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  9,
+  12,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
   2,  bandera__v1__tenancy_command__number_ranges,
   (ProtobufCMessageInit) bandera__v1__tenancy_command__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__start_experiment__field_descriptors[2] =
+{
+  {
+    "flag",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__StartExperiment, flag),
+    &bandera__flags__v1__flag_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "plan",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__StartExperiment, plan),
+    &bandera__flags__v1__experiment_plan__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__start_experiment__field_indices_by_name[] = {
+  0,   /* field[0] = flag */
+  1,   /* field[1] = plan */
+};
+static const ProtobufCIntRange bandera__v1__start_experiment__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__start_experiment__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.StartExperiment",
+  "StartExperiment",
+  "Bandera__V1__StartExperiment",
+  "bandera.v1",
+  sizeof(Bandera__V1__StartExperiment),
+  2,
+  bandera__v1__start_experiment__field_descriptors,
+  bandera__v1__start_experiment__field_indices_by_name,
+  1,  bandera__v1__start_experiment__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__start_experiment__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__stop_experiment__field_descriptors[2] =
+{
+  {
+    "flag",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__StopExperiment, flag),
+    &bandera__flags__v1__flag_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "winner",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__StopExperiment, winner),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__stop_experiment__field_indices_by_name[] = {
+  0,   /* field[0] = flag */
+  1,   /* field[1] = winner */
+};
+static const ProtobufCIntRange bandera__v1__stop_experiment__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__stop_experiment__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.StopExperiment",
+  "StopExperiment",
+  "Bandera__V1__StopExperiment",
+  "bandera.v1",
+  sizeof(Bandera__V1__StopExperiment),
+  2,
+  bandera__v1__stop_experiment__field_descriptors,
+  bandera__v1__stop_experiment__field_indices_by_name,
+  1,  bandera__v1__stop_experiment__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__stop_experiment__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__remove_environment__field_descriptors[1] =
@@ -14012,6 +14333,160 @@ const ProtobufCMessageDescriptor bandera__v1__releases_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__releases_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor bandera__v1__experiments_request__field_descriptors[5] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExperimentsRequest, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flag",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExperimentsRequest, flag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "include_finished",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExperimentsRequest, include_finished),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_least",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExperimentsRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "after",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExperimentsRequest, after),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__experiments_request__field_indices_by_name[] = {
+  4,   /* field[4] = after */
+  3,   /* field[3] = at_least */
+  0,   /* field[0] = environment */
+  1,   /* field[1] = flag */
+  2,   /* field[2] = include_finished */
+};
+static const ProtobufCIntRange bandera__v1__experiments_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__v1__experiments_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ExperimentsRequest",
+  "ExperimentsRequest",
+  "Bandera__V1__ExperimentsRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__ExperimentsRequest),
+  5,
+  bandera__v1__experiments_request__field_descriptors,
+  bandera__v1__experiments_request__field_indices_by_name,
+  1,  bandera__v1__experiments_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__experiments_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__experiments_response__field_descriptors[3] =
+{
+  {
+    "revision",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExperimentsResponse, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "experiments",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ExperimentsResponse, n_experiments),
+    offsetof(Bandera__V1__ExperimentsResponse, experiments),
+    &bandera__flags__v1__experiment__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "has_more",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExperimentsResponse, has_more),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__experiments_response__field_indices_by_name[] = {
+  1,   /* field[1] = experiments */
+  2,   /* field[2] = has_more */
+  0,   /* field[0] = revision */
+};
+static const ProtobufCIntRange bandera__v1__experiments_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__experiments_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ExperimentsResponse",
+  "ExperimentsResponse",
+  "Bandera__V1__ExperimentsResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__ExperimentsResponse),
+  3,
+  bandera__v1__experiments_response__field_descriptors,
+  bandera__v1__experiments_response__field_indices_by_name,
+  1,  bandera__v1__experiments_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__experiments_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor bandera__v1__proposals_request__field_descriptors[4] =
 {
   {
@@ -15248,7 +15723,7 @@ const ProtobufCMessageDescriptor bandera__v1__verify_history_response__descripto
   (ProtobufCMessageInit) bandera__v1__verify_history_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[7] =
 {
   {
     "environment",
@@ -15322,19 +15797,32 @@ static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "observations",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__UsageReport, n_observations),
+    offsetof(Bandera__V1__UsageReport, observations),
+    &bandera__flags__v1__observations__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__usage_report__field_indices_by_name[] = {
   4,   /* field[4] = client */
   3,   /* field[3] = dropped */
   0,   /* field[0] = environment */
   5,   /* field[5] = number */
+  6,   /* field[6] = observations */
   1,   /* field[1] = start_ms */
   2,   /* field[2] = table */
 };
 static const ProtobufCIntRange bandera__v1__usage_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
 {
@@ -15344,7 +15832,7 @@ const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
   "Bandera__V1__UsageReport",
   "bandera.v1",
   sizeof(Bandera__V1__UsageReport),
-  6,
+  7,
   bandera__v1__usage_report__field_descriptors,
   bandera__v1__usage_report__field_indices_by_name,
   1,  bandera__v1__usage_report__number_ranges,
@@ -16575,17 +17063,19 @@ void bandera__v1__tenancy__init (Bandera__V1__Tenancy_Service *service,
                                      &bandera__v1__tenancy__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }
-static const ProtobufCMethodDescriptor bandera__v1__releases__method_descriptors[4] =
+static const ProtobufCMethodDescriptor bandera__v1__releases__method_descriptors[5] =
 {
   { "List", &bandera__v1__releases_request__descriptor, &bandera__v1__releases_response__descriptor },
   { "Wait", &bandera__v1__release_wait_request__descriptor, &bandera__v1__release_wait_response__descriptor },
+  { "Experiments", &bandera__v1__experiments_request__descriptor, &bandera__v1__experiments_response__descriptor },
   { "Proposals", &bandera__v1__proposals_request__descriptor, &bandera__v1__proposals_response__descriptor },
   { "Alerts", &bandera__v1__alerts_request__descriptor, &bandera__v1__alerts_response__descriptor },
 };
 const unsigned bandera__v1__releases__method_indices_by_name[] = {
-  3,        /* Alerts */
+  4,        /* Alerts */
+  2,        /* Experiments */
   0,        /* List */
-  2,        /* Proposals */
+  3,        /* Proposals */
   1         /* Wait */
 };
 const ProtobufCServiceDescriptor bandera__v1__releases__descriptor =
@@ -16595,7 +17085,7 @@ const ProtobufCServiceDescriptor bandera__v1__releases__descriptor =
   "Releases",
   "Bandera__V1__Releases",
   "bandera.v1",
-  4,
+  5,
   bandera__v1__releases__method_descriptors,
   bandera__v1__releases__method_indices_by_name
 };
@@ -16615,13 +17105,21 @@ void bandera__v1__releases__wait(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__releases__descriptor);
   service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__releases__experiments(ProtobufCService *service,
+                                        const Bandera__V1__ExperimentsRequest *input,
+                                        Bandera__V1__ExperimentsResponse_Closure closure,
+                                        void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__releases__descriptor);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__releases__proposals(ProtobufCService *service,
                                       const Bandera__V1__ProposalsRequest *input,
                                       Bandera__V1__ProposalsResponse_Closure closure,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__releases__descriptor);
-  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__releases__alerts(ProtobufCService *service,
                                    const Bandera__V1__AlertsRequest *input,
@@ -16629,7 +17127,7 @@ void bandera__v1__releases__alerts(ProtobufCService *service,
                                    void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__releases__descriptor);
-  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__releases__init (Bandera__V1__Releases_Service *service,
                                   Bandera__V1__Releases_ServiceDestroy destroy)

@@ -1402,6 +1402,231 @@ void   bandera__flags__v1__release_plan__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__release_plan__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__flag_metric__init
+                     (Bandera__Flags__V1__FlagMetric         *message)
+{
+  static const Bandera__Flags__V1__FlagMetric init_value = BANDERA__FLAGS__V1__FLAG_METRIC__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__flag_metric__get_packed_size
+                     (const Bandera__Flags__V1__FlagMetric *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__flag_metric__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__flag_metric__pack
+                     (const Bandera__Flags__V1__FlagMetric *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__flag_metric__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__flag_metric__pack_to_buffer
+                     (const Bandera__Flags__V1__FlagMetric *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__flag_metric__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__FlagMetric *
+       bandera__flags__v1__flag_metric__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__FlagMetric *)
+     protobuf_c_message_unpack (&bandera__flags__v1__flag_metric__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__flag_metric__free_unpacked
+                     (Bandera__Flags__V1__FlagMetric *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__flag_metric__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__guardrail__init
+                     (Bandera__Flags__V1__Guardrail         *message)
+{
+  static const Bandera__Flags__V1__Guardrail init_value = BANDERA__FLAGS__V1__GUARDRAIL__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__guardrail__get_packed_size
+                     (const Bandera__Flags__V1__Guardrail *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__guardrail__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__guardrail__pack
+                     (const Bandera__Flags__V1__Guardrail *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__guardrail__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__guardrail__pack_to_buffer
+                     (const Bandera__Flags__V1__Guardrail *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__guardrail__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__Guardrail *
+       bandera__flags__v1__guardrail__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__Guardrail *)
+     protobuf_c_message_unpack (&bandera__flags__v1__guardrail__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__guardrail__free_unpacked
+                     (Bandera__Flags__V1__Guardrail *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__guardrail__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__bandit_plan__init
+                     (Bandera__Flags__V1__BanditPlan         *message)
+{
+  static const Bandera__Flags__V1__BanditPlan init_value = BANDERA__FLAGS__V1__BANDIT_PLAN__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__bandit_plan__get_packed_size
+                     (const Bandera__Flags__V1__BanditPlan *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__bandit_plan__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__bandit_plan__pack
+                     (const Bandera__Flags__V1__BanditPlan *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__bandit_plan__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__bandit_plan__pack_to_buffer
+                     (const Bandera__Flags__V1__BanditPlan *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__bandit_plan__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__BanditPlan *
+       bandera__flags__v1__bandit_plan__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__BanditPlan *)
+     protobuf_c_message_unpack (&bandera__flags__v1__bandit_plan__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__bandit_plan__free_unpacked
+                     (Bandera__Flags__V1__BanditPlan *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__bandit_plan__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__experiment_plan__init
+                     (Bandera__Flags__V1__ExperimentPlan         *message)
+{
+  static const Bandera__Flags__V1__ExperimentPlan init_value = BANDERA__FLAGS__V1__EXPERIMENT_PLAN__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__experiment_plan__get_packed_size
+                     (const Bandera__Flags__V1__ExperimentPlan *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__experiment_plan__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__experiment_plan__pack
+                     (const Bandera__Flags__V1__ExperimentPlan *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__experiment_plan__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__experiment_plan__pack_to_buffer
+                     (const Bandera__Flags__V1__ExperimentPlan *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__experiment_plan__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__ExperimentPlan *
+       bandera__flags__v1__experiment_plan__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__ExperimentPlan *)
+     protobuf_c_message_unpack (&bandera__flags__v1__experiment_plan__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__experiment_plan__free_unpacked
+                     (Bandera__Flags__V1__ExperimentPlan *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__experiment_plan__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__experiment_phase__init
+                     (Bandera__Flags__V1__ExperimentPhase         *message)
+{
+  static const Bandera__Flags__V1__ExperimentPhase init_value = BANDERA__FLAGS__V1__EXPERIMENT_PHASE__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__experiment_phase__get_packed_size
+                     (const Bandera__Flags__V1__ExperimentPhase *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__experiment_phase__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__experiment_phase__pack
+                     (const Bandera__Flags__V1__ExperimentPhase *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__experiment_phase__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__experiment_phase__pack_to_buffer
+                     (const Bandera__Flags__V1__ExperimentPhase *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__experiment_phase__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__ExperimentPhase *
+       bandera__flags__v1__experiment_phase__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__ExperimentPhase *)
+     protobuf_c_message_unpack (&bandera__flags__v1__experiment_phase__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__experiment_phase__free_unpacked
+                     (Bandera__Flags__V1__ExperimentPhase *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__experiment_phase__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__release_step__init
                      (Bandera__Flags__V1__ReleaseStep         *message)
 {
@@ -2662,6 +2887,51 @@ void   bandera__flags__v1__usage_batch__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__usage_batch__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__observations__init
+                     (Bandera__Flags__V1__Observations         *message)
+{
+  static const Bandera__Flags__V1__Observations init_value = BANDERA__FLAGS__V1__OBSERVATIONS__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__observations__get_packed_size
+                     (const Bandera__Flags__V1__Observations *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__observations__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__observations__pack
+                     (const Bandera__Flags__V1__Observations *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__observations__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__observations__pack_to_buffer
+                     (const Bandera__Flags__V1__Observations *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__observations__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__Observations *
+       bandera__flags__v1__observations__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__Observations *)
+     protobuf_c_message_unpack (&bandera__flags__v1__observations__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__observations__free_unpacked
+                     (Bandera__Flags__V1__Observations *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__observations__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__feature_metrics__init
                      (Bandera__Flags__V1__FeatureMetrics         *message)
 {
@@ -3722,7 +3992,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_definition__descriptor
   (ProtobufCMessageInit) bandera__flags__v1__flag_definition__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__flag__field_descriptors[27] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__flag__field_descriptors[28] =
 {
   {
     "key",
@@ -4048,6 +4318,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__flag__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "phase",
+    28,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Flag, phase),
+    &bandera__flags__v1__experiment_phase__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__flag__field_indices_by_name[] = {
   7,   /* field[7] = audience */
@@ -4064,6 +4346,7 @@ static const unsigned bandera__flags__v1__flag__field_indices_by_name[] = {
   1,   /* field[1] = name */
   12,   /* field[12] = off_variation */
   11,   /* field[11] = on_variation */
+  27,   /* field[27] = phase */
   24,   /* field[24] = recorded_end_ms */
   23,   /* field[23] = recorded_start_ms */
   25,   /* field[25] = release */
@@ -4081,7 +4364,7 @@ static const unsigned bandera__flags__v1__flag__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__flags__v1__flag__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 27 }
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__flag__descriptor =
 {
@@ -4091,7 +4374,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag__descriptor =
   "Bandera__Flags__V1__Flag",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Flag),
-  27,
+  28,
   bandera__flags__v1__flag__field_descriptors,
   bandera__flags__v1__flag__field_indices_by_name,
   1,  bandera__flags__v1__flag__number_ranges,
@@ -5650,7 +5933,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_id__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__flag_id__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_descriptors[1] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_descriptors[2] =
 {
   {
     "steps",
@@ -5664,14 +5947,27 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "guardrails",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__ReleasePlan, n_guardrails),
+    offsetof(Bandera__Flags__V1__ReleasePlan, guardrails),
+    &bandera__flags__v1__guardrail__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__release_plan__field_indices_by_name[] = {
+  1,   /* field[1] = guardrails */
   0,   /* field[0] = steps */
 };
 static const ProtobufCIntRange bandera__flags__v1__release_plan__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor =
 {
@@ -5681,11 +5977,565 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor =
   "Bandera__Flags__V1__ReleasePlan",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ReleasePlan),
-  1,
+  2,
   bandera__flags__v1__release_plan__field_descriptors,
   bandera__flags__v1__release_plan__field_indices_by_name,
   1,  bandera__flags__v1__release_plan__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__release_plan__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__flag_metric__field_descriptors[8] =
+{
+  {
+    "event",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagMetric, event),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "aggregation",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagMetric, aggregation),
+    &bandera__flags__v1__aggregation__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "per",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagMetric, per),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lower_is_better",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagMetric, lower_is_better),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "covariate",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagMetric, covariate),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cap",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__FlagMetric, capped_case),
+    offsetof(Bandera__Flags__V1__FlagMetric, cap),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cap_quantile",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__FlagMetric, winsorized_case),
+    offsetof(Bandera__Flags__V1__FlagMetric, cap_quantile),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "quantile",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__FlagMetric, ranked_case),
+    offsetof(Bandera__Flags__V1__FlagMetric, quantile),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__flag_metric__field_indices_by_name[] = {
+  1,   /* field[1] = aggregation */
+  5,   /* field[5] = cap */
+  6,   /* field[6] = cap_quantile */
+  4,   /* field[4] = covariate */
+  0,   /* field[0] = event */
+  3,   /* field[3] = lower_is_better */
+  2,   /* field[2] = per */
+  7,   /* field[7] = quantile */
+};
+static const ProtobufCIntRange bandera__flags__v1__flag_metric__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 8 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__flag_metric__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.FlagMetric",
+  "FlagMetric",
+  "Bandera__Flags__V1__FlagMetric",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__FlagMetric),
+  8,
+  bandera__flags__v1__flag_metric__field_descriptors,
+  bandera__flags__v1__flag_metric__field_indices_by_name,
+  1,  bandera__flags__v1__flag_metric__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__flag_metric__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail__field_descriptors[7] =
+{
+  {
+    "metric",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Guardrail, metric),
+    &bandera__flags__v1__flag_metric__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "query",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Guardrail, query),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "threshold",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__Guardrail, absolute_case),
+    offsetof(Bandera__Flags__V1__Guardrail, threshold),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "margin",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__Guardrail, tolerated_case),
+    offsetof(Bandera__Flags__V1__Guardrail, margin),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "relative",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Guardrail, relative),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "action",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Guardrail, action),
+    &bandera__flags__v1__guardrail_action__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "pause_on_prediction",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Guardrail, pause_on_prediction),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__guardrail__field_indices_by_name[] = {
+  5,   /* field[5] = action */
+  3,   /* field[3] = margin */
+  0,   /* field[0] = metric */
+  6,   /* field[6] = pause_on_prediction */
+  1,   /* field[1] = query */
+  4,   /* field[4] = relative */
+  2,   /* field[2] = threshold */
+};
+static const ProtobufCIntRange bandera__flags__v1__guardrail__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__guardrail__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.Guardrail",
+  "Guardrail",
+  "Bandera__Flags__V1__Guardrail",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__Guardrail),
+  7,
+  bandera__flags__v1__guardrail__field_descriptors,
+  bandera__flags__v1__guardrail__field_indices_by_name,
+  1,  bandera__flags__v1__guardrail__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__guardrail__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__bandit_plan__field_descriptors[2] =
+{
+  {
+    "period_seconds",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__BanditPlan, period_seconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "floor",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__BanditPlan, floor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__bandit_plan__field_indices_by_name[] = {
+  1,   /* field[1] = floor */
+  0,   /* field[0] = period_seconds */
+};
+static const ProtobufCIntRange bandera__flags__v1__bandit_plan__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__bandit_plan__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.BanditPlan",
+  "BanditPlan",
+  "Bandera__Flags__V1__BanditPlan",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__BanditPlan),
+  2,
+  bandera__flags__v1__bandit_plan__field_descriptors,
+  bandera__flags__v1__bandit_plan__field_indices_by_name,
+  1,  bandera__flags__v1__bandit_plan__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__bandit_plan__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field_descriptors[13] =
+{
+  {
+    "hypothesis",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, hypothesis),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "variations",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__ExperimentPlan, n_variations),
+    offsetof(Bandera__Flags__V1__ExperimentPlan, variations),
+    &bandera__flags__v1__weighted_variation__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "unit",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, unit),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "share",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Bandera__Flags__V1__ExperimentPlan, set_share_case),
+    offsetof(Bandera__Flags__V1__ExperimentPlan, share),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "goal",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, goal),
+    &bandera__flags__v1__flag_metric__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "guardrails",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__ExperimentPlan, n_guardrails),
+    offsetof(Bandera__Flags__V1__ExperimentPlan, guardrails),
+    &bandera__flags__v1__guardrail__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "group",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, group),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "holdout",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, holdout),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "planned_units",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, planned_units),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "days_min",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, days_min),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "alpha",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__ExperimentPlan, set_alpha_case),
+    offsetof(Bandera__Flags__V1__ExperimentPlan, alpha),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "false_discovery_rate",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, false_discovery_rate),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bandit",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, bandit),
+    &bandera__flags__v1__bandit_plan__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__experiment_plan__field_indices_by_name[] = {
+  10,   /* field[10] = alpha */
+  12,   /* field[12] = bandit */
+  9,   /* field[9] = days_min */
+  11,   /* field[11] = false_discovery_rate */
+  4,   /* field[4] = goal */
+  6,   /* field[6] = group */
+  5,   /* field[5] = guardrails */
+  7,   /* field[7] = holdout */
+  0,   /* field[0] = hypothesis */
+  8,   /* field[8] = planned_units */
+  3,   /* field[3] = share */
+  2,   /* field[2] = unit */
+  1,   /* field[1] = variations */
+};
+static const ProtobufCIntRange bandera__flags__v1__experiment_plan__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 13 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__experiment_plan__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.ExperimentPlan",
+  "ExperimentPlan",
+  "Bandera__Flags__V1__ExperimentPlan",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__ExperimentPlan),
+  13,
+  bandera__flags__v1__experiment_plan__field_descriptors,
+  bandera__flags__v1__experiment_plan__field_indices_by_name,
+  1,  bandera__flags__v1__experiment_plan__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__experiment_plan__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_phase__field_descriptors[3] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPhase, id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "experiment",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPhase, experiment),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "events",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__ExperimentPhase, n_events),
+    offsetof(Bandera__Flags__V1__ExperimentPhase, events),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__experiment_phase__field_indices_by_name[] = {
+  2,   /* field[2] = events */
+  1,   /* field[1] = experiment */
+  0,   /* field[0] = id */
+};
+static const ProtobufCIntRange bandera__flags__v1__experiment_phase__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__experiment_phase__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.ExperimentPhase",
+  "ExperimentPhase",
+  "Bandera__Flags__V1__ExperimentPhase",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__ExperimentPhase),
+  3,
+  bandera__flags__v1__experiment_phase__field_descriptors,
+  bandera__flags__v1__experiment_phase__field_indices_by_name,
+  1,  bandera__flags__v1__experiment_phase__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__experiment_phase__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__release_step__field_descriptors[6] =
@@ -6075,7 +6925,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__release__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__proposal__field_descriptors[20] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__proposal__field_descriptors[21] =
 {
   {
     "id",
@@ -6317,12 +7167,25 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__proposal__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "experiment",
+    21,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Proposal, experiment),
+    &bandera__flags__v1__experiment_plan__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__proposal__field_indices_by_name[] = {
   4,   /* field[4] = action */
   15,   /* field[15] = approvals */
   5,   /* field[5] = based_on */
   1,   /* field[1] = environment */
+  20,   /* field[20] = experiment */
   16,   /* field[16] = finished_at_ms */
   17,   /* field[17] = finished_by */
   19,   /* field[19] = finished_reason */
@@ -6343,7 +7206,7 @@ static const unsigned bandera__flags__v1__proposal__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__flags__v1__proposal__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 20 }
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__proposal__descriptor =
 {
@@ -6353,7 +7216,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__proposal__descriptor =
   "Bandera__Flags__V1__Proposal",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Proposal),
-  20,
+  21,
   bandera__flags__v1__proposal__field_descriptors,
   bandera__flags__v1__proposal__field_indices_by_name,
   1,  bandera__flags__v1__proposal__number_ranges,
@@ -6450,7 +7313,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__delivery__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__delivery__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__alert__field_descriptors[9] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__alert__field_descriptors[10] =
 {
   {
     "id",
@@ -6560,6 +7423,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__alert__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "is_warning",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Alert, is_warning),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__alert__field_indices_by_name[] = {
   6,   /* field[6] = acknowledged_at_ms */
@@ -6567,6 +7442,7 @@ static const unsigned bandera__flags__v1__alert__field_indices_by_name[] = {
   8,   /* field[8] = deliveries */
   1,   /* field[1] = flag */
   0,   /* field[0] = id */
+  9,   /* field[9] = is_warning */
   2,   /* field[2] = kind */
   3,   /* field[3] = message */
   4,   /* field[4] = raised_at_ms */
@@ -6575,7 +7451,7 @@ static const unsigned bandera__flags__v1__alert__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__flags__v1__alert__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__alert__descriptor =
 {
@@ -6585,7 +7461,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__alert__descriptor =
   "Bandera__Flags__V1__Alert",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Alert),
-  9,
+  10,
   bandera__flags__v1__alert__field_descriptors,
   bandera__flags__v1__alert__field_indices_by_name,
   1,  bandera__flags__v1__alert__number_ranges,
@@ -8547,7 +9423,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__delivery_report__descriptor
   (ProtobufCMessageInit) bandera__flags__v1__delivery_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__usage_batch__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__usage_batch__field_descriptors[7] =
 {
   {
     "node",
@@ -8621,19 +9497,32 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__usage_batch__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "observations",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__UsageBatch, n_observations),
+    offsetof(Bandera__Flags__V1__UsageBatch, observations),
+    &bandera__flags__v1__observations__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__usage_batch__field_indices_by_name[] = {
   3,   /* field[3] = deliveries */
   2,   /* field[2] = denied */
   4,   /* field[4] = dropped */
   0,   /* field[0] = node */
+  6,   /* field[6] = observations */
   5,   /* field[5] = reads */
   1,   /* field[1] = table */
 };
 static const ProtobufCIntRange bandera__flags__v1__usage_batch__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor =
 {
@@ -8643,11 +9532,101 @@ const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor =
   "Bandera__Flags__V1__UsageBatch",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__UsageBatch),
-  6,
+  7,
   bandera__flags__v1__usage_batch__field_descriptors,
   bandera__flags__v1__usage_batch__field_indices_by_name,
   1,  bandera__flags__v1__usage_batch__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__usage_batch__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__observations__field_descriptors[5] =
+{
+  {
+    "flag",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Observations, flag),
+    &bandera__flags__v1__flag_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "phase",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Observations, phase),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "units",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Bandera__Flags__V1__Observations, n_units),
+    offsetof(Bandera__Flags__V1__Observations, units),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "rows",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Bandera__Flags__V1__Observations, n_rows),
+    offsetof(Bandera__Flags__V1__Observations, rows),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "dropped",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Observations, dropped),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__observations__field_indices_by_name[] = {
+  4,   /* field[4] = dropped */
+  0,   /* field[0] = flag */
+  1,   /* field[1] = phase */
+  3,   /* field[3] = rows */
+  2,   /* field[2] = units */
+};
+static const ProtobufCIntRange bandera__flags__v1__observations__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.Observations",
+  "Observations",
+  "Bandera__Flags__V1__Observations",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__Observations),
+  5,
+  bandera__flags__v1__observations__field_descriptors,
+  bandera__flags__v1__observations__field_indices_by_name,
+  1,  bandera__flags__v1__observations__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__observations__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__feature_metrics__field_descriptors[8] =
@@ -9478,6 +10457,74 @@ const ProtobufCEnumDescriptor bandera__flags__v1__override_level__descriptor =
   bandera__flags__v1__override_level__enum_values_by_name,
   1,
   bandera__flags__v1__override_level__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue bandera__flags__v1__aggregation__enum_values_by_number[6] =
+{
+  { "AGGREGATION_UNSPECIFIED", "BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_UNSPECIFIED", 0 },
+  { "AGGREGATION_SHARE", "BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_SHARE", 1 },
+  { "AGGREGATION_COUNT", "BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_COUNT", 2 },
+  { "AGGREGATION_SUM", "BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_SUM", 3 },
+  { "AGGREGATION_MEAN", "BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_MEAN", 4 },
+  { "AGGREGATION_RATE", "BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_RATE", 5 },
+};
+static const ProtobufCIntRange bandera__flags__v1__aggregation__value_ranges[] = {
+{0, 0},{0, 6}
+};
+static const ProtobufCEnumValueIndex bandera__flags__v1__aggregation__enum_values_by_name[6] =
+{
+  { "AGGREGATION_COUNT", 2 },
+  { "AGGREGATION_MEAN", 4 },
+  { "AGGREGATION_RATE", 5 },
+  { "AGGREGATION_SHARE", 1 },
+  { "AGGREGATION_SUM", 3 },
+  { "AGGREGATION_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor bandera__flags__v1__aggregation__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.Aggregation",
+  "Aggregation",
+  "Bandera__Flags__V1__Aggregation",
+  "bandera.flags.v1",
+  6,
+  bandera__flags__v1__aggregation__enum_values_by_number,
+  6,
+  bandera__flags__v1__aggregation__enum_values_by_name,
+  1,
+  bandera__flags__v1__aggregation__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue bandera__flags__v1__guardrail_action__enum_values_by_number[4] =
+{
+  { "GUARDRAIL_ACTION_UNSPECIFIED", "BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_UNSPECIFIED", 0 },
+  { "GUARDRAIL_ACTION_ROLLBACK", "BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_ROLLBACK", 1 },
+  { "GUARDRAIL_ACTION_PAUSE", "BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_PAUSE", 2 },
+  { "GUARDRAIL_ACTION_WARN", "BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_WARN", 3 },
+};
+static const ProtobufCIntRange bandera__flags__v1__guardrail_action__value_ranges[] = {
+{0, 0},{0, 4}
+};
+static const ProtobufCEnumValueIndex bandera__flags__v1__guardrail_action__enum_values_by_name[4] =
+{
+  { "GUARDRAIL_ACTION_PAUSE", 2 },
+  { "GUARDRAIL_ACTION_ROLLBACK", 1 },
+  { "GUARDRAIL_ACTION_UNSPECIFIED", 0 },
+  { "GUARDRAIL_ACTION_WARN", 3 },
+};
+const ProtobufCEnumDescriptor bandera__flags__v1__guardrail_action__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.GuardrailAction",
+  "GuardrailAction",
+  "Bandera__Flags__V1__GuardrailAction",
+  "bandera.flags.v1",
+  4,
+  bandera__flags__v1__guardrail_action__enum_values_by_number,
+  4,
+  bandera__flags__v1__guardrail_action__enum_values_by_name,
+  1,
+  bandera__flags__v1__guardrail_action__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCEnumValue bandera__flags__v1__release_state__enum_values_by_number[6] =

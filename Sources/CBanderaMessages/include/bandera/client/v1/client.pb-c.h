@@ -15,10 +15,13 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "bandera/flags/v1/deliveries.pb-c.h"
+#include "bandera/flags/v1/experiments.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"
 
 typedef struct Bandera__V1__WriteRequest Bandera__V1__WriteRequest;
 typedef struct Bandera__V1__TenancyCommand Bandera__V1__TenancyCommand;
+typedef struct Bandera__V1__StartExperiment Bandera__V1__StartExperiment;
+typedef struct Bandera__V1__StopExperiment Bandera__V1__StopExperiment;
 typedef struct Bandera__V1__RemoveEnvironment Bandera__V1__RemoveEnvironment;
 typedef struct Bandera__V1__RemoveOrganization Bandera__V1__RemoveOrganization;
 typedef struct Bandera__V1__ErasePerson Bandera__V1__ErasePerson;
@@ -132,6 +135,8 @@ typedef struct Bandera__V1__ReleaseWaitRequest Bandera__V1__ReleaseWaitRequest;
 typedef struct Bandera__V1__ReleaseWaitResponse Bandera__V1__ReleaseWaitResponse;
 typedef struct Bandera__V1__ReleasesRequest Bandera__V1__ReleasesRequest;
 typedef struct Bandera__V1__ReleasesResponse Bandera__V1__ReleasesResponse;
+typedef struct Bandera__V1__ExperimentsRequest Bandera__V1__ExperimentsRequest;
+typedef struct Bandera__V1__ExperimentsResponse Bandera__V1__ExperimentsResponse;
 typedef struct Bandera__V1__ProposalsRequest Bandera__V1__ProposalsRequest;
 typedef struct Bandera__V1__ProposalsResponse Bandera__V1__ProposalsResponse;
 typedef struct Bandera__V1__AlertsRequest Bandera__V1__AlertsRequest;
@@ -438,7 +443,10 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_PUT_CODE_SCAN = 6,
   BANDERA__V1__TENANCY_COMMAND__KIND_REMOVE_CODE_SCAN = 7,
   BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_HISTORY = 50,
-  BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_USAGE = 51
+  BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_USAGE = 51,
+  BANDERA__V1__TENANCY_COMMAND__KIND_START_EXPERIMENT = 8,
+  BANDERA__V1__TENANCY_COMMAND__KIND_STOP_EXPERIMENT = 9,
+  BANDERA__V1__TENANCY_COMMAND__KIND_STEER = 10
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__TENANCY_COMMAND__KIND__CASE)
 } Bandera__V1__TenancyCommand__KindCase;
 
@@ -477,11 +485,48 @@ struct  Bandera__V1__TenancyCommand
     Bandera__V1__RemoveCodeScan *remove_code_scan;
     Bandera__V1__PruneHistory *prune_history;
     Bandera__V1__PruneUsage *prune_usage;
+    /*
+     * Start an experiment with the variations of a flag.
+     */
+    Bandera__V1__StartExperiment *start_experiment;
+    /*
+     * Stop the experiment of a flag.
+     */
+    Bandera__V1__StopExperiment *stop_experiment;
+    /*
+     * By the leader.
+     */
+    Bandera__Flags__V1__SteeringCommand *steer;
   };
 };
 #define BANDERA__V1__TENANCY_COMMAND__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__tenancy_command__descriptor) \
     , BANDERA__V1__TENANCY_COMMAND__KIND__NOT_SET, {0} }
+
+
+struct  Bandera__V1__StartExperiment
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__FlagId *flag;
+  Bandera__Flags__V1__ExperimentPlan *plan;
+};
+#define BANDERA__V1__START_EXPERIMENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__start_experiment__descriptor) \
+    , NULL, NULL }
+
+
+struct  Bandera__V1__StopExperiment
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__FlagId *flag;
+  /*
+   * The variation that the whole audience gets. Empty = the flag returns to its state before the experiment.
+   */
+  ProtobufCBinaryData winner;
+};
+#define BANDERA__V1__STOP_EXPERIMENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__stop_experiment__descriptor) \
+    , NULL, {0,NULL} }
 
 
 struct  Bandera__V1__RemoveEnvironment
@@ -2986,6 +3031,63 @@ struct  Bandera__V1__ReleasesResponse
 
 
 /*
+ * Asks for the experiments of an environment.
+ */
+struct  Bandera__V1__ExperimentsRequest
+{
+  ProtobufCMessage base;
+  /*
+   * Where they run.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * Empty = of all flags.
+   */
+  ProtobufCBinaryData flag;
+  /*
+   * Includes those that have stopped.
+   */
+  protobuf_c_boolean include_finished;
+  /*
+   * Answer once the node has applied this.
+   */
+  uint64_t at_least;
+  /*
+   * Experiments older than this one. 0 = from the newest on.
+   */
+  uint64_t after;
+};
+#define BANDERA__V1__EXPERIMENTS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__experiments_request__descriptor) \
+    , NULL, {0,NULL}, 0, 0, 0 }
+
+
+/*
+ * Experiments, newest first, as many as one answer holds.
+ */
+struct  Bandera__V1__ExperimentsResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The revision that the node had applied.
+   */
+  uint64_t revision;
+  /*
+   * Newest first.
+   */
+  size_t n_experiments;
+  Bandera__Flags__V1__Experiment **experiments;
+  /*
+   * There are more after the last.
+   */
+  protobuf_c_boolean has_more;
+};
+#define BANDERA__V1__EXPERIMENTS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__experiments_response__descriptor) \
+    , 0, 0,NULL, 0 }
+
+
+/*
  * Asks for the proposals of an environment.
  */
 struct  Bandera__V1__ProposalsRequest
@@ -3430,10 +3532,12 @@ struct  Bandera__V1__UsageReport
    */
   uint64_t client;
   uint64_t number;
+  size_t n_observations;
+  Bandera__Flags__V1__Observations **observations;
 };
 #define BANDERA__V1__USAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__usage_report__descriptor) \
-    , NULL, 0, NULL, 0, 0, 0 }
+    , NULL, 0, NULL, 0, 0, 0, 0,NULL }
 
 
 /*
@@ -3655,6 +3759,44 @@ Bandera__V1__TenancyCommand *
                       const uint8_t       *data);
 void   bandera__v1__tenancy_command__free_unpacked
                      (Bandera__V1__TenancyCommand *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__StartExperiment methods */
+void   bandera__v1__start_experiment__init
+                     (Bandera__V1__StartExperiment         *message);
+size_t bandera__v1__start_experiment__get_packed_size
+                     (const Bandera__V1__StartExperiment   *message);
+size_t bandera__v1__start_experiment__pack
+                     (const Bandera__V1__StartExperiment   *message,
+                      uint8_t             *out);
+size_t bandera__v1__start_experiment__pack_to_buffer
+                     (const Bandera__V1__StartExperiment   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__StartExperiment *
+       bandera__v1__start_experiment__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__start_experiment__free_unpacked
+                     (Bandera__V1__StartExperiment *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__StopExperiment methods */
+void   bandera__v1__stop_experiment__init
+                     (Bandera__V1__StopExperiment         *message);
+size_t bandera__v1__stop_experiment__get_packed_size
+                     (const Bandera__V1__StopExperiment   *message);
+size_t bandera__v1__stop_experiment__pack
+                     (const Bandera__V1__StopExperiment   *message,
+                      uint8_t             *out);
+size_t bandera__v1__stop_experiment__pack_to_buffer
+                     (const Bandera__V1__StopExperiment   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__StopExperiment *
+       bandera__v1__stop_experiment__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__stop_experiment__free_unpacked
+                     (Bandera__V1__StopExperiment *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__V1__RemoveEnvironment methods */
 void   bandera__v1__remove_environment__init
@@ -5803,6 +5945,44 @@ Bandera__V1__ReleasesResponse *
 void   bandera__v1__releases_response__free_unpacked
                      (Bandera__V1__ReleasesResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__ExperimentsRequest methods */
+void   bandera__v1__experiments_request__init
+                     (Bandera__V1__ExperimentsRequest         *message);
+size_t bandera__v1__experiments_request__get_packed_size
+                     (const Bandera__V1__ExperimentsRequest   *message);
+size_t bandera__v1__experiments_request__pack
+                     (const Bandera__V1__ExperimentsRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__experiments_request__pack_to_buffer
+                     (const Bandera__V1__ExperimentsRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ExperimentsRequest *
+       bandera__v1__experiments_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__experiments_request__free_unpacked
+                     (Bandera__V1__ExperimentsRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ExperimentsResponse methods */
+void   bandera__v1__experiments_response__init
+                     (Bandera__V1__ExperimentsResponse         *message);
+size_t bandera__v1__experiments_response__get_packed_size
+                     (const Bandera__V1__ExperimentsResponse   *message);
+size_t bandera__v1__experiments_response__pack
+                     (const Bandera__V1__ExperimentsResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__experiments_response__pack_to_buffer
+                     (const Bandera__V1__ExperimentsResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ExperimentsResponse *
+       bandera__v1__experiments_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__experiments_response__free_unpacked
+                     (Bandera__V1__ExperimentsResponse *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__ProposalsRequest methods */
 void   bandera__v1__proposals_request__init
                      (Bandera__V1__ProposalsRequest         *message);
@@ -6191,6 +6371,12 @@ typedef void (*Bandera__V1__WriteRequest_Closure)
 typedef void (*Bandera__V1__TenancyCommand_Closure)
                  (const Bandera__V1__TenancyCommand *message,
                   void *closure_data);
+typedef void (*Bandera__V1__StartExperiment_Closure)
+                 (const Bandera__V1__StartExperiment *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__StopExperiment_Closure)
+                 (const Bandera__V1__StopExperiment *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__RemoveEnvironment_Closure)
                  (const Bandera__V1__RemoveEnvironment *message,
                   void *closure_data);
@@ -6529,6 +6715,12 @@ typedef void (*Bandera__V1__ReleasesRequest_Closure)
                   void *closure_data);
 typedef void (*Bandera__V1__ReleasesResponse_Closure)
                  (const Bandera__V1__ReleasesResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ExperimentsRequest_Closure)
+                 (const Bandera__V1__ExperimentsRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ExperimentsResponse_Closure)
+                 (const Bandera__V1__ExperimentsResponse *message,
                   void *closure_data);
 typedef void (*Bandera__V1__ProposalsRequest_Closure)
                  (const Bandera__V1__ProposalsRequest *message,
@@ -6914,6 +7106,10 @@ struct Bandera__V1__Releases_Service
                const Bandera__V1__ReleaseWaitRequest *input,
                Bandera__V1__ReleaseWaitResponse_Closure closure,
                void *closure_data);
+  void (*experiments)(Bandera__V1__Releases_Service *service,
+                      const Bandera__V1__ExperimentsRequest *input,
+                      Bandera__V1__ExperimentsResponse_Closure closure,
+                      void *closure_data);
   void (*proposals)(Bandera__V1__Releases_Service *service,
                     const Bandera__V1__ProposalsRequest *input,
                     Bandera__V1__ProposalsResponse_Closure closure,
@@ -6932,6 +7128,7 @@ void bandera__v1__releases__init (Bandera__V1__Releases_Service *service,
     { BANDERA__V1__RELEASES__BASE_INIT,\
       function_prefix__ ## list,\
       function_prefix__ ## wait,\
+      function_prefix__ ## experiments,\
       function_prefix__ ## proposals,\
       function_prefix__ ## alerts  }
 void bandera__v1__releases__list(ProtobufCService *service,
@@ -6942,6 +7139,10 @@ void bandera__v1__releases__wait(ProtobufCService *service,
                                  const Bandera__V1__ReleaseWaitRequest *input,
                                  Bandera__V1__ReleaseWaitResponse_Closure closure,
                                  void *closure_data);
+void bandera__v1__releases__experiments(ProtobufCService *service,
+                                        const Bandera__V1__ExperimentsRequest *input,
+                                        Bandera__V1__ExperimentsResponse_Closure closure,
+                                        void *closure_data);
 void bandera__v1__releases__proposals(ProtobufCService *service,
                                       const Bandera__V1__ProposalsRequest *input,
                                       Bandera__V1__ProposalsResponse_Closure closure,
@@ -7011,6 +7212,8 @@ extern const ProtobufCEnumDescriptor    bandera__v1__wait_outcome__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__usage_resolution__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__start_experiment__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__stop_experiment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_environment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_organization__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__erase_person__descriptor;
@@ -7124,6 +7327,8 @@ extern const ProtobufCMessageDescriptor bandera__v1__release_wait_request__descr
 extern const ProtobufCMessageDescriptor bandera__v1__release_wait_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__releases_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__releases_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__experiments_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__experiments_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__proposals_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__proposals_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__alerts_request__descriptor;

@@ -46,6 +46,11 @@ typedef struct Bandera__Flags__V1__SegmentRule Bandera__Flags__V1__SegmentRule;
 typedef struct Bandera__Flags__V1__Segment Bandera__Flags__V1__Segment;
 typedef struct Bandera__Flags__V1__FlagId Bandera__Flags__V1__FlagId;
 typedef struct Bandera__Flags__V1__ReleasePlan Bandera__Flags__V1__ReleasePlan;
+typedef struct Bandera__Flags__V1__FlagMetric Bandera__Flags__V1__FlagMetric;
+typedef struct Bandera__Flags__V1__Guardrail Bandera__Flags__V1__Guardrail;
+typedef struct Bandera__Flags__V1__BanditPlan Bandera__Flags__V1__BanditPlan;
+typedef struct Bandera__Flags__V1__ExperimentPlan Bandera__Flags__V1__ExperimentPlan;
+typedef struct Bandera__Flags__V1__ExperimentPhase Bandera__Flags__V1__ExperimentPhase;
 typedef struct Bandera__Flags__V1__ReleaseStep Bandera__Flags__V1__ReleaseStep;
 typedef struct Bandera__Flags__V1__ReleaseApproval Bandera__Flags__V1__ReleaseApproval;
 typedef struct Bandera__Flags__V1__Release Bandera__Flags__V1__Release;
@@ -74,6 +79,7 @@ typedef struct Bandera__Flags__V1__UsageSketch Bandera__Flags__V1__UsageSketch;
 typedef struct Bandera__Flags__V1__CallCount Bandera__Flags__V1__CallCount;
 typedef struct Bandera__Flags__V1__DeliveryReport Bandera__Flags__V1__DeliveryReport;
 typedef struct Bandera__Flags__V1__UsageBatch Bandera__Flags__V1__UsageBatch;
+typedef struct Bandera__Flags__V1__Observations Bandera__Flags__V1__Observations;
 typedef struct Bandera__Flags__V1__FeatureMetrics Bandera__Flags__V1__FeatureMetrics;
 typedef struct Bandera__Flags__V1__StaleFlag Bandera__Flags__V1__StaleFlag;
 typedef struct Bandera__Flags__V1__CodeLocation Bandera__Flags__V1__CodeLocation;
@@ -105,6 +111,46 @@ typedef enum _Bandera__Flags__V1__OverrideLevel {
   BANDERA__FLAGS__V1__OVERRIDE_LEVEL__OVERRIDE_LEVEL_USER = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__OVERRIDE_LEVEL)
 } Bandera__Flags__V1__OverrideLevel;
+typedef enum _Bandera__Flags__V1__Aggregation {
+  BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_UNSPECIFIED = 0,
+  /*
+   * The share of units with at least one event.
+   */
+  BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_SHARE = 1,
+  /*
+   * Events per unit.
+   */
+  BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_COUNT = 2,
+  /*
+   * The sum of the values per unit.
+   */
+  BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_SUM = 3,
+  /*
+   * The mean value per event.
+   */
+  BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_MEAN = 4,
+  /*
+   * Events per event of another kind.
+   */
+  BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_RATE = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__AGGREGATION)
+} Bandera__Flags__V1__Aggregation;
+typedef enum _Bandera__Flags__V1__GuardrailAction {
+  BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_UNSPECIFIED = 0,
+  /*
+   * Turns the flag off, as an emergency rollback does.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_ROLLBACK = 1,
+  /*
+   * Pauses a release, or stops an experiment.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_PAUSE = 2,
+  /*
+   * Only raises an alert.
+   */
+  BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_WARN = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_ACTION)
+} Bandera__Flags__V1__GuardrailAction;
 typedef enum _Bandera__Flags__V1__ReleaseState {
   BANDERA__FLAGS__V1__RELEASE_STATE__RELEASE_STATE_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__RELEASE_STATE__RELEASE_STATE_RUNNING = 1,
@@ -517,6 +563,10 @@ struct  Bandera__Flags__V1__Flag
    */
   uint64_t release;
   /*
+   * What SDKs report while an experiment or a guarded release measures the flag.
+   */
+  Bandera__Flags__V1__ExperimentPhase *phase;
+  /*
    * When it was created.
    */
   int64_t created_at_ms;
@@ -559,7 +609,7 @@ struct  Bandera__Flags__V1__Flag
 };
 #define BANDERA__FLAGS__V1__FLAG__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__flag__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, BANDERA__FLAGS__V1__FLAG_STATUS__FLAG_STATUS_UNSPECIFIED, 0, 0, NULL, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__FLAG__START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__END__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__RECORDED_START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__RECORDED_END__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, BANDERA__FLAGS__V1__FLAG_STATUS__FLAG_STATUS_UNSPECIFIED, 0, 0, NULL, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0, 0, NULL, 0, {0,NULL}, 0, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__FLAG__START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__END__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__RECORDED_START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__RECORDED_END__NOT_SET, {0} }
 
 
 typedef enum {
@@ -1179,10 +1229,254 @@ struct  Bandera__Flags__V1__ReleasePlan
    */
   size_t n_steps;
   Bandera__Flags__V1__ReleaseStep **steps;
+  /*
+   * Checked during every step. A step ends only when all of them pass.
+   */
+  size_t n_guardrails;
+  Bandera__Flags__V1__Guardrail **guardrails;
 };
 #define BANDERA__FLAGS__V1__RELEASE_PLAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__release_plan__descriptor) \
-    , 0,NULL }
+    , 0,NULL, 0,NULL }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__FLAG_METRIC__CAPPED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__FLAG_METRIC__CAPPED_CAP = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__FLAG_METRIC__CAPPED__CASE)
+} Bandera__Flags__V1__FlagMetric__CappedCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__FLAG_METRIC__WINSORIZED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__FLAG_METRIC__WINSORIZED_CAP_QUANTILE = 7
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__FLAG_METRIC__WINSORIZED__CASE)
+} Bandera__Flags__V1__FlagMetric__WinsorizedCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__FLAG_METRIC__RANKED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__FLAG_METRIC__RANKED_QUANTILE = 8
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__FLAG_METRIC__RANKED__CASE)
+} Bandera__Flags__V1__FlagMetric__RankedCase;
+
+/*
+ * A number that is computed for each variation from the events of its units.
+ */
+struct  Bandera__Flags__V1__FlagMetric
+{
+  ProtobufCMessage base;
+  /*
+   * `evaluation`, `view`, `click`, `error`, `conversion`, `latency` (milliseconds), `feedback`, or a name that
+   * the application tracks.
+   */
+  ProtobufCBinaryData event;
+  /*
+   * How events become a number.
+   */
+  Bandera__Flags__V1__Aggregation aggregation;
+  /*
+   * The event in the denominator of a rate.
+   */
+  ProtobufCBinaryData per;
+  /*
+   * Whether a decrease is an improvement.
+   */
+  protobuf_c_boolean lower_is_better;
+  /*
+   * An event whose value describes the unit before the experiment (CUPED). Not for means, rates and quantiles.
+   */
+  ProtobufCBinaryData covariate;
+  Bandera__Flags__V1__FlagMetric__CappedCase capped_case;
+  union {
+    double cap;
+  };
+  Bandera__Flags__V1__FlagMetric__WinsorizedCase winsorized_case;
+  union {
+    double cap_quantile;
+  };
+  Bandera__Flags__V1__FlagMetric__RankedCase ranked_case;
+  union {
+    double quantile;
+  };
+};
+#define BANDERA__FLAGS__V1__FLAG_METRIC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__flag_metric__descriptor) \
+    , {0,NULL}, BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, BANDERA__FLAGS__V1__FLAG_METRIC__CAPPED__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_METRIC__WINSORIZED__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_METRIC__RANKED__NOT_SET, {0} }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__GUARDRAIL__ABSOLUTE__NOT_SET = 0,
+  BANDERA__FLAGS__V1__GUARDRAIL__ABSOLUTE_THRESHOLD = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL__ABSOLUTE__CASE)
+} Bandera__Flags__V1__Guardrail__AbsoluteCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__GUARDRAIL__TOLERATED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__GUARDRAIL__TOLERATED_MARGIN = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL__TOLERATED__CASE)
+} Bandera__Flags__V1__Guardrail__ToleratedCase;
+
+/*
+ * A metric that can stop a release or an experiment.
+ */
+struct  Bandera__Flags__V1__Guardrail
+{
+  ProtobufCMessage base;
+  /*
+   * What is measured; absent if there is a query.
+   */
+  Bandera__Flags__V1__FlagMetric *metric;
+  /*
+   * A PromQL expression whose value must not exceed the threshold.
+   */
+  ProtobufCBinaryData query;
+  /*
+   * Whether the margin is a fraction of the control group's value, and not in the unit of the metric.
+   */
+  protobuf_c_boolean relative;
+  /*
+   * What a breach does.
+   */
+  Bandera__Flags__V1__GuardrailAction action;
+  /*
+   * Whether a predicted breach pauses the release. Otherwise it raises an alert.
+   */
+  protobuf_c_boolean pause_on_prediction;
+  Bandera__Flags__V1__Guardrail__AbsoluteCase absolute_case;
+  union {
+    double threshold;
+  };
+  Bandera__Flags__V1__Guardrail__ToleratedCase tolerated_case;
+  union {
+    double margin;
+  };
+};
+#define BANDERA__FLAGS__V1__GUARDRAIL__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__guardrail__descriptor) \
+    , NULL, {0,NULL}, 0, BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_UNSPECIFIED, 0, BANDERA__FLAGS__V1__GUARDRAIL__ABSOLUTE__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL__TOLERATED__NOT_SET, {0} }
+
+
+/*
+ * Moves traffic to the variations with the best goal metric.
+ */
+struct  Bandera__Flags__V1__BanditPlan
+{
+  ProtobufCMessage base;
+  /*
+   * The shortest time between two changes of the weights.
+   */
+  uint32_t period_seconds;
+  /*
+   * The smallest share of each variation, such as 0.05.
+   */
+  double floor;
+};
+#define BANDERA__FLAGS__V1__BANDIT_PLAN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__bandit_plan__descriptor) \
+    , 0, 0 }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE__NOT_SET = 0,
+  BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE_SHARE = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE__CASE)
+} Bandera__Flags__V1__ExperimentPlan__SetShareCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA__NOT_SET = 0,
+  BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA_ALPHA = 11
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA__CASE)
+} Bandera__Flags__V1__ExperimentPlan__SetAlphaCase;
+
+/*
+ * What an experiment compares, for whom and for how long.
+ */
+struct  Bandera__Flags__V1__ExperimentPlan
+{
+  ProtobufCMessage base;
+  /*
+   * What the team expects, for people.
+   */
+  ProtobufCBinaryData hypothesis;
+  /*
+   * The first is the control group. Empty = the off variation, then all others, with equal weights.
+   */
+  size_t n_variations;
+  Bandera__Flags__V1__WeightedVariation **variations;
+  /*
+   * The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.
+   */
+  ProtobufCBinaryData unit;
+  /*
+   * The metric that decides. Absent only for guarded releases.
+   */
+  Bandera__Flags__V1__FlagMetric *goal;
+  /*
+   * Metrics that must not get worse.
+   */
+  size_t n_guardrails;
+  Bandera__Flags__V1__Guardrail **guardrails;
+  /*
+   * A flag whose variations are the slots of mutually exclusive experiments.
+   */
+  ProtobufCBinaryData group;
+  /*
+   * A flag whose off variation marks the units that are held out.
+   */
+  ProtobufCBinaryData holdout;
+  /*
+   * The planned number of units in all variations together; 0 = no plan.
+   */
+  uint64_t planned_units;
+  /*
+   * No decision is recommended before so many days have passed.
+   */
+  uint32_t days_min;
+  /*
+   * Corrects for several variations by Benjamini-Hochberg instead of Holm.
+   */
+  protobuf_c_boolean false_discovery_rate;
+  /*
+   * Makes the experiment a bandit.
+   */
+  Bandera__Flags__V1__BanditPlan *bandit;
+  Bandera__Flags__V1__ExperimentPlan__SetShareCase set_share_case;
+  union {
+    uint32_t share;
+  };
+  Bandera__Flags__V1__ExperimentPlan__SetAlphaCase set_alpha_case;
+  union {
+    double alpha;
+  };
+};
+#define BANDERA__FLAGS__V1__EXPERIMENT_PLAN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_plan__descriptor) \
+    , {0,NULL}, 0,NULL, {0,NULL}, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, NULL, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE__NOT_SET, {0}, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA__NOT_SET, {0} }
+
+
+/*
+ * A period in which the assignment of units does not change: an experiment, a step of a guarded release, or a
+ * period of a bandit.
+ */
+struct  Bandera__Flags__V1__ExperimentPhase
+{
+  ProtobufCMessage base;
+  /*
+   * The revision that began it.
+   */
+  uint64_t id;
+  /*
+   * The experiment. For a guarded release, this is also the id of the release.
+   */
+  uint64_t experiment;
+  /*
+   * The events that its metrics need. The first is `evaluation`.
+   */
+  size_t n_events;
+  ProtobufCBinaryData *events;
+};
+#define BANDERA__FLAGS__V1__EXPERIMENT_PHASE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_phase__descriptor) \
+    , 0, 0, 0,NULL }
 
 
 typedef enum {
@@ -1431,6 +1725,10 @@ struct  Bandera__Flags__V1__Proposal
    * Why, in the words of who made it or rejected it.
    */
   ProtobufCBinaryData finished_reason;
+  /*
+   * The experiment that will start.
+   */
+  Bandera__Flags__V1__ExperimentPlan *experiment;
   Bandera__Flags__V1__Proposal__FinishedCase finished_case;
   union {
     int64_t finished_at_ms;
@@ -1438,7 +1736,7 @@ struct  Bandera__Flags__V1__Proposal
 };
 #define BANDERA__FLAGS__V1__PROPOSAL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__proposal__descriptor) \
-    , 0, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, {0,NULL}, BANDERA__FLAGS__V1__PROPOSAL__FINISHED__NOT_SET, {0} }
+    , 0, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, {0,NULL}, NULL, BANDERA__FLAGS__V1__PROPOSAL__FINISHED__NOT_SET, {0} }
 
 
 /*
@@ -1518,6 +1816,10 @@ struct  Bandera__Flags__V1__Alert
    */
   size_t n_deliveries;
   Bandera__Flags__V1__Delivery **deliveries;
+  /*
+   * A guardrail warns, and nothing was stopped. The kind is `release_stopped`, because older clients reject other kinds.
+   */
+  protobuf_c_boolean is_warning;
   Bandera__Flags__V1__Alert__AcknowledgedCase acknowledged_case;
   union {
     int64_t acknowledged_at_ms;
@@ -1525,7 +1827,7 @@ struct  Bandera__Flags__V1__Alert
 };
 #define BANDERA__FLAGS__V1__ALERT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__alert__descriptor) \
-    , 0, NULL, BANDERA__FLAGS__V1__ALERT_KIND__ALERT_KIND_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, BANDERA__FLAGS__V1__ALERT__ACKNOWLEDGED__NOT_SET, {0} }
+    , 0, NULL, BANDERA__FLAGS__V1__ALERT_KIND__ALERT_KIND_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, BANDERA__FLAGS__V1__ALERT__ACKNOWLEDGED__NOT_SET, {0} }
 
 
 typedef enum {
@@ -2238,10 +2540,44 @@ struct  Bandera__Flags__V1__UsageBatch
    */
   size_t n_reads;
   Bandera__Flags__V1__CallCount **reads;
+  /*
+   * Written from format level 2 on.
+   */
+  size_t n_observations;
+  Bandera__Flags__V1__Observations **observations;
 };
 #define BANDERA__FLAGS__V1__USAGE_BATCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__usage_batch__descriptor) \
-    , 0, NULL, 0,NULL, 0,NULL, 0, 0,NULL }
+    , 0, NULL, 0,NULL, 0,NULL, 0, 0,NULL, 0,NULL }
+
+
+/*
+ * Exposures and outcomes of some units in one phase of an experiment.
+ */
+struct  Bandera__Flags__V1__Observations
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__FlagId *flag;
+  uint64_t phase;
+  /*
+   * The hashes of the units.
+   */
+  size_t n_units;
+  uint64_t *units;
+  /*
+   * For each unit: a bit mask of the arms that it was exposed to, a bit mask of the phase's events, and for each of
+   * these events its count and the zigzag-encoded sum of its values in thousandths.
+   */
+  size_t n_rows;
+  uint64_t *rows;
+  /*
+   * Events that the sender had no room for.
+   */
+  uint64_t dropped;
+};
+#define BANDERA__FLAGS__V1__OBSERVATIONS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__observations__descriptor) \
+    , NULL, 0, 0,NULL, 0,NULL, 0 }
 
 
 typedef enum {
@@ -3166,6 +3502,101 @@ Bandera__Flags__V1__ReleasePlan *
 void   bandera__flags__v1__release_plan__free_unpacked
                      (Bandera__Flags__V1__ReleasePlan *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__FlagMetric methods */
+void   bandera__flags__v1__flag_metric__init
+                     (Bandera__Flags__V1__FlagMetric         *message);
+size_t bandera__flags__v1__flag_metric__get_packed_size
+                     (const Bandera__Flags__V1__FlagMetric   *message);
+size_t bandera__flags__v1__flag_metric__pack
+                     (const Bandera__Flags__V1__FlagMetric   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__flag_metric__pack_to_buffer
+                     (const Bandera__Flags__V1__FlagMetric   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__FlagMetric *
+       bandera__flags__v1__flag_metric__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__flag_metric__free_unpacked
+                     (Bandera__Flags__V1__FlagMetric *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__Guardrail methods */
+void   bandera__flags__v1__guardrail__init
+                     (Bandera__Flags__V1__Guardrail         *message);
+size_t bandera__flags__v1__guardrail__get_packed_size
+                     (const Bandera__Flags__V1__Guardrail   *message);
+size_t bandera__flags__v1__guardrail__pack
+                     (const Bandera__Flags__V1__Guardrail   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__guardrail__pack_to_buffer
+                     (const Bandera__Flags__V1__Guardrail   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__Guardrail *
+       bandera__flags__v1__guardrail__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__guardrail__free_unpacked
+                     (Bandera__Flags__V1__Guardrail *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__BanditPlan methods */
+void   bandera__flags__v1__bandit_plan__init
+                     (Bandera__Flags__V1__BanditPlan         *message);
+size_t bandera__flags__v1__bandit_plan__get_packed_size
+                     (const Bandera__Flags__V1__BanditPlan   *message);
+size_t bandera__flags__v1__bandit_plan__pack
+                     (const Bandera__Flags__V1__BanditPlan   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__bandit_plan__pack_to_buffer
+                     (const Bandera__Flags__V1__BanditPlan   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__BanditPlan *
+       bandera__flags__v1__bandit_plan__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__bandit_plan__free_unpacked
+                     (Bandera__Flags__V1__BanditPlan *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__ExperimentPlan methods */
+void   bandera__flags__v1__experiment_plan__init
+                     (Bandera__Flags__V1__ExperimentPlan         *message);
+size_t bandera__flags__v1__experiment_plan__get_packed_size
+                     (const Bandera__Flags__V1__ExperimentPlan   *message);
+size_t bandera__flags__v1__experiment_plan__pack
+                     (const Bandera__Flags__V1__ExperimentPlan   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__experiment_plan__pack_to_buffer
+                     (const Bandera__Flags__V1__ExperimentPlan   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__ExperimentPlan *
+       bandera__flags__v1__experiment_plan__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__experiment_plan__free_unpacked
+                     (Bandera__Flags__V1__ExperimentPlan *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__ExperimentPhase methods */
+void   bandera__flags__v1__experiment_phase__init
+                     (Bandera__Flags__V1__ExperimentPhase         *message);
+size_t bandera__flags__v1__experiment_phase__get_packed_size
+                     (const Bandera__Flags__V1__ExperimentPhase   *message);
+size_t bandera__flags__v1__experiment_phase__pack
+                     (const Bandera__Flags__V1__ExperimentPhase   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__experiment_phase__pack_to_buffer
+                     (const Bandera__Flags__V1__ExperimentPhase   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__ExperimentPhase *
+       bandera__flags__v1__experiment_phase__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__experiment_phase__free_unpacked
+                     (Bandera__Flags__V1__ExperimentPhase *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__ReleaseStep methods */
 void   bandera__flags__v1__release_step__init
                      (Bandera__Flags__V1__ReleaseStep         *message);
@@ -3698,6 +4129,25 @@ Bandera__Flags__V1__UsageBatch *
 void   bandera__flags__v1__usage_batch__free_unpacked
                      (Bandera__Flags__V1__UsageBatch *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__Observations methods */
+void   bandera__flags__v1__observations__init
+                     (Bandera__Flags__V1__Observations         *message);
+size_t bandera__flags__v1__observations__get_packed_size
+                     (const Bandera__Flags__V1__Observations   *message);
+size_t bandera__flags__v1__observations__pack
+                     (const Bandera__Flags__V1__Observations   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__observations__pack_to_buffer
+                     (const Bandera__Flags__V1__Observations   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__Observations *
+       bandera__flags__v1__observations__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__observations__free_unpacked
+                     (Bandera__Flags__V1__Observations *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__FeatureMetrics methods */
 void   bandera__flags__v1__feature_metrics__init
                      (Bandera__Flags__V1__FeatureMetrics         *message);
@@ -3964,6 +4414,21 @@ typedef void (*Bandera__Flags__V1__FlagId_Closure)
 typedef void (*Bandera__Flags__V1__ReleasePlan_Closure)
                  (const Bandera__Flags__V1__ReleasePlan *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__FlagMetric_Closure)
+                 (const Bandera__Flags__V1__FlagMetric *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__Guardrail_Closure)
+                 (const Bandera__Flags__V1__Guardrail *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__BanditPlan_Closure)
+                 (const Bandera__Flags__V1__BanditPlan *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__ExperimentPlan_Closure)
+                 (const Bandera__Flags__V1__ExperimentPlan *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__ExperimentPhase_Closure)
+                 (const Bandera__Flags__V1__ExperimentPhase *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__ReleaseStep_Closure)
                  (const Bandera__Flags__V1__ReleaseStep *message,
                   void *closure_data);
@@ -4048,6 +4513,9 @@ typedef void (*Bandera__Flags__V1__DeliveryReport_Closure)
 typedef void (*Bandera__Flags__V1__UsageBatch_Closure)
                  (const Bandera__Flags__V1__UsageBatch *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__Observations_Closure)
+                 (const Bandera__Flags__V1__Observations *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__FeatureMetrics_Closure)
                  (const Bandera__Flags__V1__FeatureMetrics *message,
                   void *closure_data);
@@ -4083,6 +4551,8 @@ typedef void (*Bandera__Flags__V1__FlagRemoval_Closure)
 
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__flag_status__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__override_level__descriptor;
+extern const ProtobufCEnumDescriptor    bandera__flags__v1__aggregation__descriptor;
+extern const ProtobufCEnumDescriptor    bandera__flags__v1__guardrail_action__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__release_state__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__proposal_state__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__alert_kind__descriptor;
@@ -4122,6 +4592,11 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__segment_rule__descri
 extern const ProtobufCMessageDescriptor bandera__flags__v1__segment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__flag_id__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__flag_metric__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__guardrail__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__bandit_plan__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__experiment_plan__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__experiment_phase__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__release_step__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__release_approval__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__release__descriptor;
@@ -4150,6 +4625,7 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__usage_sketch__descri
 extern const ProtobufCMessageDescriptor bandera__flags__v1__call_count__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__delivery_report__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__feature_metrics__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__stale_flag__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__code_location__descriptor;

@@ -1,0 +1,110 @@
+internal import FlagStore
+internal import Flags
+internal import Statistics
+
+/// One metric in a treatment arm and in the control arm.
+struct Comparison {
+    /// Units per arm below which nothing is concluded.
+    static let unitsMin = 50
+    /// Units with an event that the normal approximation needs.
+    static let eventUnitsMin = 10
+
+    let control: Sample
+    let treatment: Sample
+    /// Whether the data suffice for the normal approximation.
+    let isReliable: Bool
+    /// The variance per unit of both arms together.
+    private let pooledVariance: Double
+
+    /// Compares sums; `nil` if the metric has no value in one of the arms.
+    init?(_ metric: FlagMetric, control: MetricSums, treatment: MetricSums) {
+        let (first, second) = (Moments(control), Moments(treatment))
+        let pooled = first + second
+        guard let controlSample = metric.sample(first, slope: pooled.slope),
+            let treatmentSample = metric.sample(second, slope: pooled.slope)
+        else { return nil }
+        self.control = controlSample
+        self.treatment = treatmentSample
+        self.pooledVariance = metric.sample(pooled, slope: pooled.slope)?.variance ?? 0
+        let smaller = control.units < treatment.units ? control : treatment
+        let expected =
+            (control.nonzeroUnits + treatment.nonzeroUnits) * smaller.units
+            / (control.units + treatment.units)
+        // A mean learns nothing from units without events, but for other metrics a missing event is evidence.
+        let eventUnits =
+            metric.aggregation == .mean
+            ? min(control.nonzeroUnits, treatment.nonzeroUnits)
+            : max(expected, smaller.nonzeroUnits)
+        self.isReliable = smaller.units >= Self.unitsMin && eventUnits >= Self.eventUnitsMin
+    }
+
+    /// Compares quantiles.
+    ///
+    /// With many equal values they have no variance, and no reliable interval.
+    init?(control: Sample?, treatment: Sample?) {
+        guard let control, let treatment else { return nil }
+        self.control = control
+        self.treatment = treatment
+        self.pooledVariance = max(control.variance, treatment.variance)
+        self.isReliable =
+            min(control.count, treatment.count) >= Double(Self.unitsMin) && self.pooledVariance > 0
+    }
+
+    var difference: Estimate { self.treatment.difference(to: self.control) }
+
+    /// The relative difference; `nil` if the control's value is too close to zero to divide by it.
+    var lift: Estimate? {
+        abs(self.control.estimate.score) >= 5 ? self.treatment.lift(over: self.control) : nil
+    }
+
+    /// The difference with the larger of the pooled and the unpooled standard error.
+    ///
+    /// A small arm that has seen few large values by chance also underestimates its variance. At a rollout
+    /// of 1 %, the unpooled error alone would raise many false alarms.
+    var cautiousDifference: Estimate {
+        var difference = self.difference
+        let pooled = self.pooledVariance * (1 / self.control.count + 1 / self.treatment.count)
+        // The lower limit keeps rounding errors between constant values from counting as a difference.
+        difference.standardError = max(
+            difference.standardError,
+            pooled.squareRoot(),
+            abs(self.control.value) * 1e-12
+        )
+        return difference
+    }
+}
+
+extension FlagMetric {
+    /// 1 if an increase is an improvement, otherwise -1.
+    var direction: Double { self.lowerIsBetter ? -1 : 1 }
+
+    /// The metric in a group; `nil` if its denominator is zero.
+    func sample(_ moments: Moments, slope: Double = 0) -> Sample? {
+        guard moments.count > 0 else { return nil }
+        if self.isRatio { return moments.ratio }
+        if self.aggregation == .share, slope == 0 {
+            return Sample(count: moments.count, proportion: moments.meanX)
+        }
+        return moments.mean(slope: slope)
+    }
+}
+
+extension Moments {
+    init(_ sums: MetricSums) {
+        self.init(
+            count: sums.units,
+            x: sums.x,
+            y: sums.y,
+            xx: sums.xx,
+            yy: sums.yy,
+            xy: sums.xy,
+            scale: Double(EventTotal.scale)
+        )
+    }
+}
+
+extension ResultInterval {
+    init(_ estimate: Double, _ interval: Interval) {
+        self.init(estimate: estimate, lower: interval.lower, upper: interval.upper)
+    }
+}

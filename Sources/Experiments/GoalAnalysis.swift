@@ -1,0 +1,101 @@
+internal import FlagStore
+internal import Flags
+internal import Statistics
+
+/// Compares the goal metric of each variation with the control group.
+struct GoalAnalysis {
+    let plan: ExperimentPlan
+    let goal: FlagMetric
+    let data: PhaseData
+
+    /// The result of each arm.
+    ///
+    /// Quantiles and `capQuantile` read all units; everything else reads only sums.
+    func results() -> [ArmResult] {
+        let (samples, comparisons) = self.compare()
+        var results = self.plan.variations.indices.map { arm in
+            var result = ArmResult(
+                variation: self.plan.variations[arm].variation,
+                units: UInt64(self.data.summary.armUnits[arm]),
+                value: samples[arm]?.value,
+                variance: samples[arm]?.variance
+            )
+            if arm > 0, let comparison = comparisons[arm], comparison.isReliable {
+                self.test(comparison, &result)
+            }
+            return result
+        }
+        let correction: Correction = self.plan.falseDiscoveryRate ? .benjaminiHochberg : .holm
+        for (arm, pValue) in zip(
+            1...,
+            correction.adjust(results.dropFirst().map { $0.pValue ?? 1 })
+        ) {
+            guard let difference = results[arm].difference?.estimate else { continue }
+            let finding: ArmResult.Finding = difference * self.goal.direction > 0 ? .better : .worse
+            results[arm].pValue = pValue
+            results[arm].finding = pValue < self.plan.significanceLevel ? finding : .undecided
+        }
+        return results
+    }
+
+    private func test(_ comparison: Comparison, _ result: inout ArmResult) {
+        let (difference, alpha) = (comparison.difference, self.plan.significanceLevel)
+        // A comparison sees only two of the arms.
+        let planned = 2 * Double(self.plan.plannedUnits) / Double(self.plan.variations.count)
+        let test = SequentialTest(alpha: alpha, tunedFor: planned > 0 ? planned : nil)
+        result.variance = comparison.treatment.variance
+        result.difference = ResultInterval(difference.value, test.interval(difference))
+        result.lift = comparison.lift.map { ResultInterval($0.value, test.interval($0)) }
+        // The larger one, so that no interval beside a finding contains zero.
+        result.pValue = max(
+            test.pValue(comparison.cautiousDifference),
+            comparison.lift.map(test.pValue) ?? 0
+        )
+        guard let welch = WelchTest(comparison.control, comparison.treatment) else { return }
+        result.welch = ResultInterval(difference.value, welch.interval(difference, alpha: alpha))
+        result.welchPValue = welch.pValue(difference)
+        let chance = Posterior(comparison.lift ?? difference).chanceOfIncrease
+        result.chanceToWin = self.goal.lowerIsBetter ? 1 - chance : chance
+    }
+
+    private func compare() -> ([Sample?], [Comparison?]) {
+        if let level = self.goal.quantile {
+            let samples = self.unitValues().map {
+                OrderStatistics($0.compactMap(self.number))?.sample(quantile: level)
+            }
+            return (samples, samples.map { Comparison(control: samples[0], treatment: $0) })
+        }
+        let sums =
+            self.goal.capQuantile.map(self.winsorizedSums) ?? self.data.summary.sums(of: self.goal)
+        return (
+            sums.map { self.goal.sample(Moments($0)) },
+            sums.map { Comparison(self.goal, control: sums[0], treatment: $0) }
+        )
+    }
+
+    /// All arms have the same cap.
+    ///
+    /// It ignores zeros: otherwise a rare event would be capped at zero.
+    private func winsorizedSums(at level: Double) -> [MetricSums] {
+        let values = self.unitValues()
+        let nonzero = values.joined().filter { $0.x != 0 }.map { Double($0.x) }
+        let cap = Int64(OrderStatistics(nonzero)?.quantile(level).rounded() ?? 0)
+        return values.map { arm in
+            arm.reduce(into: MetricSums()) { $0.add((x: $1.x == 0 ? 0 : min($1.x, cap), y: $1.y)) }
+        }
+    }
+
+    private func number(_ value: (x: Int64, y: Int64)) -> Double? {
+        let denominator = self.goal.isRatio ? value.y : EventTotal.scale
+        return denominator == 0 ? nil : Double(value.x) / Double(denominator)
+    }
+
+    private func unitValues() -> [[(x: Int64, y: Int64)]] {
+        let reader = MetricReader(self.goal, events: self.plan.events)
+        var values: [[(x: Int64, y: Int64)]] = self.plan.variations.map { _ in [] }
+        self.data.forEachUnit { _, record in
+            if let arm = record.arm { values[arm].append(reader.value(of: record)) }
+        }
+        return values
+    }
+}

@@ -1,0 +1,93 @@
+internal import Flags
+
+extension Flag {
+    /// What decides which arm a unit is in, and what it gets there.
+    private static let assignment: FieldSet<Field> = [
+        .rollout, .weights, .variations, .onVariation, .offVariation, .prerequisites,
+    ]
+
+    /// Refuses a flag that a release or an experiment controls.
+    func checkIdle() throws(Refusal) {
+        if let release = self.release { throw .releaseRuns(release, self.key) }
+        if let phase = self.phase { throw .experimentRuns(phase.experiment, self.key) }
+    }
+
+    /// Applies a change by any command to the phase that measures the flag: ends it, begins the next one, or
+    /// refuses the change.
+    mutating func settlePhase(
+        of experiment: Experiment,
+        since before: Flag,
+        _ action: HistoryAction,
+        at revision: Revision
+    ) throws(Refusal) {
+        // The command has handled the phase itself.
+        guard self.phase == before.phase else { return }
+        let reassigns = self.changedFields(since: before).contains { Self.assignment.contains($0) }
+        if experiment.isRelease {
+            if self.release == nil {
+                self.phase = nil
+            } else if reassigns {
+                self.phase?.id = revision
+            }
+        } else if action == .rollback || self.isArchived
+            || [.rolledBack, .completed].contains(self.status)
+        {
+            self.leave(experiment, keepsHoldout: false)
+        } else if reassigns {
+            throw .experimentRuns(experiment.id, self.key)
+        }
+    }
+
+    /// Undoes what an experiment has set.
+    ///
+    /// A rollout or weights that were changed since then stay.
+    mutating func leave(_ experiment: Experiment, keepsHoldout: Bool) {
+        self.phase = nil
+        guard let previous = experiment.previous else { return }
+        (self.salt, self.bucketBy) = (previous.salt, previous.bucketBy)
+        if self.targeting.weights == experiment.plan.variations,
+            previous.weights.allSatisfy({ self.variation(named: $0.variation) != nil })
+        {
+            self.targeting.weights = previous.weights
+            if self.rollout == experiment.plan.share { self.rollout = previous.rollout }
+        }
+        self.targeting.prerequisites.removeAll {
+            $0.flag.rawValue == experiment.plan.group
+                || !keepsHoldout && $0.flag.rawValue == experiment.plan.holdout
+        }
+    }
+}
+
+extension Experiment {
+    /// What SDKs are told about it.
+    var currentPhase: ExperimentPhase {
+        ExperimentPhase(id: self.phase, experiment: self.id, events: self.plan.events)
+    }
+
+    /// Takes the arms of a new phase from the flag.
+    mutating func adoptArms(of flag: Flag) {
+        guard self.isRelease else {
+            self.plan.variations = flag.targeting.weights
+            return
+        }
+        let inside = flag.rollout.thousandths
+        self.plan.unit = flag.bucketBy
+        self.plan.variations = [
+            WeightedVariation(
+                variation: flag.offVariation,
+                weight: WeightedVariation.total - inside
+            ),
+            WeightedVariation(variation: flag.onVariation, weight: inside),
+        ]
+    }
+}
+
+extension Refusal {
+    static func experimentRuns(_ id: Revision, _ key: FlagKey) -> Refusal {
+        Refusal(
+            code: .illegalTransition,
+            message:
+                "experiment \(id) decides who gets flag \(key): stop it first (experiment stop), or roll the flag back"
+        )
+    }
+}

@@ -1,0 +1,182 @@
+internal import Flags
+internal import HashTreeCollections
+
+/// Starting and stopping experiments.
+///
+/// An experiment assigns units with the flag's rollout, weights and prerequisites. SDKs that know nothing of
+/// experiments therefore serve the same variations as all others.
+extension FlagStore {
+    mutating func startExperiment(
+        _ requested: ExperimentPlan,
+        of key: FlagKey,
+        in environment: EnvironmentID,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        guard self.hasEnvironment(environment) else { throw .noEnvironment(environment) }
+        guard var flag = self.flag(environment, key)?.flag else {
+            throw .missing("flag \(key)", in: environment)
+        }
+        try flag.checkIdle()
+        guard flag.isServing else {
+            throw Refusal(
+                code: .illegalTransition,
+                message: "flag \(key) must be active and enabled for an experiment"
+            )
+        }
+        try self.checkRoomForExperiment(of: environment.organization)
+        let plan = try Refusal.checking { () throws(FlagsError) in
+            try requested.validated(for: flag)
+        }
+        var experiment = self.newExperiment(plan, of: key, in: environment, stamp)
+        experiment.previous = Experiment.Allocation(
+            rollout: flag.rollout,
+            weights: flag.targeting.weights,
+            salt: flag.salt,
+            bucketBy: flag.bucketBy
+        )
+        if let group = try self.gate(plan.group, of: flag, for: experiment) {
+            experiment.slot = try self.freeSlot(of: group, in: environment)
+            flag.targeting.prerequisites.append(
+                Prerequisite(flag: group.key, variations: [experiment.slot])
+            )
+        }
+        if let holdout = try self.gate(plan.holdout, of: flag, for: experiment) {
+            flag.targeting.prerequisites.append(
+                Prerequisite(flag: holdout.key, variations: [holdout.onVariation])
+            )
+        }
+        flag.rollout = plan.share ?? .all
+        flag.targeting.weights = plan.variations
+        flag.bucketBy = plan.unit
+        // A new salt, so that the groups of earlier experiments do not carry over.
+        flag.salt = "experiment-\(experiment.id)"
+        flag.phase = experiment.currentPhase
+        try Refusal.checking { () throws(FlagsError) in
+            _ = try flag.definition.validatedInAnyStatus()
+        }
+        try self.checkReferences(flag.targeting, of: key, in: environment)
+        let row = try self.change(
+            key,
+            in: environment,
+            stamp,
+            reason: stamp.reason,
+            namesOthers: true
+        ) { _ in (flag, .update) }
+        return (row.map { [.flag($0)] } ?? []) + self.begin(experiment, stamp)
+    }
+
+    /// Gives the whole audience the winner, or returns the flag to its earlier state.
+    mutating func stopExperiment(
+        of key: FlagKey,
+        in environment: EnvironmentID,
+        winner: String,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        guard let phase = self.flag(environment, key)?.flag.phase,
+            var stored = self.experiment(phase.experiment, of: environment.organization)
+        else { throw .missing("running experiment of flag \(key)", in: environment) }
+        let experiment = stored.experiment
+        if experiment.isRelease { throw .releaseRuns(experiment.id, key) }
+        guard
+            winner.isEmpty
+                || experiment.plan.variations.contains(where: { $0.variation.isSame(as: winner) })
+        else {
+            let names = experiment.plan.variations.map(\.variation).joined(separator: ", ")
+            throw Refusal(
+                code: .invalid,
+                message: "the winner must be a variation of the experiment: \(names)"
+            )
+        }
+        let row = try self.change(key, in: environment, stamp, reason: stamp.reason) { previous in
+            var flag = previous
+            let isShipped = !winner.isEmpty && winner != flag.offVariation
+            flag.leave(experiment, keepsHoldout: isShipped)
+            flag.rollout =
+                winner.isEmpty ? experiment.previous?.rollout ?? .none : isShipped ? .all : .none
+            if !winner.isEmpty { flag.targeting.weights = [] }
+            if isShipped { flag.onVariation = winner }
+            return (flag, .update)
+        }
+        // `followPhase` completes and records the stop.
+        stored.experiment.winner = winner
+        _ = self.store(stored)
+        return row.map { [.flag($0)] } ?? []
+    }
+
+    func checkRoomForExperiment(of organization: String) throws(Refusal) {
+        let experiments = self.tenants[organization]?.experiments ?? RecentItems()
+        let countMax = self.limits.experimentsPerOrganizationMax
+        guard experiments.count - experiments.endedCount < countMax else {
+            throw .tooMany("running experiments and guarded releases in an organization", countMax)
+        }
+        guard self.openExperimentHomes.count < self.limits.experimentsMax else {
+            throw .tooMany(
+                "running experiments and guarded releases in a cluster",
+                self.limits.experimentsMax
+            )
+        }
+    }
+
+    func newExperiment(
+        _ plan: ExperimentPlan,
+        of key: FlagKey,
+        in environment: EnvironmentID,
+        _ stamp: CommandStamp
+    ) -> Experiment {
+        Experiment(
+            id: stamp.revision,
+            environment: environment,
+            flag: key,
+            plan: plan,
+            phase: stamp.revision,
+            phaseStartedAt: self.time,
+            startedAt: self.time,
+            startedBy: stamp.actor,
+            revision: stamp.revision
+        )
+    }
+
+    /// The flag of a group or a holdout; `nil` if `name` is empty.
+    private func gate(
+        _ name: String,
+        of flag: Flag,
+        for experiment: Experiment
+    ) throws(Refusal) -> Flag? {
+        guard !name.isEmpty else { return nil }
+        guard let gate = self.flag(experiment.environment, FlagKey(name))?.flag else {
+            throw .missing("flag \(name)", in: experiment.environment)
+        }
+        guard gate.isServing, gate.rollout != .none, gate.bucketBy == experiment.plan.unit else {
+            throw Refusal(
+                code: .invalid,
+                message:
+                    "as a group or holdout, flag \(name) must be active, enabled, rolled out and bucketed by \(experiment.plan.unit)"
+            )
+        }
+        guard !flag.targeting.prerequisites.contains(where: { $0.flag == gate.key }) else {
+            throw Refusal(
+                code: .invalid,
+                message: "flag \(name) is already a prerequisite of flag \(flag.key)"
+            )
+        }
+        return gate
+    }
+
+    private func freeSlot(of group: Flag, in environment: EnvironmentID) throws(Refusal) -> String {
+        let taken = self.experiments(in: environment).map(\.experiment).filter {
+            $0.isRunning && $0.plan.group == group.key.rawValue
+        }.map(\.slot)
+        guard
+            let slot = group.targeting.weights.first(where: {
+                $0.weight > 0 && !taken.contains($0.variation)
+            })
+        else {
+            throw Refusal(
+                code: .illegalTransition,
+                message:
+                    "group \(group.key) has no free slot: each of its weighted variations holds one experiment"
+            )
+        }
+        return slot.variation
+    }
+}

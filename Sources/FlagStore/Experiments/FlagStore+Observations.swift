@@ -1,0 +1,82 @@
+package import Flags
+internal import HashTreeCollections
+
+extension FlagStore {
+    /// The experiments and guarded releases of an environment, newest first.
+    package func experiments(in environment: EnvironmentID) -> [StoredExperiment] {
+        let all = self.tenants[environment.organization]?.experiments.sorted ?? []
+        return all.reversed().filter { $0.experiment.environment == environment }
+    }
+
+    /// The experiments of all organizations that have no final result, in no order.
+    package var openExperiments: [StoredExperiment] {
+        self.openExperimentHomes.compactMap { self.experiment($0.key, of: $0.value) }
+    }
+
+    /// An experiment, or the measurement of the guarded release with this id.
+    package func experiment(_ id: Revision, of organization: String) -> StoredExperiment? {
+        self.tenants[organization]?.experiments[id]
+    }
+
+    /// Adds exposures and outcomes to their phases.
+    ///
+    /// Reports about unknown phases are ignored.
+    mutating func record(_ reports: [Observations]) -> [Effect] {
+        guard !reports.isEmpty else { return [] }
+        var used: [String: Int] = [:]
+        for stored in self.openExperiments {
+            used[stored.experiment.environment.organization, default: 0] += stored.data.unitCount
+        }
+        var total = used.values.reduce(0, +)
+        var effects: [Effect] = []
+        for report in reports {
+            guard var stored = self.experiment(for: report) else { continue }
+            let (organization, before) = (report.environment.organization, stored.data.unitCount)
+            let room = min(
+                self.limits.unitsMax - total,
+                self.limits.unitsPerOrganizationMax - used[organization, default: 0]
+            )
+            effects.append(.experiment(stored.add(report, unitsMax: before + room)))
+            used[organization, default: 0] += stored.data.unitCount - before
+            total += stored.data.unitCount - before
+            self.tenants[organization]?.experiments.set(stored, for: stored.experiment.id)
+        }
+        return effects
+    }
+
+    private func experiment(for report: Observations) -> StoredExperiment? {
+        let experiments = self.tenants[report.environment.organization]?.experiments
+        if let phase = self.flag(report.environment, report.flag)?.flag.phase,
+            phase.id == report.phase
+        {
+            return experiments?[phase.experiment]
+        }
+        // The experiments of a flag do not overlap, so at most one matches.
+        return experiments?.values.first { stored in
+            stored.experiment.id <= report.phase && report.phase <= stored.experiment.phase
+                && stored.experiment.flag == report.flag
+                && stored.experiment.environment == report.environment
+        }
+    }
+}
+
+extension StoredExperiment {
+    fileprivate mutating func add(_ report: Observations, unitsMax: Int) -> ExperimentEffect {
+        let isLate = !self.experiment.isRunning || report.phase != self.experiment.phase
+        var rows: [Observations.Row] = []
+        self.data.droppedEvents &+= report.dropped
+        for row in report.rows {
+            if isLate {
+                self.data.lateEvents &+= row.record.eventCount
+            } else if let record = self.data.add(row, hasRoom: self.data.unitCount < unitsMax) {
+                rows.append(Observations.Row(unit: row.unit, record: record))
+            }
+        }
+        return .observed(
+            self.experiment.id,
+            rows,
+            late: self.data.lateEvents,
+            dropped: self.data.droppedEvents
+        )
+    }
+}

@@ -1,0 +1,88 @@
+internal import Flags
+internal import HashTreeCollections
+
+/// Keeps experiments in step with the phases of their flags.
+extension FlagStore {
+    /// The experiment that measures a flag.
+    ///
+    /// Costs nothing while there are no experiments.
+    func runningExperiment(of key: FlagKey, in environment: EnvironmentID) -> Experiment? {
+        guard !self.openExperimentHomes.isEmpty, let phase = self.flag(environment, key)?.flag.phase
+        else { return nil }
+        return self.experiment(phase.experiment, of: environment.organization)?.experiment
+    }
+
+    /// Stores a new experiment.
+    mutating func begin(_ experiment: Experiment, _ stamp: CommandStamp) -> [Effect] {
+        self.keep(StoredExperiment(experiment), stamp) + [
+            self.history(of: experiment, .create, "plan", experiment.plan.document, stamp)
+        ]
+    }
+
+    /// Stops the experiment or begins its next phase, if the effects of a command say so.
+    mutating func followPhase(after effects: [Effect], _ stamp: CommandStamp) -> [Effect] {
+        for case .flag(let row) in effects {
+            guard let before = row.before?.phase, before != row.after.phase,
+                var stored = self.experiment(before.experiment, of: row.environment.organization)
+            else { continue }
+            guard let phase = row.after.phase else {
+                (stored.experiment.stoppedAt, stored.experiment.stoppedBy) = (self.time, row.actor)
+                let winner = Value.string(stored.experiment.winner)
+                return self.keep(stored, stamp) + [
+                    self.history(of: stored.experiment, .complete, "winner", winner, stamp)
+                ]
+            }
+            (stored.experiment.phase, stored.experiment.phaseStartedAt) = (phase.id, self.time)
+            stored.experiment.adoptArms(of: row.after)
+            stored.removeUnits()
+            return [.experiment(.unitsRemoved(phase.experiment))] + self.keep(stored, stamp)
+        }
+        return []
+    }
+
+    /// Stores a change of an experiment.
+    mutating func keep(_ changed: StoredExperiment, _ stamp: CommandStamp) -> [Effect] {
+        var stored = changed
+        stored.experiment.revision = stamp.revision
+        let forgotten = self.store(stored)
+        return [.experiment(.changed(stored.experiment))]
+            + (forgotten.map { [.experiment(.forgotten($0))] } ?? [])
+    }
+
+    /// Stores an experiment.
+    ///
+    /// Returns the finished one that had to be removed for it.
+    mutating func store(_ stored: StoredExperiment) -> Revision? {
+        let (id, organization) = (stored.experiment.id, stored.experiment.environment.organization)
+        let isOpen = stored.experiment.result == nil
+        self.tenants[organization]?.experiments.set(stored, for: id)
+        self.openExperimentHomes[id] = isOpen ? organization : nil
+        return isOpen
+            ? nil
+            : self.tenants[organization]?.experiments.end(
+                id,
+                keeping: self.limits.endedExperimentsMax
+            )
+    }
+
+    /// A history row with the flag and one detail.
+    ///
+    /// The whole experiment would repeat all earlier decisions.
+    func history(
+        of experiment: Experiment,
+        _ action: HistoryAction,
+        _ name: String,
+        _ detail: Value,
+        _ stamp: CommandStamp
+    ) -> Effect {
+        self.history(
+            .experiment,
+            experiment.id.description,
+            of: experiment.environment.organization,
+            in: experiment.environment,
+            action,
+            after: .document(["flag": .string(experiment.flag.rawValue), name: detail]),
+            stamp
+        )
+    }
+}

@@ -1,0 +1,124 @@
+internal import BanderaReleases
+package import Flags
+
+/// Carries out the leader's decisions.
+///
+/// They arrive with their evidence and are not computed again: floating-point functions can differ between
+/// machines, and a Prometheus query cannot be repeated.
+extension FlagStore {
+    /// Whether a guarded release runs, and its step waits only for its guardrails.
+    package func isStepDue(of experiment: Experiment, now: Timestamp) -> Bool {
+        let release =
+            experiment.isRelease
+            ? self.release(experiment.id, of: experiment.environment.organization) : nil
+        return release?.isDue(
+            now: now,
+            evaluations: self.evaluations(of: experiment.flag, in: experiment.environment)
+        ) ?? false
+    }
+
+    /// The reason of the command is the message of the alert.
+    mutating func steer(
+        _ command: SteeringCommand,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        guard
+            var stored = self.experiment(command.experiment, of: command.environment.organization),
+            stored.experiment.revision == command.basedOn, stored.experiment.result == nil,
+            stored.experiment.isRunning == (command.result == nil)
+        else {
+            throw Refusal(
+                code: .stale,
+                message: "experiment \(command.experiment) has changed since it was analyzed"
+            )
+        }
+        let experiment = stored.experiment
+        if let result = command.result {
+            stored.experiment.result = result
+            stored.removeUnits()
+            return [.experiment(.unitsRemoved(experiment.id))] + self.keep(stored, stamp)
+                + [self.history(of: experiment, .update, "result", result.document, stamp)]
+        }
+        var effects: [Effect] = []
+        if let decision = command.decision {
+            effects = try self.carryOut(decision, experiment, stamp.withoutBase)
+            effects.append(
+                self.history(of: experiment, .update, "decision", decision.document, stamp)
+            )
+            stored.experiment.decisions = (experiment.decisions + [decision]).suffix(
+                ExperimentLimits.decisionsMax
+            )
+        }
+        if let checkpoint = command.checkpoint {
+            stored.experiment.checkpoints = (experiment.checkpoints + [checkpoint]).suffix(
+                ExperimentLimits.checkpointsMax
+            )
+        }
+        return effects + self.keep(stored, stamp)
+    }
+
+    private mutating func carryOut(
+        _ decision: SteeringDecision,
+        _ experiment: Experiment,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        let (key, environment) = (experiment.flag, experiment.environment)
+        if decision.cause == .passed {
+            let step = try self.runningRelease(of: key, in: environment).step
+            return try self.advance(experiment.id, of: key, in: environment, step: step, stamp)
+        }
+        if decision.cause == .periodEnded {
+            return try self.reweight(experiment, to: decision.weights, stamp)
+        }
+        if decision.action == .rollback {
+            return try self.rollBack(key, in: environment, message: stamp.reason, stamp)
+        }
+        var effects: [Effect] = []
+        if decision.action == .pause, experiment.isRelease {
+            let release = try self.runningRelease(of: key, in: environment)
+            if release.state == .running {
+                effects = try self.control(key, in: environment, .pause, step: release.step, stamp)
+            }
+        } else if decision.action == .pause {
+            effects = try self.stopExperiment(of: key, in: environment, winner: "", stamp)
+        }
+        return effects
+            + self.raise(
+                .releaseStopped,
+                of: key,
+                in: environment,
+                stamp.reason,
+                isWarning: decision.action != .pause,
+                stamp
+            )
+    }
+
+    private mutating func reweight(
+        _ experiment: Experiment,
+        to weights: [WeightedVariation],
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        guard experiment.plan.bandit != nil,
+            weights.map(\.variation) == experiment.plan.variations.map(\.variation),
+            weights.allSatisfy({ $0.weight > 0 }),
+            weights.reduce(0, { $0 + UInt64($1.weight) }) == WeightedVariation.total
+        else {
+            throw Refusal(
+                code: .invalid,
+                message: "the weights do not fit experiment \(experiment.id)"
+            )
+        }
+        let row = try self.change(
+            experiment.flag,
+            in: experiment.environment,
+            stamp,
+            reason: stamp.reason
+        ) { previous in
+            var flag = previous
+            flag.targeting.weights = weights
+            flag.phase?.id = stamp.revision
+            return (flag, .update)
+        }
+        return row.map { [.flag($0)] } ?? []
+    }
+}

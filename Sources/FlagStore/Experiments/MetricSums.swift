@@ -1,0 +1,74 @@
+package import Flags
+
+/// The exact sums of one metric in one arm.
+///
+/// `x` is the value of a unit in thousandths. `y` is its denominator or its covariate.
+package struct MetricSums: Hashable, Sendable {
+    package private(set) var units = 0
+    /// Units whose `x` is not zero.
+    package private(set) var nonzeroUnits = 0
+    package private(set) var x: Int128 = 0
+    package private(set) var y: Int128 = 0
+    package private(set) var xx: Int128 = 0
+    package private(set) var yy: Int128 = 0
+    package private(set) var xy: Int128 = 0
+
+    package init() {}
+
+    /// Adds a unit, or removes it if `sign` is -1.
+    package mutating func add(_ value: (x: Int64, y: Int64), sign: Int = 1) {
+        self.units += sign
+        guard value != (0, 0) else { return }
+        if value.x != 0 { self.nonzeroUnits += sign }
+        let (x, y) = (Int128(value.x * Int64(sign)), Int128(value.y * Int64(sign)))
+        self.x += x
+        self.y += y
+        self.xx += x * Int128(value.x)
+        self.yy += y * Int128(value.y)
+        self.xy += x * Int128(value.y)
+    }
+}
+
+/// Reads the value of one metric from the records of units.
+package struct MetricReader: Hashable, Sendable {
+    private static let limit = Int64(ExperimentLimits.valueMax) * EventTotal.scale
+
+    package let metric: FlagMetric
+    private let event: Int
+    /// The event of the denominator or of the covariate.
+    private let second: Int?
+    private let cap: Int64
+
+    /// Creates a reader for records with the totals of `events`.
+    package init(_ metric: FlagMetric, events: [String]) {
+        self.metric = metric
+        self.event = events.firstIndex(of: metric.event) ?? events.count
+        self.second = events.firstIndex(
+            of: metric.aggregation == .rate ? metric.per : metric.covariate
+        )
+        self.cap = metric.cap.flatMap { EventTotal(value: $0)?.sum } ?? Self.limit
+    }
+
+    /// What the unit adds to `MetricSums`.
+    package func value(of record: UnitRecord) -> (x: Int64, y: Int64) {
+        let total = record[self.event]
+        let second = self.second.map { record[$0] } ?? EventTotal()
+        // The mean, so that a covariate can be reported more than once.
+        let covariate = Self.limited(second.sum / Int64(clamping: max(1, second.count)))
+        return switch self.metric.aggregation {
+        case .share: (total.count > 0 ? EventTotal.scale : 0, covariate)
+        case .count: (min(Self.scaled(total.count), self.cap), covariate)
+        case .sum: (min(Self.limited(total.sum), self.cap), covariate)
+        case .mean: (Self.limited(total.sum), Self.scaled(total.count))
+        case .rate: (Self.scaled(total.count), Self.scaled(second.count))
+        }
+    }
+
+    private static func limited(_ value: Int64) -> Int64 {
+        min(max(value, -Self.limit), Self.limit)
+    }
+
+    private static func scaled(_ count: UInt64) -> Int64 {
+        min(Int64(clamping: count), Self.limit / EventTotal.scale) * EventTotal.scale
+    }
+}

@@ -1,0 +1,51 @@
+package import Flags
+internal import HashTreeCollections
+
+/// Everything that was observed in the current phase of an experiment.
+///
+/// Below the limit of units, the result does not depend on the order or the grouping of reports.
+package struct PhaseData: Hashable, Sendable {
+    package private(set) var summary: PhaseSummary
+    /// Events that arrived after their phase had ended.
+    package var lateEvents: UInt64 = 0
+    /// Events beyond a limit.
+    package var droppedEvents: UInt64 = 0
+    private var units: TreeDictionary<UInt64, UnitRecord> = [:]
+    private let eventCount: Int
+
+    /// Creates a phase without observations.
+    package init(_ plan: ExperimentPlan) {
+        self.summary = PhaseSummary(plan)
+        self.eventCount = plan.events.count
+    }
+
+    /// The number of units, exposed or not.
+    package var unitCount: Int { self.units.count }
+
+    /// Visits all units, in an order that differs between processes.
+    package func forEachUnit(_ visit: (UInt64, UnitRecord) -> Void) {
+        for (unit, record) in self.units { visit(unit, record) }
+    }
+
+    /// Adds a report about a unit, and returns its new record.
+    ///
+    /// Returns `nil` and counts the events as dropped if the row does not fit the plan, or if its unit is
+    /// new and there is no room.
+    @discardableResult
+    package mutating func add(_ row: Observations.Row, hasRoom: Bool = true) -> UnitRecord? {
+        let before = self.units[row.unit]
+        guard row.record.arms >> self.summary.armUnits.count == 0,
+            row.record.totals.count <= self.eventCount,
+            before != nil || hasRoom && self.units.count < ExperimentLimits.unitsMax
+        else {
+            self.droppedEvents &+= row.record.eventCount
+            return nil
+        }
+        if let before { self.summary.add(before, sign: -1) }
+        var record = before ?? UnitRecord()
+        record.merge(row.record)
+        self.summary.add(record)
+        self.units[row.unit] = record
+        return record
+    }
+}

@@ -1,0 +1,52 @@
+package import Flags
+
+/// An experiment with the observations of its current phase.
+package struct StoredExperiment: Hashable, Sendable {
+    package var experiment: Experiment
+    /// Without units once the experiment has its final result.
+    package var data: PhaseData
+
+    /// Creates an experiment without observations.
+    package init(_ experiment: Experiment) {
+        self.experiment = experiment
+        self.data = PhaseData(experiment.plan)
+    }
+
+    /// Removes the units, and keeps the counts of late and dropped events.
+    mutating func removeUnits() {
+        var data = PhaseData(self.experiment.plan)
+        (data.lateEvents, data.droppedEvents) = (self.data.lateEvents, self.data.droppedEvents)
+        self.data = data
+    }
+}
+
+/// A change of a `StoredExperiment`, for the record store.
+package enum ExperimentEffect: Hashable, Sendable {
+    case changed(Experiment)
+    /// The new records of some units, and the new totals of late and dropped events.
+    case observed(Revision, [Observations.Row], late: UInt64, dropped: UInt64)
+    case unitsRemoved(Revision)
+    /// The experiment is no longer among the last ones that the store keeps.
+    case forgotten(Revision)
+}
+
+extension StateDigest {
+    mutating func feed(_ stored: StoredExperiment) {
+        self.feed(stored.experiment.document)
+        self.feed(stored.data.lateEvents)
+        self.feed(stored.data.droppedEvents)
+        // A sum, because the units have no order.
+        var sum: UInt64 = 0
+        stored.data.forEachUnit { unit, record in
+            var digest = StateDigest()
+            digest.feed(unit)
+            digest.feed(UInt64(record.arms))
+            for total in record.totals {
+                digest.feed(total.count)
+                digest.feed(UInt64(bitPattern: total.sum))
+            }
+            sum &+= digest.value
+        }
+        self.feed(sum)
+    }
+}

@@ -1,0 +1,102 @@
+/// The number of one unit's events of one kind, and the sum of their values.
+package struct EventTotal: Hashable, Sendable {
+    /// Values are integers, so that their sum does not depend on the order of reports.
+    package static let scale: Int64 = 1_000
+
+    package var count: UInt64
+    /// In thousandths.
+    package var sum: Int64
+
+    package init(count: UInt64 = 0, sum: Int64 = 0) {
+        self.count = count
+        self.sum = sum
+    }
+
+    /// One event; `nil` if the value is not a number or exceeds `ExperimentLimits.valueMax`.
+    package init?(value: Double) {
+        guard value.magnitude <= ExperimentLimits.valueMax else { return nil }
+        self.init(count: 1, sum: Int64((value * Double(Self.scale)).rounded()))
+    }
+}
+
+/// The exposures and outcomes of one unit.
+package struct UnitRecord: Hashable, Sendable {
+    /// Bit `n` is set if the unit was exposed to arm `n`.
+    ///
+    /// Arm 0 is the control group.
+    package var arms: UInt16
+    /// In the order of `ExperimentPhase.events`.
+    ///
+    /// Totals at the end that are zero may be missing.
+    package var totals: [EventTotal]
+
+    package init(arms: UInt16 = 0, totals: [EventTotal] = []) {
+        self.arms = arms
+        self.totals = totals
+    }
+
+    /// The only arm that the unit was exposed to.
+    package var arm: Int? { self.arms.nonzeroBitCount == 1 ? self.arms.trailingZeroBitCount : nil }
+
+    /// The number of events of all kinds.
+    package var eventCount: UInt64 { self.totals.reduce(0) { $0 &+ $1.count } }
+
+    /// The total of an event of the phase.
+    package subscript(event: Int) -> EventTotal {
+        event < self.totals.count ? self.totals[event] : EventTotal()
+    }
+
+    /// Adds to the total of an event.
+    ///
+    /// Sums wrap, because saturation would depend on the order.
+    package mutating func add(_ total: EventTotal, to event: Int) {
+        guard total.count > 0 else { return }
+        while self.totals.count <= event { self.totals.append(EventTotal()) }
+        self.totals[event].count &+= total.count
+        self.totals[event].sum &+= total.sum
+    }
+
+    /// Adds another report about the same unit.
+    ///
+    /// Commutative and associative.
+    package mutating func merge(_ other: UnitRecord) {
+        self.arms |= other.arms
+        for (event, total) in other.totals.enumerated() { self.add(total, to: event) }
+    }
+}
+
+/// Exposures and outcomes of some units in one phase of an experiment.
+package struct Observations: Hashable, Sendable {
+    /// A unit and its record.
+    package struct Row: Hashable, Sendable {
+        /// The hash of the unit's id, seeded with the id of the phase.
+        package var unit: UInt64
+        package var record: UnitRecord
+
+        package init(unit: UInt64, record: UnitRecord) {
+            self.unit = unit
+            self.record = record
+        }
+    }
+
+    package var environment: EnvironmentID
+    package var flag: FlagKey
+    package var phase: Revision
+    package var rows: [Row]
+    /// Events that the sender had no room for.
+    package var dropped: UInt64
+
+    package init(
+        environment: EnvironmentID,
+        flag: FlagKey,
+        phase: Revision,
+        rows: [Row] = [],
+        dropped: UInt64 = 0
+    ) {
+        self.environment = environment
+        self.flag = flag
+        self.phase = phase
+        self.rows = rows
+        self.dropped = dropped
+    }
+}

@@ -1,0 +1,139 @@
+internal import FlagStore
+internal import Flags
+internal import GRDB
+
+extension LedgerTables {
+    /// `totals` lists the count and the sum of each event of the phase, separated by spaces.
+    static let experiments = """
+        CREATE TABLE experiments (
+            id INTEGER PRIMARY KEY,
+            organization TEXT NOT NULL,
+            environment TEXT NOT NULL,
+            flag TEXT NOT NULL,
+            revision INTEGER NOT NULL,
+            document TEXT NOT NULL
+        ) STRICT;
+
+        CREATE TABLE experiment_losses (
+            experiment INTEGER PRIMARY KEY,
+            late_events INTEGER NOT NULL,
+            dropped_events INTEGER NOT NULL
+        ) STRICT;
+
+        CREATE TABLE experiment_units (
+            experiment INTEGER NOT NULL,
+            unit INTEGER NOT NULL,
+            arms INTEGER NOT NULL,
+            totals TEXT NOT NULL,
+            PRIMARY KEY (experiment, unit)
+        ) STRICT, WITHOUT ROWID;
+
+        """
+}
+
+extension Experiment: StoredObject {
+    static let table = "experiments"
+    static let columns = ["id", "organization", "environment", "flag", "revision"]
+    static let keyCount = 1
+
+    var values: [DatabaseValue] {
+        [
+            self.id.stored, self.environment.organization.databaseValue,
+            self.environment.environment.databaseValue,
+            self.flag.rawValue.databaseValue, self.revision.stored,
+        ]
+    }
+}
+
+extension Database {
+    func write(_ effect: ExperimentEffect) throws {
+        switch effect {
+        case .changed(let experiment): try self.write(experiment)
+        case .forgotten(let id): try self.removeExperiments(where: "id = ?", [id.stored])
+        case .unitsRemoved(let id):
+            try self.execute(
+                sql: "DELETE FROM experiment_units WHERE experiment = ?",
+                arguments: [id.stored]
+            )
+        case .observed(let id, let rows, let late, let dropped):
+            try self.cachedStatement(
+                sql: "INSERT OR REPLACE INTO experiment_losses VALUES (?, ?, ?)"
+            )
+            .execute(arguments: [id.stored, Int64(bitPattern: late), Int64(bitPattern: dropped)])
+            let statement = try self.cachedStatement(
+                sql: "INSERT OR REPLACE INTO experiment_units VALUES (?, ?, ?, ?)"
+            )
+            for row in rows {
+                let totals = row.record.totals.map { "\($0.count) \($0.sum)" }.joined(
+                    separator: " "
+                )
+                try statement.execute(arguments: [
+                    id.stored, Int64(bitPattern: row.unit), row.record.arms, totals,
+                ])
+            }
+        }
+    }
+
+    /// Removes experiments with their observations.
+    func removeExperiments(where condition: StaticString, _ arguments: StatementArguments) throws {
+        for table in ["experiment_units", "experiment_losses"] {
+            try self.execute(
+                sql:
+                    "DELETE FROM \(table) WHERE experiment IN (SELECT id FROM experiments WHERE \(condition))",
+                arguments: arguments
+            )
+        }
+        try self.execute(sql: "DELETE FROM experiments WHERE \(condition)", arguments: arguments)
+    }
+
+    /// All experiments, sorted by id.
+    ///
+    /// Their sums are computed again from the units.
+    func experiments() throws -> [StoredExperiment] {
+        try self.objects(Experiment.self).map { experiment in
+            let damaged = DatabaseError(
+                resultCode: .SQLITE_CORRUPT,
+                message: "experiment \(experiment.id) has an invalid row"
+            )
+            guard (2...ExperimentLimits.armsMax).contains(experiment.plan.variations.count) else {
+                throw damaged
+            }
+            var stored = StoredExperiment(experiment)
+            let id: StatementArguments = [experiment.id.stored]
+            let rows = try Row.fetchCursor(
+                self,
+                sql: "SELECT * FROM experiment_units WHERE experiment = ?",
+                arguments: id
+            )
+            while let row = try rows.next() {
+                guard let unit = try Observations.Row(row), stored.data.add(unit) != nil else {
+                    throw damaged
+                }
+            }
+            if let row = try Row.fetchOne(
+                self,
+                sql: "SELECT * FROM experiment_losses WHERE experiment = ?",
+                arguments: id
+            ) {
+                stored.data.lateEvents = UInt64(bitPattern: try row.integer("late_events"))
+                stored.data.droppedEvents = UInt64(bitPattern: try row.integer("dropped_events"))
+            }
+            return stored
+        }
+    }
+}
+
+extension Observations.Row {
+    fileprivate init?(_ row: GRDB.Row) throws {
+        let numbers = try row.text("totals").split(separator: " ")
+        guard let arms = UInt16(exactly: try row.integer("arms")), numbers.count.isMultiple(of: 2)
+        else { return nil }
+        self.init(unit: UInt64(bitPattern: try row.integer("unit")), record: UnitRecord(arms: arms))
+        for index in stride(from: 0, to: numbers.count, by: 2) {
+            guard let count = UInt64(numbers[index]), let sum = Int64(numbers[index + 1]) else {
+                return nil
+            }
+            self.record.totals.append(EventTotal(count: count, sum: sum))
+        }
+    }
+}
