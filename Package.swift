@@ -105,7 +105,7 @@ let package = Package(
         .target(name: "Statistics", dependencies: [numerics], swiftSettings: memorySafe),
         .target(
             name: "Experiments",
-            dependencies: ["Flags", "FlagStore", "Statistics"],
+            dependencies: ["Flags", "FlagStore", "Markup", "Statistics"],
             swiftSettings: memorySafe
         ),
         .target(name: "Markup", swiftSettings: memorySafe),
@@ -304,7 +304,7 @@ let package = Package(
             name: "bandera",
             dependencies: [
                 "BanderaClient", "BanderaChecksum", "DrillRunner", "Drills", "LocalCluster",
-                "FlagStore", "Markup", "Node", "Assistants", "Backups",
+                "FlagStore", "Markup", "Node", "Assistants", "Backups", "Experiments",
                 "BanderaReleases",
                 "Sheets", "BanderaTLS",
                 "TimeZones", "BanderaUsage", arguments, lifecycle, unixSignals, logging, yaml,

@@ -48,7 +48,7 @@ enum TargetTable {
             ["BanderaReleases", "BanderaUsage", "Flags", "HashTreeCollections"]
         ),
         TargetRow(1, "Statistics", ["RealModule"]),
-        TargetRow(1, "Experiments", ["Flags", "FlagStore", "Statistics"]),
+        TargetRow(1, "Experiments", ["Flags", "FlagStore", "Markup", "Statistics"]),
         TargetRow(1, "Linearizability", []),
         TargetRow(1, "Markup", []),
         TargetRow(1, "Drills", ["Flags", "Markup"]),
@@ -195,7 +195,7 @@ enum TargetTable {
                 "ArgumentParser", "BanderaChecksum", "BanderaPatterns", "BanderaReleases",
                 "BanderaTLS", "BanderaUsage", "DrillRunner", "Drills", "LocalCluster", "Logging",
                 "Markup", "Node", "ServiceLifecycle", "Sheets", "TimeZones", "UnixSignals", "Yams",
-                "FlagStore", "Assistants", "Backups",
+                "FlagStore", "Assistants", "Backups", "Experiments",
             ])
         ),
         TargetRow(5, "bandera-sim", ["ArgumentParser", "Glibc", "Linearizability", "Simulation"]),

@@ -15,7 +15,7 @@ extension DrillPage {
 
     private var throughput: DrillChart {
         let rates = self.rates(\.acknowledged)
-        let usual = DrillNumber.text(Self.middle(rates))
+        let usual = NumberText.text(Self.middle(rates))
         return self.chart(
             .writeThroughput,
             [DrillChart.Line(.writesPerSecond, rates, sum: usual)]
@@ -68,7 +68,7 @@ extension DrillPage {
         _ title: DrillWords.Label,
         _ lines: [DrillChart.Line],
         isCount: Bool = false,
-        text: @escaping (Double) -> String = { DrillNumber.text($0) }
+        text: @escaping (Double) -> String = { NumberText.text($0) }
     ) -> DrillChart {
         DrillChart(
             title: title,

@@ -1,3 +1,5 @@
+internal import Markup
+
 extension DrillWords {
     /// A figure that people look for first, with its name and what explains it.
     package struct Figure: Hashable, Sendable {
@@ -38,19 +40,19 @@ extension DrillWords {
                 name: self.either("Writes acknowledged", "Escrituras confirmadas"),
                 value: self.number(writes.acknowledged),
                 note: rate > 0
-                    ? DrillNumber.text(rate) + self.either(" per second", " por segundo") : ""
+                    ? NumberText.text(rate) + self.either(" per second", " por segundo") : ""
             ),
             Figure(
                 name: self.either("Writes found afterwards", "Escrituras encontradas"),
                 value: self.number(writes.found),
                 note: missing == 0
                     ? everywhere
-                    : DrillNumber.text(missing) + self.either(" lost", " perdidas")
+                    : NumberText.text(missing) + self.either(" lost", " perdidas")
             ),
             Figure(
                 name: self.either("Failed requests", "Solicitudes fallidas"),
-                value: DrillNumber.text(Double(writes.failed) + Double(report.evaluations.failed)),
-                note: DrillNumber.text(Double(writes.retried) + Double(report.evaluations.retried))
+                value: NumberText.text(Double(writes.failed) + Double(report.evaluations.failed)),
+                note: NumberText.text(Double(writes.retried) + Double(report.evaluations.retried))
                     + self.either(" retried", " con reintento")
             ),
         ]
@@ -73,7 +75,7 @@ extension DrillWords {
             ),
             Figure(
                 name: self.either("Client failovers", "Failovers de clientes"),
-                value: DrillNumber.text(report.moves.reduce(0) { $0 + Double($1.clients) }),
+                value: NumberText.text(report.moves.reduce(0) { $0 + Double($1.clients) }),
                 note: report.moves.isEmpty ? "" : back
             ),
         ]

@@ -4,7 +4,7 @@ internal import Markup
 extension DrillWords {
     /// A number with separators: `1,000`, in Spanish as in Mexico.
     package func number(_ number: some BinaryInteger) -> String {
-        (number < 0 ? "\u{2212}" : "") + DrillNumber.grouped(UInt64(clamping: number.magnitude))
+        (number < 0 ? "\u{2212}" : "") + NumberText.grouped(UInt64(clamping: number.magnitude))
     }
 
     /// A duration as people say it: `18 ms`, `0.41 s`, `2 min 5 s`.
@@ -12,24 +12,24 @@ extension DrillWords {
         let sign = milliseconds < 0 ? "\u{2212}" : ""
         let length = abs(milliseconds)
         if length < 99.5 {
-            return "\(sign)\(DrillNumber.text(length, decimals: length < 9.95 ? 1 : 0)) ms"
+            return "\(sign)\(NumberText.text(length, decimals: length < 9.95 ? 1 : 0)) ms"
         }
         if length < 59_950 {
             // Whole seconds are limits as a rule; what is measured keeps both decimals.
             let decimals = length < 9_995 ? 2 : 1
-            let text = DrillNumber.text(length / 1_000, decimals: decimals)
+            let text = NumberText.text(length / 1_000, decimals: decimals)
             let isShort = decimals == 2 && text.count == 3
             return "\(sign)\(text)\(isShort ? "0" : "") s"
         }
-        let seconds = DrillNumber.whole(length / 1_000)
+        let seconds = NumberText.whole(length / 1_000)
         if seconds < 3_600 { return sign + Self.pair(seconds, "min", "s") }
-        return sign + Self.pair(DrillNumber.whole(length / 60_000), "h", "min")
+        return sign + Self.pair(NumberText.whole(length / 60_000), "h", "min")
     }
 
     /// A number of small units as two units, of which the lesser is left out when it is zero.
     private static func pair(_ count: Int64, _ unit: String, _ lesser: String) -> String {
         let (whole, rest) = count.quotientAndRemainder(dividingBy: 60)
-        let text = "\(DrillNumber.grouped(whole.magnitude)) \(unit)"
+        let text = "\(NumberText.grouped(whole.magnitude)) \(unit)"
         return rest == 0 ? text : "\(text) \(rest) \(lesser)"
     }
 
@@ -40,7 +40,7 @@ extension DrillWords {
                 ? self.either("never", "nunca") : self.either("not measured", "sin medir")
         }
         return measure.isDuration
-            ? self.duration(milliseconds: value) : DrillNumber.text(value)
+            ? self.duration(milliseconds: value) : NumberText.text(value)
     }
 }
 
@@ -69,7 +69,7 @@ extension DrillWords {
 
     /// The moment so many milliseconds after the first fault.
     static func timestamp(_ at: Double, in report: DrillReport) -> Timestamp {
-        report.injectedAt.advanced(by: DrillNumber.whole(at))
+        report.injectedAt.advanced(by: NumberText.whole(at))
     }
 
     /// The time of day in UTC.

@@ -15,7 +15,7 @@ package struct DrillWords: Sendable {
 
     /// A text with a number in place of `#`, in the singular or the plural.
     func counted(_ number: Double, _ one: String, _ many: String) -> String {
-        let count = DrillNumber.whole(number)
+        let count = NumberText.whole(number)
         return (count == 1 ? one : many)
             .split(separator: "#", omittingEmptySubsequences: false)
             .joined(separator: self.number(count))

@@ -1,7 +1,7 @@
-/// Arithmetic for what is shown, for any `Double` that a report may hold.
-enum DrillNumber {
+/// Formats numbers for people. No `Double` makes it trap.
+package enum NumberText {
     /// The nearest whole number, or the last one there is.
-    static func whole(_ number: Double) -> Int64 {
+    package static func whole(_ number: Double) -> Int64 {
         guard !number.isNaN else { return 0 }
         // Adding a half is exact enough below this bound, and pointless above it.
         let exactMax = 4_503_599_627_370_496.0
@@ -12,7 +12,7 @@ enum DrillNumber {
     }
 
     /// The number with so many decimals at most, without zeros at its end: `1,000.5`.
-    static func text(_ number: Double, decimals: Int = 0) -> String {
+    package static func text(_ number: Double, decimals: Int = 0) -> String {
         var unit: Int64 = 1
         // Decimals of great numbers say nothing, and leave no room for the digits before them.
         if abs(number) < 1_000_000_000 { for _ in 0..<decimals { unit *= 10 } }
@@ -27,7 +27,7 @@ enum DrillNumber {
     }
 
     /// The digits in groups of three.
-    static func grouped(_ number: UInt64) -> String {
+    package static func grouped(_ number: UInt64) -> String {
         let digits = String(number)
         var text = ""
         for (index, digit) in digits.enumerated() {

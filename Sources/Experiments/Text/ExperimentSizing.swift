@@ -1,0 +1,110 @@
+package import Flags
+internal import Statistics
+
+/// How many units and days an experiment needs to detect an effect.
+package struct ExperimentSizing: Sendable {
+    /// The state of the experiment after some weeks.
+    package struct Week: Hashable, Sendable {
+        package let number: Int
+        package let units: UInt64
+        /// The probability of having detected the effect.
+        package let power: Double
+    }
+
+    /// The value of the metric in the control group.
+    package let baseline: Double
+    /// The change to detect, in the unit of the metric.
+    package let effect: Double
+    /// The probability of detecting it with `units`.
+    package let power: Double
+    /// In all variations together.
+    package let units: UInt64
+    /// `nil` if the traffic is unknown.
+    package let days: Int?
+    /// At most 12, to beyond the planned end. Empty if the traffic is unknown.
+    package let weeks: [Week]
+
+    /// Sizes an experiment for the sequential test that will analyze it.
+    ///
+    /// `deviation` is the standard deviation between units, or `nil` for a share. `effect` is absolute, and negative
+    /// for a decrease. `weights`, the control group first, replace `arms` equal ones. `unitsPerDay` counts new units
+    /// that enter the experiment.
+    package init(
+        baseline: Double,
+        deviation: Double? = nil,
+        effect: Double,
+        arms: Int = 2,
+        weights: [UInt32] = [],
+        unitsPerDay: Double? = nil,
+        alpha: Double = 0.05,
+        power: Double = 0.8
+    ) throws(FlagsError) {
+        let arms = weights.isEmpty ? arms : weights.count
+        let values = [baseline, baseline + effect]
+        try require(
+            (2...ExperimentLimits.armsMax).contains(arms) && !weights.contains(0),
+            "an experiment has 2 to \(ExperimentLimits.armsMax) variations, each with a weight above 0"
+        )
+        try require((0.0001...0.2).contains(alpha), "alpha must be from 0.0001 to 0.2")
+        try require((0.5...0.999).contains(power), "the power must be from 50 % to 99.9 %")
+        try require(
+            (1...1e9).contains(unitsPerDay ?? 1),
+            "the units per day must be from 1 to 1,000,000,000"
+        )
+        try require(
+            (1e-9...ExperimentLimits.valueMax).contains(deviation ?? 1),
+            "the standard deviation must be a positive number"
+        )
+        try require(
+            values.allSatisfy { abs($0) <= ExperimentLimits.valueMax },
+            "the baseline or the effect is too large"
+        )
+        try require(
+            deviation != nil || values.allSatisfy { $0 > 0 && $0 < 1 },
+            "a share must be between 0 % and 100 %, with and without the effect"
+        )
+
+        let sizes = weights.isEmpty ? Array(repeating: 1, count: arms) : weights.map { Double($0) }
+        // The smallest variation is the last to show the effect.
+        let shares = [sizes[0], sizes.dropFirst().min() ?? 1].map { $0 / sizes.reduce(0, +) }
+        let samples = zip(shares, values).map { share, value in
+            deviation.map { Sample(count: share, value: value, variance: $0 * $0) }
+                ?? Sample(count: share, proportion: value)
+        }
+        let analysis = PowerAnalysis(
+            control: samples[0],
+            treatment: samples[1],
+            alpha: alpha / Double(arms - 1)
+        )
+        let needed = analysis.units(power: power)
+        try require(needed <= 1e12, "the effect is too small to be detected")
+        let smallest = (Double(Comparison.unitsMin) / min(shares[0], shares[1])).rounded(.up)
+        let units = max(needed, smallest)
+        (self.baseline, self.effect, self.power, self.units) = (
+            baseline, effect, power, UInt64(units)
+        )
+        guard let unitsPerDay else {
+            (self.days, self.weeks) = (nil, [])
+            return
+        }
+        let days = Int((units / unitsPerDay).rounded(.up))
+        let last = (days + 6) / 7 + 1
+        let step = (last + 11) / 12
+        self.days = days
+        self.weeks = stride(from: step, to: last + step, by: step).map { week in
+            let reached = unitsPerDay * 7 * Double(week)
+            return Week(
+                number: week,
+                units: UInt64(reached),
+                power: reached < smallest ? 0 : analysis.power(units: reached, plannedUnits: units)
+            )
+        }
+    }
+
+    /// Whether one experiment can hold so many units.
+    package var isFeasible: Bool { self.units <= ExperimentLimits.unitsMax }
+}
+
+private func require(_ condition: Bool, _ message: String) throws(FlagsError) {
+    if !condition { throw FlagsError(.invalidPlan, message) }
+}

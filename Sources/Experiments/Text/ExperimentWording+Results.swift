@@ -1,0 +1,176 @@
+package import Flags
+
+extension ExperimentResult {
+    /// Whether the groups can be compared. Otherwise no finding or leader may be shown.
+    package var isComparable: Bool {
+        !self.quality.hasBrokenSplit && !self.quality.hasManyMultipleExposures
+    }
+}
+
+extension ExperimentWording {
+    /// What the data say, in one or two short sentences.
+    package func headline(_ experiment: Experiment) -> String {
+        guard let result = experiment.result else {
+            return self.say("The result is unknown.", "Se desconoce el resultado.")
+        }
+        let (leader, control) = (result.leader, experiment.plan.variations.first?.variation ?? "")
+        let decide =
+            experiment.isRunning ? self.say(" You can decide now.", " Ya puede decidir.") : ""
+        let wait = experiment.isRunning ? self.say(" Keep measuring.", " Siga midiendo.") : ""
+        return switch result.recommendation {
+        case .noExposures: self.say("No exposures were reported.", "No se reportaron exposiciones.")
+        case .noOutcomes: self.say("No outcomes were reported.", "No se reportaron resultados.")
+        case .brokenSplit:
+            self.say(
+                "The split is broken. Do not trust the results.",
+                "El reparto está mal. No confíe en los resultados."
+            )
+        case .multipleExposures:
+            self.say(
+                "The groups overlap. Do not trust the results.",
+                "Los grupos se superponen. No confíe en los resultados."
+            )
+        case .guardrailBreached: self.say("A guardrail was breached.", "Se incumplió un guardrail.")
+        case .ship where experiment.isRelease:
+            self.say("No guardrail blocks the release.", "Ningún guardrail bloquea el lanzamiento.")
+        case .ship: self.say("\"\(leader)\" is better.", "\"\(leader)\" es mejor.") + decide
+        case .promising: self.say("\"\(leader)\" is ahead.", "\"\(leader)\" lleva ventaja.") + wait
+        case .keepControl:
+            self.say("The control \"\(control)\" is better.", "El control \"\(control)\" es mejor.")
+                + decide
+        case .inconclusive:
+            self.say(
+                "No improvement was found at the planned size.",
+                "No se encontró una mejora con el tamaño planificado."
+            )
+        case .keepMeasuring where experiment.isRelease:
+            self.say(
+                "The guardrails have too little evidence.",
+                "Los guardrails no tienen suficiente evidencia."
+            )
+        case .keepMeasuring where !leader.isEmpty:
+            self.say(
+                "\"\(leader)\" is probably the best.",
+                "\"\(leader)\" es probablemente la mejor."
+            )
+        case .keepMeasuring where experiment.isRunning:
+            self.say("It is too early to decide.", "Es muy pronto para decidir.") + wait
+        case .keepMeasuring:
+            self.say(
+                "It stopped before the data allowed a decision.",
+                "Se detuvo antes de que los datos permitieran decidir."
+            )
+        }
+    }
+
+    /// The figures behind the headline, and what to do about a problem.
+    package func reason(_ experiment: Experiment) -> String {
+        guard let result = experiment.result else { return "" }
+        switch result.recommendation {
+        case .noExposures:
+            return self.say(
+                "Check that the application evaluates the flag with an SDK that reports exposures.",
+                "Verifique que la aplicación evalúe el flag con un SDK que reporte exposiciones."
+            )
+        case .noOutcomes:
+            let (event, unit) = (experiment.plan.goal?.event ?? "", experiment.plan.unit)
+            return self.say(
+                "No exposed unit has the event \(event). Check that the application tracks it with the same \(unit).",
+                "Ninguna unidad expuesta tiene el evento \(event). Verifique que la aplicación lo registre con el mismo \(unit)."
+            )
+        case .brokenSplit: return self.brokenSplit(result.quality)
+        case .multipleExposures:
+            return self.overlap(result.quality)
+                + self.say(
+                    " Check that all programs report the variation that they serve.",
+                    " Verifique que todos los programas reporten la variación que entregan."
+                )
+        case .guardrailBreached:
+            return result.guardrails.filter { $0.status == .breached }.map(self.sentence).joined(
+                separator: " "
+            )
+        default: break
+        }
+        let open = result.guardrails.filter { !$0.permitsProgress }
+        guard let goal = experiment.plan.goal else {
+            return (open.isEmpty ? result.guardrails : open).map(self.sentence).joined(
+                separator: " "
+            )
+        }
+        if experiment.plan.bandit != nil { return self.bandit(experiment.plan, result) }
+        var sentences = [self.comparison(result, goal)]
+        let allAreWorse = result.goal.dropFirst().allSatisfy { $0.finding == .worse }
+        if result.recommendation == .promising, !open.isEmpty {
+            sentences += open.map(self.sentence)
+        } else if result.recommendation == .promising
+            || result.recommendation == .keepMeasuring && allAreWorse
+        {
+            let days = self.days(experiment.plan.daysMin)
+            sentences.append(
+                self.say("The plan requires at least \(days).", "El plan exige al menos \(days).")
+            )
+        }
+        return sentences.joined(separator: " ")
+    }
+
+    /// Why choosing `winner` is not supported by the data; `nil` if it is.
+    ///
+    /// Keeping the control needs no evidence, unless another variation is better.
+    package func objection(to winner: String, in experiment: Experiment) -> String? {
+        guard let result = experiment.result, !winner.isEmpty else { return nil }
+        let hasLeader =
+            !result.leader.isEmpty && [.ship, .keepMeasuring].contains(result.recommendation)
+        if winner == (hasLeader ? result.leader : experiment.plan.variations.first?.variation) {
+            return nil
+        }
+        return self.say(
+            "The data do not support \"\(winner)\" as the winner. ",
+            "Los datos no respaldan a \"\(winner)\" como ganadora. "
+        ) + self.headline(experiment)
+    }
+
+    /// Compares the leader, or else the variation with the best estimate, with the control group.
+    private func comparison(_ result: ExperimentResult, _ goal: FlagMetric) -> String {
+        func gain(_ arm: ArmResult) -> Double {
+            arm.difference.map { $0.estimate * goal.direction } ?? -.infinity
+        }
+        let arm =
+            result.goal.first { $0.variation == result.leader }
+            ?? result.goal.max { gain($0) < gain($1) }
+        guard let arm, let difference = arm.difference, let control = result.goal.first else {
+            let units = self.units(result.quality.units)
+            return self.say(
+                "With \(units), the data do not allow a comparison.",
+                "Con \(units), los datos no permiten una comparación."
+            )
+        }
+        let values = [arm, control].map {
+            self.value($0.value, of: goal) + self.say(" with ", " con ") + "\"\($0.variation)\""
+        }
+        let range = [difference.estimate, difference.lower, difference.upper].map {
+            self.difference($0, of: goal)
+        }
+        let adjusted =
+            goal.covariate.isEmpty
+            ? "" : self.say(" adjusted for ", " ajustada por ") + goal.covariate
+        return self.say(
+            "The goal, \(self.name(goal)), is \(values[0]) and \(values[1]). ",
+            "El objetivo, \(self.name(goal)), es \(values[0]) y \(values[1]). "
+        )
+            + self.say(
+                "The difference\(adjusted) is \(range[0]), very likely between \(range[1]) and \(range[2]).",
+                "La diferencia\(adjusted) es \(range[0]), muy probablemente entre \(range[1]) y \(range[2])."
+            )
+            + (arm.finding == .undecided ? self.say(" It may be chance.", " Puede ser azar.") : "")
+    }
+
+    private func bandit(_ plan: ExperimentPlan, _ result: ExperimentResult) -> String {
+        let chances = result.goal.compactMap { arm in
+            arm.chanceToWin.map { "\(arm.variation) \(self.chance($0))" }
+        }
+        return self.say("Chance to be the best: ", "Probabilidad de ser la mejor: ")
+            + (chances.isEmpty
+                ? self.say("unknown", "desconocida") : chances.joined(separator: ", "))
+            + self.say(". Traffic: ", ". Tráfico: ") + self.split(plan.variations) + "."
+    }
+}

@@ -1,0 +1,131 @@
+package import Flags
+
+/// One question about whether a result can be trusted.
+package struct TrustCheck: Hashable, Sendable {
+    /// `yes` is always the good answer.
+    package enum Answer: Hashable, Sendable {
+        case yes, no, notYet, unknown
+    }
+
+    package let question: String
+    package let detail: String
+    package let answer: Answer
+}
+
+extension ExperimentWording {
+    /// The answer in a word or two.
+    package func name(_ answer: TrustCheck.Answer) -> String {
+        switch answer {
+        case .yes: self.say("yes", "sí")
+        case .no: "no"
+        case .notYet: self.say("not yet", "aún no")
+        case .unknown: self.say("unknown", "no se sabe")
+        }
+    }
+
+    /// The checks of the split, the data and the length.
+    package func trustChecks(_ experiment: Experiment, now: Timestamp) -> [TrustCheck] {
+        guard let quality = experiment.result?.quality, !experiment.plan.metrics.isEmpty else {
+            return []
+        }
+        let lost = [quality.droppedEvents, quality.lateEvents, quality.unexposedUnits].map(
+            self.count
+        )
+        let split = TrustCheck(
+            question: self.say(
+                "Were the units divided as planned?",
+                "¿Se repartieron las unidades según el plan?"
+            ),
+            detail: self.sizes(quality),
+            answer: quality.sampleRatioPValue == nil
+                ? .unknown : quality.hasBrokenSplit ? .no : .yes
+        )
+        let overlap = TrustCheck(
+            question: self.say(
+                "Did the groups stay separate?",
+                "¿Se mantuvieron separados los grupos?"
+            ),
+            detail: self.overlap(quality),
+            answer: quality.hasManyMultipleExposures ? .no : quality.units == 0 ? .unknown : .yes
+        )
+        let room = TrustCheck(
+            question: self.say(
+                "Was there room for all events?",
+                "¿Hubo espacio para todos los eventos?"
+            ),
+            detail: self.say(
+                "Dropped events: \(lost[0]). Late events: \(lost[1]). Units without an exposure: \(lost[2]).",
+                "Eventos descartados: \(lost[0]). Eventos tardíos: \(lost[1]). Unidades sin exposición: \(lost[2])."
+            ),
+            answer: quality.droppedEvents > 0 ? .no : .yes
+        )
+        let checks = quality.arms.count { $0.share > 0 } > 1 ? [split, overlap, room] : [room]
+        guard !experiment.isRelease, experiment.plan.bandit == nil else { return checks }
+        let looks = TrustCheck(
+            question: self.say(
+                "Is it safe to look at any time?",
+                "¿Se puede mirar en cualquier momento?"
+            ),
+            detail: self.say(
+                "The ranges are widened, so that frequent looks do not create a winner.",
+                "Los rangos son más amplios, para que mirar seguido no produzca una ganadora."
+            ),
+            answer: .yes
+        )
+        return checks + [self.length(experiment, units: quality.units, now: now), looks]
+    }
+
+    func brokenSplit(_ quality: DataQuality) -> String {
+        self.say(
+            "The groups do not have their planned sizes. ",
+            "Los grupos no tienen el tamaño planificado. "
+        ) + self.sizes(quality)
+            + self.say(
+                " Look for a crash, redirect or cache that loses the exposures of one variation.",
+                " Busque una falla, redirección o caché que pierda las exposiciones de una variación."
+            )
+    }
+
+    func overlap(_ quality: DataQuality) -> String {
+        self.say(
+            "Units excluded because they got several variations: ",
+            "Unidades excluidas por recibir varias variaciones: "
+        ) + self.count(quality.multipleExposures) + "."
+    }
+
+    private func sizes(_ quality: DataQuality) -> String {
+        let counted = quality.arms.map { self.count($0.units) }.joined(separator: " / ")
+        let planned = quality.arms.map { self.percent($0.share) }.joined(separator: " / ")
+        let text = self.say(
+            "Planned \(planned), counted \(counted). ",
+            "Plan: \(planned); conteo: \(counted). "
+        )
+        guard let chance = quality.sampleRatioPValue.map(self.chance) else {
+            return text + self.say("That is too few for a test.", "Son muy pocas para una prueba.")
+        }
+        return text
+            + self.say(
+                "Chance alone deviates that much in \(chance) of cases.",
+                "El azar se desvía tanto en \(chance) de los casos."
+            )
+    }
+
+    private func length(_ experiment: Experiment, units: UInt64, now: Timestamp) -> TrustCheck {
+        let (plan, days) = (experiment.plan, experiment.days(at: now))
+        let planned =
+            (plan.daysMin > 0 ? [self.days(plan.daysMin)] : [])
+            + (plan.plannedUnits > 0 ? [self.units(plan.plannedUnits)] : [])
+        // A sequential test can decide before the planned size.
+        let isDecided = [.ship, .keepControl].contains(experiment.result?.recommendation)
+        let isEnough = isDecided || days >= plan.daysMin && units >= plan.plannedUnits
+        return TrustCheck(
+            question: self.say("Did it run long enough?", "¿Duró lo suficiente?"),
+            detail: "\(self.days(days)), \(self.units(units)). "
+                + (planned.isEmpty
+                    ? self.say("No length was planned.", "No se planificó la duración.")
+                    : "Plan: \(planned.joined(separator: ", "))."),
+            answer: planned.isEmpty
+                ? .unknown : isEnough ? .yes : experiment.isRunning ? .notYet : .no
+        )
+    }
+}

@@ -1,0 +1,61 @@
+internal import Flags
+
+/// The parts of a metric or a guardrail as people write it: a subject, then words and `name=value` pairs.
+struct TextForm {
+    static let bytesMax = 2_000
+
+    /// Such as `conversion` or `sum(order_value)`.
+    let subject: String
+    private var words: [Substring]
+
+    init(_ text: String) throws(FlagsError) {
+        guard text.utf8.count <= Self.bytesMax else {
+            throw FlagsError(
+                .invalidPlan,
+                "a metric or a guardrail has at most \(Self.bytesMax) bytes"
+            )
+        }
+        let text = text.drop(while: \.isWhitespace)
+        let end =
+            text.lastIndex(of: ")").map(text.index(after:)) ?? text.firstIndex(
+                where: \.isWhitespace
+            ) ?? text.endIndex
+        self.subject = String(text[..<end])
+        self.words = text[end...].split(whereSeparator: \.isWhitespace)
+    }
+
+    /// Splits `name(argument)`.
+    static func call(_ text: String) -> (name: String, argument: String)? {
+        guard let open = text.firstIndex(of: "("), text.last == ")" else { return nil }
+        return (String(text[..<open]), Self.trimmed(text[open...].dropFirst().dropLast()))
+    }
+
+    static func trimmed(_ text: Substring) -> String {
+        var text = text.drop(while: \.isWhitespace)
+        while text.last?.isWhitespace == true { text.removeLast() }
+        return String(text)
+    }
+
+    /// Removes and returns the first word that is one of `choices`.
+    mutating func take(oneOf choices: [String]) -> String? {
+        self.words.firstIndex { choices.contains(String($0)) }.map {
+            String(self.words.remove(at: $0))
+        }
+    }
+
+    /// Removes `name=value`, and returns the value.
+    mutating func take(valueOf name: String) -> String? {
+        self.words.firstIndex { $0.hasPrefix(name + "=") && $0.count > name.count + 1 }.map {
+            String(self.words.remove(at: $0).dropFirst(name.count + 1))
+        }
+    }
+
+    /// Refuses words that were not taken.
+    func finish(options: String) throws(FlagsError) {
+        guard let word = self.words.first else { return }
+        throw FlagsError(
+            .invalidPlan,
+            "the option \"\(word)\" is unknown or repeated; the options are: \(options)"
+        )
+    }
+}
