@@ -1,0 +1,69 @@
+import BanderaReleases
+import FlagStore
+import Flags
+import Testing
+
+@Suite struct GuardedReleaseStateTests {
+    private static let start = Command.startRelease(
+        Log.production,
+        Log.checkout,
+        ReleasePlan(
+            steps: [ReleaseStep(), ReleaseStep(rollout: .all), ReleaseStep()],
+            guardrails: [Guardrail(metric: .errorRate)]
+        )
+    )
+
+    private func started() -> Log {
+        var log = Log.withCheckout()
+        log.apply(Self.start)
+        log.observe([.exposure(1)])
+        return log
+    }
+
+    @Test func itNeedsTheSecondFormatLevel() { #expect(Self.start.format == FormatLevel.epochs) }
+
+    @Test func onlyADecisionAdvancesItAndEachStepHasItsOwnData() {
+        var log = self.started()
+        let first = log.stored?.experiment.phase
+        #expect(log.store.nextDue == nil)
+        #expect(log.apply(log.steering(.passed)).releases.map(\.step) == [1])
+        #expect(
+            log.stored?.experiment.plan.variations.map(\.weight) == [0, WeightedVariation.total]
+        )
+        log.observe([.exposure(2)], phase: first)
+        #expect(log.stored?.data.unitCount == 0 && log.stored?.data.lateEvents == 1)
+        log.apply(log.steering(.passed))
+        #expect(log.apply(log.steering(.passed)).releases.map(\.state) == [.completed])
+        #expect(log.flag("checkout")?.phase == nil && log.stored?.experiment.isRunning == false)
+    }
+
+    @Test(arguments: Guardrail.Action.allCases)
+    func aDecisionOfTwoLeadersAppliesOnce(action: Guardrail.Action) {
+        var log = self.started()
+        log.apply(
+            .putEnvironment(Environment(id: Log.production, name: "Production", approvals: 1))
+        )
+        let command = log.steering(.breach, action)
+        log.observe([.exposure(2)])
+        let applied = log.apply(command)
+        #expect(applied.alerts.map(\.isWarning) == [action == .warn])
+        #expect(applied.releases.first?.state == [.rollback: .rolledBack, .pause: .paused][action])
+        #expect((applied.change?.isUrgent == true) == (action == .rollback))
+        #expect(applied.rows.contains { $0.kind == .experiment })
+        #expect(log.apply(command).refusal == .stale && log.stored?.experiment.decisions.count == 1)
+    }
+
+    @Test func resumingAfterABreachMeasuresAgain() {
+        var log = self.started()
+        for action in [ReleaseAction.pause, .resume] {
+            log.apply(.controlRelease(Log.production, Log.checkout, action, step: 0))
+        }
+        #expect(log.stored?.data.unitCount == 1)
+        log.apply(log.steering(.breach, .pause))
+        #expect(log.apply(log.steering(.passed)).refusal == .illegalTransition)
+        log.apply(.controlRelease(Log.production, Log.checkout, .resume, step: 0))
+        #expect(
+            log.stored?.data.unitCount == 0 && log.flag("checkout")?.phase?.id == log.store.applied
+        )
+    }
+}
