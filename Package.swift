@@ -374,6 +374,16 @@ let package = Package(
             swiftSettings: strict
         ),
         .testTarget(name: "BackupsTests", dependencies: ["Backups"], swiftSettings: strict),
+        .testTarget(
+            name: "StatisticsTests",
+            dependencies: ["Raft", "Statistics"],
+            swiftSettings: strict
+        ),
+        .testTarget(
+            name: "ExperimentsTests",
+            dependencies: ["Experiments", "Raft"],
+            swiftSettings: strict
+        ),
         .testTarget(name: "SheetsTests", dependencies: ["Sheets"], swiftSettings: strict),
         .testTarget(
             name: "BanderaUsageTests",
