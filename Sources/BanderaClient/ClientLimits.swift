@@ -66,4 +66,12 @@ package enum ClientLimits {
     package static let usageIntervalMin = Duration.milliseconds(10)
     /// How long a client that shuts down waits for its last report.
     package static let usageLastReportTimeout = Duration.seconds(1)
+    /// How often exposures and outcomes of experiments are reported while there are any.
+    package static let observationInterval = Duration.milliseconds(500)
+    /// Units of experiments that one stripe records in that time.
+    package static let unitsPerStripeMax = 16_384
+    /// Units that wait to be reported.
+    package static let unitsPendingMax = 200_000
+    /// Successive contexts of a client without rules whose events wait to be reported.
+    package static let activitiesPendingMax = 64
 }

@@ -13,19 +13,6 @@ package struct UsageReport: Hashable, Sendable {
         }
     }
 
-    /// A context with the signature of the application's server.
-    package struct User: Hashable, Sendable {
-        package let context: EvaluationContext
-        package let signature: String
-
-        package init(context: EvaluationContext, signature: String) {
-            self.context = context
-            self.signature = signature
-        }
-    }
-
-    /// The user that a report over HTTP is about; `nil` in the binary protocol.
-    package var user: User?
     /// Where the flags live.
     package var environment: EnvironmentID
     /// When the first of it happened, by the SDK's clock.
@@ -41,6 +28,10 @@ package struct UsageReport: Hashable, Sendable {
     package var number: UInt64
     /// Exposures and outcomes of experiments in the report's environment.
     package var observations: [Observations] = []
+    /// The same from senders without rules.
+    ///
+    /// The report of a web page always has its user here.
+    package var units: [UnitActivity] = []
 
     package init(
         environment: EnvironmentID,

@@ -17,6 +17,8 @@ extension UsageBatch: WireStruct {
         message.n_deliveries = self.deliveries.count
         message.deliveries = arena.messages(self.deliveries)
         message.dropped = self.dropped
+        message.n_observations = self.observations.count
+        message.observations = arena.messages(self.observations)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__UsageBatch>) throws(WireError) {
@@ -41,6 +43,7 @@ extension UsageBatch: WireStruct {
             ),
             dropped: raw.dropped
         )
+        self.observations = try readObservations(raw.n_observations, raw.observations)
     }
 }
 

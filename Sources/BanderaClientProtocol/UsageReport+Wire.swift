@@ -15,6 +15,10 @@ extension UsageReport: WireMessage {
                 message.dropped = self.dropped
                 message.client = self.client
                 message.number = self.number
+                message.n_observations = self.observations.count
+                message.observations = arena.messages(self.observations)
+                message.n_units = self.units.count
+                message.units = arena.messages(self.units)
             }
         )
     }
@@ -59,6 +63,17 @@ extension UsageReport: WireMessage {
             )
             if raw.table != nil {
                 try report.read(try UsageTableReader(raw.table, cellWidth: Self.cellWidth))
+            }
+            report.units = try readMessages(
+                raw.n_units,
+                raw.units,
+                max: ListMax.unitActivity,
+                "units"
+            )
+            for var observations in try readObservations(raw.n_observations, raw.observations) {
+                // Permissions are checked only for the report's environment.
+                observations.environment = report.environment
+                report.observations.append(observations)
             }
             return report
         }

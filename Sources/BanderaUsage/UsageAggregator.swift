@@ -13,7 +13,8 @@ package struct UsageAggregator: Sendable {
         var start: Timestamp
     }
 
-    private let node: UInt64
+    /// The node that counts.
+    package let node: UInt64
     /// By organization.
     private var shares: [String: UsageShare] = [:]
     /// Rows that wait, over all organizations.

@@ -47,4 +47,14 @@ package enum UsageLimits {
     package static let reportAgeMillisecondsMax: Int64 = 3_600_000
     /// How far ahead of the node an SDK's clock may be.
     package static let reportAheadMillisecondsMax: Int64 = 60_000
+    /// Units of experiments that wait on a node to be replicated.
+    package static let unitsPendingMax = 400_000
+    /// Phases with observations that wait in an SDK, or for one organization on a node.
+    package static let phasesPendingMax = 4_096
+    /// Bytes of the observations in one report or log entry, if all numbers had their largest size.
+    ///
+    /// Usual units take a third of that.
+    package static let observationBytesMax = 128 << 10
+    /// How far in the past a device's report is believed to begin; its clock may be slow.
+    package static let deviceLagMillisecondsMax: Int64 = 30_000
 }

@@ -40,6 +40,8 @@ enum NodeLimits {
     static let usageInterval = TimeAmount.seconds(5)
     /// How often it is when there was more than one batch holds.
     static let usageBehindInterval = TimeAmount.seconds(1)
+    /// How long observations of experiments wait for a log entry.
+    static let observationInterval = TimeAmount.milliseconds(200)
     /// How long a node that stops waits until what it counted is replicated.
     static let usageLastTimeout = TimeAmount.seconds(1)
     /// Clients whose last report is remembered, twice as many at most, and for how long at least.

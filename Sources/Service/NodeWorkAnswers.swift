@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
+internal import Flags
 
 extension AdministerRequest: ServedRequest {
     package func answer(
@@ -27,7 +28,14 @@ extension ReadBackupRequest: ServedRequest {
 
 extension UsageReport: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<UsageReceipt> {
-        .node(.count(self))
+        let isOfOneUser = self.observations.isEmpty && self.units.count <= 1
+        guard isOfOneUser || context.caller.authority.role != .clientSDK else {
+            throw Status(
+                code: .permissionDenied,
+                message: "a client_sdk token reports one user at a time: use a server_sdk token"
+            )
+        }
+        return .node(.count(self))
     }
 }
 

@@ -32,7 +32,7 @@ import Testing
     @Test func anAnonymousReportCountsNoUserButHasItsSignatureChecked() throws {
         let report = try self.report(#""views": 1"#)
         #expect(report.sketches.isEmpty)
-        #expect(report.user != nil)
+        #expect(report.units.count == 1)
     }
 
     @Test(arguments: [

@@ -302,7 +302,29 @@ USAGE_ROW = {
     "additionalProperties": False,
     "properties": {"key": TEXT, "variant": {"type": ["string", "null"]}, "counts": OBJECT},
 }
+
+
+def rows(required: str, **properties: dict) -> dict:
+    """An array of objects with one required member."""
+    row = {"type": "object", "required": [required], "additionalProperties": False, "properties": properties}
+    return {"type": "array", "items": row}
+
+
+OUTCOMES = rows("name", name=TEXT, flag=TEXT, value={"type": "number"})
+UNITS = rows("context", context=CONTEXT, exposures=rows("flag", flag=TEXT, variant=TEXT), events=OUTCOMES)
 BY_HAND = {
+    f"{IN_PLACE}/observations": {
+        "post": written(
+            "reportObservations",
+            "Report exposures and outcomes of experiments. A node counts a batch that is repeated with the same id once.",
+            PLACE,
+            {
+                "type": "object",
+                "additionalProperties": False,
+                "properties": {"id": {"type": "integer", "minimum": 0}, "start": MOMENT, "units": UNITS},
+            },
+        )
+    },
     f"{IN_PLACE}/usage": {
         "post": written(
             "reportUsage",
@@ -317,6 +339,7 @@ BY_HAND = {
                     "id": {"type": "integer", "minimum": 0},
                     "start": MOMENT,
                     "flags": {"type": "array", "items": USAGE_ROW},
+                    "events": OUTCOMES,
                 },
             },
         )

@@ -21,6 +21,19 @@ extension ClientDriver {
         }
     }
 
+    /// Reports exposures and outcomes sooner than usage, because guardrails wait for them.
+    func reportObservationsLater() {
+        guard let recorder = self.outputs.recorder, self.stopping == nil else { return }
+        let delay = ClientLimits.observationInterval.wholeMilliseconds
+        self.timers.observations = self.schedule(at: .now + delay) { driver in
+            let hasError = recorder.activity.hasError
+            if hasError { driver.outbox.addActivity(from: recorder.activity) }
+            driver.outbox.add(recorder.observations.drain())
+            if hasError || driver.outbox.hasObservations { driver.reportUsage() }
+            driver.reportObservationsLater()
+        }
+    }
+
     /// Reports what is left, and waits a moment for the node to take it in.
     func reportLastUsage() -> EventLoopFuture<Void> {
         self.timers.usage?.cancel()
@@ -54,8 +67,11 @@ extension ClientDriver {
     }
 
     private func collectUsage() {
-        self.outputs.recorder?.drain { self.outbox.add($0) }
-        self.outputs.recorder?.statistics = self.outbox.statistics
+        guard let recorder = self.outputs.recorder else { return }
+        recorder.drain { self.outbox.add($0) }
+        self.outbox.add(recorder.observations.drain())
+        self.outbox.addActivity(from: recorder.activity)
+        recorder.statistics = self.outbox.statistics
     }
 
     /// Nobody will be told of what is left.

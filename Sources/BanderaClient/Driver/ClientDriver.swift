@@ -93,12 +93,13 @@ final class ClientDriver {
         var stale: Scheduled<Void>?
         var save: Scheduled<Void>?
         var usage: Scheduled<Void>?
+        var observations: Scheduled<Void>?
         var file: Scheduled<Void>?
 
         func cancel() {
             let timers = [
                 self.plan, self.acknowledgement, self.topology, self.stale, self.save, self.usage,
-                self.file,
+                self.observations, self.file,
             ]
             for timer in timers { timer?.cancel() }
         }
@@ -158,6 +159,7 @@ final class ClientDriver {
             self.load()
             self.disconnected()
             self.reportUsageLater()
+            self.reportObservationsLater()
             self.advance()
         case .nothing: self.load()
         case .file(let path): self.readFlags(path)

@@ -1,3 +1,5 @@
+internal import BanderaClientProtocol
+internal import BanderaUsage
 public import Flags
 
 /// Evaluation: local, immediate, callable from any thread.
@@ -12,10 +14,24 @@ extension BanderaClient: FlagEvaluating {
         context: borrowing EvaluationContext
     ) -> EvaluationAnswer {
         let publication = self.published.publication
-        let evaluation = publication.evaluate(key, context, self.published.time)
+        let evaluation =
+            if publication.hasPhases, let recorder = self.recorder {
+                recorder.observations.evaluate(
+                    key,
+                    context,
+                    now: self.published.time.now,
+                    in: publication.ruleset
+                )
+            } else {
+                publication.evaluate(key, context, self.published.time)
+            }
         if let recorder = self.recorder, evaluation.errorCode?.isOfFlag ?? true {
             if !publication.hasRules, let values = publication.source?.values {
                 recorder.evaluated(key, evaluation.variation, values.context)
+                if let variant = evaluation.variation, evaluation.reason.mayBeFallthrough {
+                    let exposure = UnitEvent(exposureTo: key.rawValue, variant: variant)
+                    recorder.record(exposure, for: values, self.published.time)
+                }
             } else {
                 recorder.evaluated(key, evaluation.variation, context)
             }
@@ -58,8 +74,21 @@ extension BanderaClient: FlagEvaluating {
         return FlagMetadata(ruleset[key]?.flag)
     }
 
-    /// Hands an event that the program has named to ``ClientConfiguration/onTrack``.
-    public func track(_ event: TrackedEvent) { self.onTrack?(event) }
+    /// Hands an event that the program has named to ``ClientConfiguration/onTrack``, and to the
+    /// experiments and guardrails that measure it.
+    public func track(_ event: TrackedEvent) {
+        self.onTrack?(event)
+        guard let recorder = self.recorder, UnitEvent.isMetric(event.name),
+            let source = self.published.publication.source
+        else { return }
+        guard let total = EventTotal(value: event.value ?? 0) else { return recorder.drop() }
+        switch source {
+        case .rules(let rules):
+            recorder.observations.track(metric: event.name, total, event.context, in: rules)
+        case .values(let values):
+            recorder.record(UnitEvent(event.name, total), for: values, self.published.time)
+        }
+    }
 
     /// Counts that something happened to whom `context` describes.
     ///
@@ -77,9 +106,15 @@ extension BanderaClient: FlagEvaluating {
         guard evaluation.errorCode?.isOfFlag ?? true else { return }
         let variation = variation ?? evaluation.variation
         if case .values(let values)? = publication.source {
-            recorder.happened(event, key, variation, values.context)
-        } else {
-            recorder.happened(event, key, variation, context)
+            guard let counts = recorder.happened(event, key, variation, values.context),
+                let variation, evaluation.reason.mayBeFallthrough
+            else { return }
+            for (name, total) in counts.eventTotals {
+                let outcome = UnitEvent(name, total, flag: key.rawValue, variant: variation)
+                recorder.record(outcome, for: values, self.published.time)
+            }
+        } else if let counts = recorder.happened(event, key, variation, context) {
+            recorder.observations.track(counts, key, context, in: publication.ruleset)
         }
     }
 
@@ -98,6 +133,13 @@ extension PublishedRuleset.Publication {
         guard let source = self.source else { return Evaluation(error: self.absence) }
         return source.evaluate(key, context, now: time.now)
     }
+}
+
+extension EvaluationReason {
+    /// Whether the flag's fallthrough gives this reason.
+    ///
+    /// Only its evaluations are exposures.
+    fileprivate var mayBeFallthrough: Bool { self == .split || self == .static }
 }
 
 extension EvaluationErrorCode {

@@ -8,15 +8,18 @@ package struct EvaluatedValues: Sendable {
     package let environment: EnvironmentID
     /// Who the flags were evaluated for.
     package let context: EvaluationContext
+    /// The signature that a node accepted for the context, or an empty one; `nil` for values from a file.
+    package let signature: String?
     /// Everything up to here is in it.
     package private(set) var revision = Revision.zero
     /// Looked up only; never iterated into an output without sorting.
     private var values: [FlagKey: Evaluation] = [:]
 
     /// No values yet.
-    package init(environment: EnvironmentID, context: EvaluationContext) {
+    package init(environment: EnvironmentID, context: EvaluationContext, signature: String? = nil) {
         self.environment = environment
         self.context = context
+        self.signature = signature
     }
 
     /// How many flags have a value.

@@ -20,6 +20,8 @@ final class PublishedRuleset: Sendable {
         let hasRules: Bool
         /// The source's rules, or none: read where they are, not copied out of the source.
         let ruleset: Ruleset
+        /// Whether an experiment or a guarded release measures a flag of the rules.
+        let hasPhases: Bool
 
         init(
             source: FlagSource?,
@@ -37,6 +39,7 @@ final class PublishedRuleset: Sendable {
                 self.hasRules = false
                 self.ruleset = Ruleset(environment: "")
             }
+            self.hasPhases = !self.ruleset.phases.isEmpty
         }
     }
 

@@ -42,6 +42,14 @@ extension FlagEvaluating {
         )
     }
 
+    /// Reports an outcome, such as the value of an order, to all experiments and guardrails that measure it.
+    ///
+    /// This is a ``TrackedEvent`` without data. The names of ``UsageEvent``s are reserved: track those with
+    /// their flag.
+    public func track(metric: String, value: Double? = nil, context: EvaluationContext = .unsaid) {
+        self.track(metric, value: value, context: context)
+    }
+
     private func track(
         _ event: UsageEvent,
         _ key: FlagKey,

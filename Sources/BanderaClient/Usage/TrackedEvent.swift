@@ -2,8 +2,8 @@ public import Flags
 
 /// Something that a program reports under a name of its own, as in OpenFeature (specification, section 6).
 ///
-/// It goes to ``ClientConfiguration/onTrack``: to the program's analytics. What a flag's metrics are made of is
-/// a ``UsageEvent``.
+/// It goes to ``ClientConfiguration/onTrack``: to the program's analytics. It also counts for the experiments and
+/// guardrails with a metric of this name. The events of one flag are ``UsageEvent``s.
 public struct TrackedEvent: Hashable, Sendable {
     /// What happened, such as `checkout`.
     public var name: String

@@ -14,6 +14,8 @@ package struct UsageOutbox: Sendable {
     private var number: UInt64 = 0
     private var counts: [UsageKey: UsageCounts] = [:]
     private var sketches = PendingSketches()
+    private var observations = ObservationBuffer(capacity: ClientLimits.unitsPendingMax)
+    private var activities: [UnitActivity] = []
     private var dropped: UInt64 = 0
     /// When the first of what waits may have happened.
     private var start: Timestamp
@@ -61,6 +63,26 @@ package struct UsageOutbox: Sendable {
         self.drop(drained.dropped)
     }
 
+    /// Adds exposures and outcomes.
+    package mutating func add(_ reports: [Observations]) {
+        for report in reports {
+            self.statistics.dropped &+= report.dropped &+ self.observations.add(report)
+        }
+    }
+
+    /// Takes the activity of a recorder.
+    ///
+    /// If too much waits here, it stays there and is merged.
+    package mutating func addActivity(from recorder: ActivityRecorder) {
+        guard self.activities.count < ClientLimits.activitiesPendingMax else { return }
+        self.activities += recorder.drain()
+    }
+
+    /// Whether exposures or outcomes wait to be reported.
+    package var hasObservations: Bool {
+        !self.observations.isEmpty || self.unanswered?.observations.isEmpty == false
+    }
+
     /// Takes out the next report; `nil` while one is under way, or when there is nothing to say.
     ///
     /// Tell what became of it: ``delivered(_:)``, ``refused()`` or ``failed()``.
@@ -78,12 +100,15 @@ package struct UsageOutbox: Sendable {
             UsageReport.Entry(key, self.counts.removeValue(forKey: key) ?? UsageCounts())
         }
         let sketches = self.sketches.drain(sketchesMax: ClientLimits.usageSketchesPerReportMax)
-        guard !entries.isEmpty || !sketches.isEmpty || self.dropped > 0 else {
+        guard
+            !entries.isEmpty || !sketches.isEmpty || self.dropped > 0 || self.hasObservations
+                || !self.activities.isEmpty
+        else {
             self.start = now
             return nil
         }
         self.number += 1
-        let report = UsageReport(
+        var report = UsageReport(
             environment: self.environment,
             start: self.start,
             entries: entries,
@@ -92,6 +117,8 @@ package struct UsageOutbox: Sendable {
             client: self.client,
             number: self.number
         )
+        report.observations = self.observations.drain(bytes: UsageLimits.observationBytesMax)
+        if !self.activities.isEmpty { report.units = [self.activities.removeFirst()] }
         self.dropped = 0
         self.isElsewhere = false
         if self.counts.isEmpty { self.start = now }
@@ -120,6 +147,7 @@ package struct UsageOutbox: Sendable {
         self.inFlight = nil
         self.drop(report.total)
         self.dropped &+= report.dropped
+        for lost in report.observations { self.observations.add(lost.asDropped) }
     }
 
     /// A node takes the reports, another one or the same: it is told of all users, since the last one may be lost with

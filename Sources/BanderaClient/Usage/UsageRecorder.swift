@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import BanderaUsage
 package import Flags
 internal import Synchronization
@@ -11,6 +12,10 @@ package final class UsageRecorder: Sendable {
         let table = Mutex(UsageCounter())
     }
 
+    /// Exposures and outcomes of a client that has rules.
+    let observations = ObservationRecorder()
+    /// The same of a client that has values.
+    let activity = ActivityRecorder()
     private let stripes: [Stripe]
     private let dropped = Atomic<UInt64>(0)
     private let current = Mutex(UsageStatistics())
@@ -35,13 +40,14 @@ package final class UsageRecorder: Sendable {
         self.count(flag, variation ?? "", context) { $0.evaluations &+= 1 }
     }
 
-    /// Counts an event.
+    /// Counts an event, and returns its counts; `nil` if its value is invalid.
+    @discardableResult
     package func happened(
         _ event: UsageEvent,
         _ flag: FlagKey,
         _ variation: String?,
         _ context: borrowing EvaluationContext
-    ) {
+    ) -> UsageCounts? {
         var counts = UsageCounts()
         switch event {
         case .view: counts.views = 1
@@ -51,16 +57,28 @@ package final class UsageRecorder: Sendable {
         case .latency(let duration):
             let (seconds, attoseconds) = duration.components
             // What is negative, or longer than a month, is a clock that went wrong.
-            guard (0..<2_592_000).contains(seconds), attoseconds >= 0 else { return self.drop() }
+            guard (0..<2_592_000).contains(seconds), attoseconds >= 0 else {
+                self.drop()
+                return nil
+            }
             counts.latencies = 1
             counts.latencyMicroseconds =
                 UInt64(seconds) * 1_000_000 + UInt64(attoseconds / 1_000_000_000_000)
         case .feedback(let score):
-            guard (0...5).contains(score) else { return self.drop() }
+            guard (0...5).contains(score) else {
+                self.drop()
+                return nil
+            }
             counts.feedbacks = 1
             counts.feedbackThousandths = UInt64((score * 1_000).rounded())
         }
         self.count(flag, variation ?? "", context) { $0.add(counts) }
+        return counts
+    }
+
+    /// Records an event of the user that `values` are for.
+    func record(_ event: UnitEvent, for values: EvaluatedValues, _ time: ClusterTime) {
+        if !self.activity.add(event, for: values, now: time.now) { self.drop() }
     }
 
     /// Takes out what all threads have counted, one stripe after the other.
@@ -90,5 +108,6 @@ package final class UsageRecorder: Sendable {
         self.drop()
     }
 
-    private func drop() { self.dropped.add(1, ordering: .relaxed) }
+    /// Counts an event as dropped.
+    func drop() { self.dropped.add(1, ordering: .relaxed) }
 }

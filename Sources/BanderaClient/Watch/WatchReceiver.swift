@@ -48,18 +48,16 @@ package struct WatchReceiver: Sendable {
     /// The parts of values that are not complete.
     private var partialValues: WatchEvent.Values?
 
-    /// The application server's signature of the context; empty when none is required.
-    private var signature = ""
-
     /// A receiver that has nothing yet; with a `context` it asks for values.
     package init(
         environment: EnvironmentID,
         context: EvaluationContext? = nil,
         signature: String = ""
     ) {
-        self.signature = signature
         self.ruleset = Ruleset(environment: environment)
-        self.values = context.map { EvaluatedValues(environment: environment, context: $0) }
+        self.values = context.map {
+            EvaluatedValues(environment: environment, context: $0, signature: signature)
+        }
     }
 
     /// A receiver that only wants what changes after `basis`, and not the flags as they were then.
@@ -76,7 +74,7 @@ package struct WatchReceiver: Sendable {
                 environment: values.environment,
                 from: values.revision,
                 context: values.context,
-                signature: self.signature
+                signature: values.signature ?? ""
             )
         }
         return WatchRequest(

@@ -5870,6 +5870,122 @@ extension VerifyHistoryResponse: WireMessage {
     }
 }
 
+/// What happened in one context.
+///
+/// The node finds its unit and arm in each experiment.
+package struct UnitActivity: Hashable, Sendable {
+    /// Who it happened to.
+    package var context: EvaluationContext
+    /// As in `EvaluateRequest`.
+    package var signature: String
+    /// When the first event happened.
+    ///
+    /// 0 = in the current phase.
+    package var start: Timestamp
+    /// Exposures and outcomes.
+    package var events: [UnitEvent]
+
+    package init(
+        context: EvaluationContext = .empty,
+        signature: String = "",
+        start: Timestamp = Timestamp(milliseconds: 0),
+        events: [UnitEvent] = []
+    ) {
+        self.context = context
+        self.signature = signature
+        self.start = start
+        self.events = events
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.context == rhs.context && lhs.signature.isSame(as: rhs.signature)
+            && lhs.start == rhs.start && lhs.events == rhs.events
+    }
+}
+
+extension UnitActivity: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__UnitActivity>?) {
+        bandera__v1__unit_activity__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__UnitActivity, in arena: Arena) {
+        message.context = self.context.buildUnlessEmpty(in: arena)
+        message.signature = arena.bytes(self.signature)
+        message.start_ms = self.start.milliseconds
+        message.n_events = self.events.count
+        message.events = arena.messages(self.events)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__UnitActivity>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            context: try readMessageOrEmpty(raw.context),
+            signature: try raw.signature.identifier("signature"),
+            start: Timestamp(milliseconds: raw.start_ms),
+            events: try readMessages(raw.n_events, raw.events, max: ListMax.unitEvent, "events")
+        )
+    }
+}
+
+/// Events of one kind in one context.
+package struct UnitEvent: Hashable, Sendable {
+    /// As in `FlagMetric`.
+    ///
+    /// `evaluation` is an exposure.
+    package var name: String
+    /// Empty = all flags that measure the event.
+    package var flag: String
+    /// The variation that the application had.
+    ///
+    /// Empty = the current one.
+    package var variant: String
+    /// The number of events.
+    package var count: UInt64
+    /// The sum of their values.
+    package var thousandths: Int64
+
+    package init(name: String, flag: String, variant: String, count: UInt64, thousandths: Int64) {
+        self.name = name
+        self.flag = flag
+        self.variant = variant
+        self.count = count
+        self.thousandths = thousandths
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.name.isSame(as: rhs.name) && lhs.flag.isSame(as: rhs.flag)
+            && lhs.variant.isSame(as: rhs.variant) && lhs.count == rhs.count
+            && lhs.thousandths == rhs.thousandths
+    }
+}
+
+extension UnitEvent: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__UnitEvent>?) {
+        bandera__v1__unit_event__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__UnitEvent, in arena: Arena) {
+        message.name = arena.bytes(self.name)
+        message.flag = arena.bytes(self.flag)
+        message.variant = arena.bytes(self.variant)
+        message.count = self.count
+        message.thousandths = self.thousandths
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__UnitEvent>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            name: try raw.name.identifier("name"),
+            flag: try raw.flag.identifier("flag"),
+            variant: try raw.variant.identifier("variant"),
+            count: raw.count,
+            thousandths: raw.thousandths
+        )
+    }
+}
+
 /// The node has counted a report.
 package struct UsageReceipt: Hashable, Sendable {
     /// What the node had no room to count.

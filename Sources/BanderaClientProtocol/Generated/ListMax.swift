@@ -58,4 +58,6 @@ enum ListMax {
     static let roundTrip = 16_384
     static let auditRow = 4_096
     static let hourlyCalls = 4_096
+    static let unitActivity = 1
+    static let unitEvent = 1_000
 }

@@ -45,6 +45,19 @@ struct Bucketing: ~Copyable, Sendable {
         self.bucket(value: self.unit.value(in: context))
     }
 
+    /// The text that is hashed for the context; `nil` when the context does not have the unit.
+    func unitText(_ context: borrowing EvaluationContext) -> String? {
+        switch self.unit.value(in: context) {
+        case .string(let text): text.isEmpty ? nil : text
+        case .number(let number): Self.whole(number).map { String($0) }
+        case .null, .bool, .array, .object, nil: nil
+        }
+    }
+
+    private static func whole(_ number: Double) -> Int64? {
+        number.magnitude <= Value.wholeNumberMax ? Int64(exactly: number) : nil
+    }
+
     /// Strings and whole numbers are units; anything else would differ from one language to the
     /// next.
     private func bucket(value: Value?) -> Bucket? {
@@ -66,9 +79,7 @@ struct Bucketing: ~Copyable, Sendable {
 
     /// Hashes the decimal digits without making a string of them: an evaluation does not allocate.
     private func bucket(number: Double) -> Bucket? {
-        guard number.magnitude <= Value.wholeNumberMax, let whole = Int64(exactly: number) else {
-            return nil
-        }
+        guard let whole = Self.whole(number) else { return nil }
         switch self.algorithm {
         case .murmur3(var hash):
             if whole < 0 { hash.update(UInt8(ascii: "-")) }

@@ -4,6 +4,8 @@
 public final class CompiledFlag: Sendable {
     /// The flag as it is stored, listed and pushed.
     public let flag: Flag
+    /// The phase that measures the flag.
+    package let phase: CompiledPhase?
 
     private let isArchived: Bool
     private let isAvailable: Bool
@@ -24,6 +26,7 @@ public final class CompiledFlag: Sendable {
     /// evaluation, never a trap: flags come from files and peers.
     public init(_ flag: Flag, previous: CompiledFlag? = nil) {
         self.flag = flag
+        self.phase = CompiledPhase(flag)
         self.isArchived =
             flag.isArchived || flag.variation(named: flag.onVariation) == nil
             || flag.variation(named: flag.offVariation) == nil
@@ -104,6 +107,7 @@ public final class CompiledFlag: Sendable {
         {
             return matched
         }
+        effort.reachedFallthrough = depth == 0
         return self.otherwise.evaluate(context, explainer)
     }
 }

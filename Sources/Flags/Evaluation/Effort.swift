@@ -1,5 +1,7 @@
 /// What one evaluation may still look up: data from a peer can name itself in circles, or fan out.
 struct Effort: ~Copyable {
+    /// Whether the fallthrough of the evaluated flag decided; those of its prerequisites do not count.
+    var reachedFallthrough = false
     private var steps = FlagsLimits.evaluationStepsMax
 
     init() {}

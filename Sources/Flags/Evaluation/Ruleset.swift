@@ -7,6 +7,8 @@ public struct Ruleset: Sendable {
     public let environment: EnvironmentID
     /// Everything up to here is in it.
     public private(set) var revision: Revision
+    /// The phases that measure its flags.
+    package private(set) var phases: [FlagKey: CompiledPhase] = [:]
     private var compiled: NameTable<CompiledFlag>
     private var compiledSegments: NameTable<CompiledSegment>
 
@@ -25,6 +27,7 @@ public struct Ruleset: Sendable {
         }
         self.compiledSegments = NameTable(capacity: segments.count)
         for segment in segments { self.compiledSegments[segment.key] = CompiledSegment(segment) }
+        for phase in self.compiled.elements.compactMap(\.phase) { self.phases[phase.flag] = phase }
     }
 
     /// Applies `changes` in order.
@@ -50,6 +53,7 @@ public struct Ruleset: Sendable {
             let previous = self.compiled[flag.key.rawValue]
             self.compiled[flag.key.rawValue] = CompiledFlag(flag, previous: previous)
         }
+        self.phases[flag.key] = self.compiled[flag.key.rawValue]?.phase
     }
 
     /// Notes that nothing changed up to `revision`.
@@ -83,6 +87,22 @@ public struct Ruleset: Sendable {
             return Evaluation(error: .flagNotFound)
         }
         return flag.evaluate(context, now: now, in: self)
+    }
+
+    /// Evaluates a flag, and sets `exposure` if that exposes the context to an arm of a phase.
+    package func evaluate(
+        _ key: FlagKey,
+        _ context: borrowing EvaluationContext,
+        now: Timestamp,
+        exposure: inout (phase: CompiledPhase, arm: Int)?
+    ) -> Evaluation {
+        guard let flag = self.compiled[key.rawValue] else {
+            return Evaluation(error: .flagNotFound)
+        }
+        guard let phase = flag.phase else { return flag.evaluate(context, now: now, in: self) }
+        let (evaluation, arm) = flag.assign(context, now: now, in: self)
+        if let arm { exposure = (phase, arm) }
+        return evaluation
     }
 
     /// How what the flag named `key` is for `context` at `now` comes about.

@@ -9,13 +9,14 @@ extension APIRoute {
         .post,
         [.word("environments"), .pair("environment"), .word("usage")],
         body: .members,
-        names: ["environment", "context", "signature", "id", "start", "flags"]
+        names: ["environment", "context", "signature", "id", "start", "flags", "events"]
     ) { reader throws(FlagsError) in .read(try UsageReport(ofUser: reader), MethodCall.reportUsage)
     }
 }
 
 extension UsageReport {
-    fileprivate init(ofUser reader: DocumentReader) throws(FlagsError) {
+    /// Reads the members that all reports have.
+    init(head reader: DocumentReader) throws(FlagsError) {
         // A page that closes sends reports concurrently, so each one counts as a client of its own.
         self.init(
             environment: try reader.environment("environment"),
@@ -23,8 +24,17 @@ extension UsageReport {
             client: try reader.whole("id", default: 0),
             number: 1
         )
+    }
+
+    fileprivate init(ofUser reader: DocumentReader) throws(FlagsError) {
+        try self.init(head: reader)
         let context = try reader.itemIfAny("context") ?? EvaluationContext(targetingKey: "")
-        self.user = User(context: context, signature: try reader.text("signature", default: ""))
+        var user = UnitActivity(
+            context: context,
+            signature: try reader.text("signature", default: ""),
+            start: self.start,
+            events: try UnitEvent.outcomes(in: reader)
+        )
         try checkLimit(try reader.values("flags").count, GatewayLimits.usageRowsMax, of: "flags")
         for row in try reader.parts("flags", ["key", "variant", "counts"]) {
             let counts: UsageCounts = try row.item("counts")
@@ -38,7 +48,13 @@ extension UsageReport {
                 region: context.region
             )
             if !counts.isEmpty { self.entries.append(Entry(key, counts)) }
+            // Without a variant, the page used its default value.
+            guard !key.variation.isEmpty else { continue }
+            user.events += counts.eventTotals.map {
+                UnitEvent($0.name, $0.total, flag: key.flag.rawValue, variant: key.variation)
+            }
         }
+        self.units = [user]
         guard !context.targetingKey.isEmpty else { return }
         let position = HyperLogLog.Position(hash: HyperLogLog.hash(context.targetingKey))
         self.sketches = self.entries.map { [environment = self.environment] entry in
@@ -70,7 +86,8 @@ extension UsageCounts {
     }
 }
 
-private func checkLimit<Count: BinaryInteger>(
+/// Rejects a report that has too much of something.
+func checkLimit<Count: BinaryInteger>(
     _ count: Count,
     _ limit: Count,
     of name: String
@@ -79,6 +96,6 @@ private func checkLimit<Count: BinaryInteger>(
     throw FlagsError(
         .limitExceeded,
         "the report has \(count) \(name); the limit is \(limit)",
-        member: "flags"
+        member: name
     )
 }

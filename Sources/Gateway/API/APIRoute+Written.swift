@@ -9,7 +9,7 @@ extension APIRoute {
         .getEnvironment, .events, .eventsForContext, .restoreFlag, .createToken,
         .createPlatformToken,
         .revokePlatformToken,
-        .revokeCertificates, .correctTime, .reportUsage,
+        .revokeCertificates, .correctTime, .reportUsage, .reportObservations,
     ]
 
     private static let getEnvironment = APIRoute(

@@ -64,6 +64,9 @@ struct APIRoute: Sendable {
         if self.names?.contains("context") == true {
             return try JSONReader.value(text, within: .context)
         }
+        if self.names?.contains("units") == true {
+            return try JSONReader.value(text, within: .init(bytesMax: GatewayLimits.batchBytesMax))
+        }
         return try JSONReader.typed(text)
     }
 

@@ -4793,6 +4793,151 @@ enum APIDocuments {
         }
         }
         },
+        "/environments/{organization}/{environment}/observations": {
+        "post": {
+        "operationId": "reportObservations",
+        "summary": "Report exposures and outcomes of experiments",
+        "description": "Report exposures and outcomes of experiments. A node counts a batch that is repeated with the same id once.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "additionalProperties": false,
+        "properties": {
+        "id": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "start": {
+        "type": "string",
+        "format": "date-time"
+        },
+        "units": {
+        "type": "array",
+        "items": {
+        "type": "object",
+        "required": [
+        "context"
+        ],
+        "additionalProperties": false,
+        "properties": {
+        "context": {
+        "$ref": "#/components/schemas/EvaluationContext"
+        },
+        "exposures": {
+        "type": "array",
+        "items": {
+        "type": "object",
+        "required": [
+        "flag"
+        ],
+        "additionalProperties": false,
+        "properties": {
+        "flag": {
+        "type": "string"
+        },
+        "variant": {
+        "type": "string"
+        }
+        }
+        }
+        },
+        "events": {
+        "type": "array",
+        "items": {
+        "type": "object",
+        "required": [
+        "name"
+        ],
+        "additionalProperties": false,
+        "properties": {
+        "name": {
+        "type": "string"
+        },
+        "flag": {
+        "type": "string"
+        },
+        "value": {
+        "type": "number"
+        }
+        }
+        }
+        }
+        }
+        }
+        }
+        }
+        }
+        }
+        }
+        }
+        }
+        },
         "/environments/{organization}/{environment}/proposals": {
         "get": {
         "operationId": "proposals",
@@ -6317,6 +6462,27 @@ enum APIDocuments {
         },
         "counts": {
         "type": "object"
+        }
+        }
+        }
+        },
+        "events": {
+        "type": "array",
+        "items": {
+        "type": "object",
+        "required": [
+        "name"
+        ],
+        "additionalProperties": false,
+        "properties": {
+        "name": {
+        "type": "string"
+        },
+        "flag": {
+        "type": "string"
+        },
+        "value": {
+        "type": "number"
         }
         }
         }
@@ -11074,6 +11240,7 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release/wait</code></summary><p>Waits until a release reaches a state. Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.</p><table><tr><td><code>for</code></td><td>query</td><td>The state to wait for; `completed` by default.</td></tr><tr><td><code>release</code></td><td>query</td><td>The revision that started or proposed the release. 0 = the latest release of the flag.</td></tr><tr><td><code>timeout</code></td><td>query</td><td>How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/restore</code></summary><p>Restore a flag to what it was at a revision, also an archived one.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/observations</code></summary><p>Report exposures and outcomes of experiments. A node counts a batch that is repeated with the same id once.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>units</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/proposals</code></summary><p>Changes that wait for approvals, and earlier ones, newest first.</p><table><tr><td><code>include_finished</code></td><td>query</td><td>Those that were made or rejected too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Proposals older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/decision</code></summary><p></p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>approve</code></td><td>body, required</td><td>Whether it is approved or rejected.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/publications</code></summary><p>Get addresses of the environment&#x27;s rules and values that caches may keep. They need no token, and end with the one that asks for them.</p></details>
@@ -11087,7 +11254,7 @@ enum APIDocuments {
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Remove a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/stale-flags</code></summary><p>Flags that have probably done their work, sorted by key.</p><table><tr><td><code>days</code></td><td>query</td><td>For how many days a flag must have given everybody the same.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>What was used when.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>from</code></td><td>query</td><td>Inclusive.</td></tr><tr><td><code>to</code></td><td>query</td><td>Exclusive.</td></tr><tr><td><code>resolution</code></td><td>query</td><td></td></tr><tr><td><code>dimension</code></td><td>query</td><td></td></tr><tr><td><code>value</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Report the usage of one user. A node counts a report that is repeated with the same random id once.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>flags</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Report the usage of one user. A node counts a report that is repeated with the same random id once.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>flags</code></td><td>body</td><td></td></tr><tr><td><code>events</code></td><td>body</td><td></td></tr></table></details>
         <h2>History</h2>
         <details><summary><b>GET</b> <code>/api/v1/history</code></summary><p>Rows of history exactly as they are recorded and chained.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = the platform&#x27;s own rows.</td></tr><tr><td><code>environment</code></td><td>query</td><td>Empty = all, and what belongs to none.</td></tr><tr><td><code>kind</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>subject</code></td><td>query</td><td>The key or id of one thing; empty means all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Rows after this one.</td></tr><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only what this actor did: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive. 0 = from the first on.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive. 0 = to the last.</td></tr><tr><td><code>newest_first</code></td><td>query</td><td>Start with the newest row. To continue, set `before` to the id of the last row of the answer.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this one. 0 = up to the newest.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/history/verification</code></summary><p>Checks the chain in this node&#x27;s own records.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = the platform&#x27;s own.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>through</code></td><td>query</td><td>All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest.</td></tr></table></details>

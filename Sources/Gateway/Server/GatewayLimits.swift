@@ -9,6 +9,9 @@ package enum GatewayLimits {
     /// A request to evaluate has much less: it is read in between those of others.
     package static let contextBytesMax = 256 << 10
     static let contextValuesMax = 16_384
+    /// Bytes and units of a batch of observations.
+    static let batchBytesMax = 1 << 20
+    static let unitsMax = 5_000
     /// Rows of a usage report, each count of a row, and one latency (an hour).
     static let usageRowsMax = 500
     static let usageCountMax: UInt64 = 1_000_000

@@ -47,7 +47,9 @@ extension ClientLoop {
                 self.route(request, call)
             // Found by their type, these would cost more.
             case .write(let request): self.answer(request, call, caller, packed: body)
-            case .evaluate(let request): self.answer(request, call, caller, packed: [])
+            case .evaluate(let request):
+                self.expose(request, call, caller)
+                self.answer(request, call, caller, packed: [])
             case .evaluateAll(let request): self.answer(request, call, caller, packed: [])
             default:
                 guard let request = asked.request as? any ServedRequest else {
@@ -151,9 +153,7 @@ extension ClientLoop {
             }
         case .administer(let action):
             self.ask(.administer(call)) { .administer($0, action) }
-        case .count(let report):
-            let dropped = self.surroundings.usage.report(report, self.store, now: self.now)
-            call.answer(UsageReceipt(dropped: dropped))
+        case .count(let report): self.count(report, for: call, caller)
         case .diskUse:
             let folder = self.surroundings.dataFolder
             self.compute(call, for: "") { DiskUseResponse(measuring: folder) }

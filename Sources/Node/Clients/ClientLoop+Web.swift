@@ -75,14 +75,11 @@ extension ClientLoop: GatewayService {
         {
             throw Status(code: .notFound, message: "there is no organization \(id)")
         }
-        guard
-            call.request.body.count <= GatewayLimits.contextBytesMax
-                || caller.authority.role.isHuman
-        else {
+        let limit = APIRouter.bodyBytesMax(at: call.request.address, for: caller.authority.role)
+        guard call.request.body.count <= limit else {
             throw Status(
                 code: .resourceExhausted,
-                message:
-                    "an application may not send more than \(GatewayLimits.contextBytesMax) bytes",
+                message: "an application may not send more than \(limit) bytes",
                 detail: ErrorDetail(reason: "BODY_TOO_LARGE")
             )
         }

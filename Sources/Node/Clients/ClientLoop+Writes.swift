@@ -38,6 +38,12 @@ extension ClientLoop {
         self.submitOwn(write, .usage)
     }
 
+    /// Writes the next observations of experiments, without waiting for the next batch of usage.
+    func postObservations() {
+        guard let write = self.surroundings.usage.next(includingUsage: false) else { return }
+        self.submitOwn(write, .usage)
+    }
+
     /// Commits a change of the panel's sessions; ends the call if that fails.
     func submit(
         _ change: SignInChange,

@@ -159,6 +159,7 @@ final class ClientLoop: TransportService {
             self.repeats(every: NodeLimits.usageInterval, first: .nanoseconds(jitter)) {
                 $0.postUsage()
             }
+            self.repeats(every: NodeLimits.observationInterval) { $0.postObservations() }
             self.repeats(every: NodeLimits.usageBehindInterval) { loop in
                 if loop.surroundings.usage.isBehind { loop.postUsage() }
             }
@@ -251,6 +252,9 @@ final class ClientLoop: TransportService {
         case (.usage, _):
             self.surroundings.usage.answered(reply.result)
             self.continueLastUsage(after: reply.result)
+            if case .judged(.done) = reply.result, self.surroundings.usage.hasBacklog {
+                self.postObservations()
+            }
         case (.write(let call, _, let warnings), .judged(.done(let revision))):
             call.answer(WriteResponse(revision: revision, warnings: warnings))
         case (.write(let call, let attempt, _), .judged(.refused(let refusal))):

@@ -9,11 +9,15 @@ package struct RecentReports: Sendable {
     package struct Client: Hashable, Sendable {
         private let environment: EnvironmentID
         private let number: UInt64
+        private let isPublic: Bool
 
-        /// - Parameter number: what the client drew at random.
-        package init(environment: EnvironmentID, number: UInt64) {
+        /// - Parameters:
+        ///   - number: what the client drew at random.
+        ///   - isPublic: whether its token is public. Such a client cannot use up the ids of servers.
+        package init(environment: EnvironmentID, number: UInt64, isPublic: Bool = false) {
             self.environment = environment
             self.number = number
+            self.isPublic = isPublic
         }
     }
 

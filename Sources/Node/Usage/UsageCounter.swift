@@ -3,6 +3,7 @@ internal import BanderaUsage
 internal import FlagStore
 internal import Flags
 internal import Replica
+internal import Service
 internal import Synchronization
 
 /// What a node counts until it is replicated: shared by its client loops, each of which adds to it
@@ -46,11 +47,22 @@ final class UsageCounter: Sendable {
     ///
     /// A variation that the flag does not have is counted as `UsageRow.others`: names that somebody
     /// makes up cost nothing. A report that was counted before is only answered.
-    func report(_ report: UsageReport, _ store: FlagStore, now: Timestamp) -> UInt64 {
+    func report(
+        _ report: UsageReport,
+        from caller: Caller,
+        _ store: FlagStore,
+        now: Timestamp
+    ) -> UInt64 {
         let minute = UsageAggregator.minute(reported: report.start, now: now)
         let environment = report.environment
-        let client = RecentReports.Client(environment: environment, number: report.client)
+        let isPublic = caller.authority.role == .clientSDK
+        let client = RecentReports.Client(
+            environment: environment,
+            number: report.client,
+            isPublic: isPublic
+        )
         // Looked up before the lock is taken.
+        let observed = ObservationIntake.observations(in: report, from: caller, store, now: now)
         var names = VariationNames(store, environment)
         let entries = report.entries.map { ($0, names.known($0.key.flag, $0.key.variation)) }
         let sketches = report.sketches.compactMap { sketch -> UsageSketch? in
@@ -79,6 +91,11 @@ final class UsageCounter: Sendable {
             }
             for sketch in sketches where !state.aggregator.add(sketch) {
                 dropped = dropped.addingCapped(1)
+            }
+            for observations in observed {
+                let lost = state.posting.observations.add(observations)
+                // A public token must not learn which events are measured.
+                if !isPublic { dropped = dropped.addingCapped(lost) }
             }
             state.aggregator.drop(min(report.dropped, NodeLimits.reportDroppedMax))
             if report.client != 0 {
@@ -139,9 +156,9 @@ final class UsageCounter: Sendable {
     // MARK: What is replicated
 
     /// What is to be written now, if anything.
-    func next() -> WriteRequest? {
+    func next(includingUsage: Bool = true) -> WriteRequest? {
         self.state.withLock { state in
-            let request = state.posting.next(&state.aggregator)
+            let request = state.posting.next(&state.aggregator, includingUsage: includingUsage)
             if case .recordUsage(let batch)? = request?.command, !batch.deliveries.isEmpty {
                 state.hasDelivery = false
             }
@@ -154,6 +171,9 @@ final class UsageCounter: Sendable {
 
     /// Whether more waits than one batch holds.
     var isBehind: Bool { self.state.withLock { $0.posting.isBehind } }
+
+    /// Whether the last write left observations behind.
+    var hasBacklog: Bool { self.state.withLock { $0.posting.hasBacklog } }
 
     /// Whether everything was replicated.
     var isEmpty: Bool {

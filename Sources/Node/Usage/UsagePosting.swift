@@ -22,20 +22,45 @@ package struct UsagePosting: Sendable {
     private var isWaiting = false
     /// Whether there was more to write than went into the last batch, or nothing could be yet.
     package private(set) var isBehind = false
+    /// Whether usage was due while observations were being written; the next batch includes it.
+    private var isUsageDue = false
+    /// Exposures and outcomes of experiments.
+    ///
+    /// Every batch takes some.
+    package var observations = ObservationQueue()
+    /// Whether the last write left observations behind.
+    package private(set) var hasBacklog = false
 
     package init() {}
 
     /// What is to be written now; `nil` when there is nothing, or an answer is awaited.
-    package mutating func next(_ aggregator: inout UsageAggregator) -> WriteRequest? {
-        guard !self.isWaiting, self.batch != nil || !aggregator.isEmpty else { return nil }
+    ///
+    /// - Parameter includingUsage: `false` between the intervals of usage, when only observations are due.
+    package mutating func next(
+        _ aggregator: inout UsageAggregator,
+        includingUsage: Bool = true
+    ) -> WriteRequest? {
+        if includingUsage { self.isUsageDue = !aggregator.isEmpty }
+        guard !self.isWaiting, self.isUsageDue || !self.isEmpty else { return nil }
+        let hasObservations =
+            !self.observations.isEmpty || self.batch?.observations.isEmpty == false
+        let isRetry = self.batch != nil || self.session == nil
+        guard includingUsage || hasObservations || !isRetry else { return nil }
         self.isWaiting = true
+        defer { self.hasBacklog = !self.observations.isEmpty }
         guard let session else {
-            self.isBehind = true
+            self.isBehind = self.isUsageDue
             return WriteRequest(command: .openSession)
         }
         if self.batch == nil {
-            self.batch = aggregator.drain()
-            self.isBehind = !aggregator.isEmpty
+            var batch = UsageBatch(node: aggregator.node)
+            if self.isUsageDue {
+                batch = aggregator.drain()
+                self.isBehind = !aggregator.isEmpty
+                self.isUsageDue = false
+            }
+            batch.observations = self.observations.drain()
+            self.batch = batch
             self.sequence += 1
         }
         guard let batch else { return nil }
@@ -46,8 +71,8 @@ package struct UsagePosting: Sendable {
         )
     }
 
-    /// Whether nothing is being written.
-    package var isEmpty: Bool { self.batch == nil }
+    /// Whether nothing is being written, and no observations wait.
+    package var isEmpty: Bool { self.batch == nil && self.observations.isEmpty }
 
     /// Takes the answer to what `next` gave last.
     package mutating func answered(
@@ -70,14 +95,15 @@ package struct UsagePosting: Sendable {
             if let batch {
                 if isSessionGone, !self.mayBeLogged {
                     aggregator.putBack(batch)
+                    for report in batch.observations { self.observations.add(report) }
                 } else {
-                    aggregator.drop(batch.total)
+                    self.drop(batch, &aggregator)
                 }
             }
             self.forgetBatch()
         case .failed(let status) where status.code == .invalidArgument:
             // It can never be written: what comes after it must not wait for it.
-            if let batch { aggregator.drop(batch.total) }
+            if let batch { self.drop(batch, &aggregator) }
             self.forgetBatch()
         case .failed(let status):
             // The same again, under the same number.
@@ -85,6 +111,11 @@ package struct UsagePosting: Sendable {
         case .routed, .routeUnavailable, .readable, .administered:
             preconditionFailure("a batch of usage was answered with something else")
         }
+    }
+
+    private mutating func drop(_ batch: UsageBatch, _ aggregator: inout UsageAggregator) {
+        aggregator.drop(batch.total)
+        for report in batch.observations { self.observations.add(report.asDropped) }
     }
 
     private mutating func forgetBatch() {

@@ -8,24 +8,27 @@ extension Caller {
     /// requires that: otherwise whoever has the token could ask in any user's name.
     package func checkContext(of call: MethodCall) throws(Status) {
         guard !self.contextKey.isEmpty else { return }
-        let text: String?
-        let signature: String
         switch call {
         case .evaluate(let request):
-            text = request.context.signedText(in: request.environment)
-            signature = request.signature
+            try self.check(request.signature, of: request.context, in: request.environment)
         case .evaluateAll(let request):
-            text = request.context.signedText(in: request.environment)
-            signature = request.signature
+            try self.check(request.signature, of: request.context, in: request.environment)
         case .watch(let request):
-            text = request.context?.signedText(in: request.environment)
-            signature = request.signature
+            try self.check(request.signature, of: request.context, in: request.environment)
         case .reportUsage(let report):
-            guard let user = report.user else { return }
-            text = user.context.signedText(in: report.environment)
-            signature = user.signature
+            for unit in report.units {
+                try self.check(unit.signature, of: unit.context, in: report.environment)
+            }
         default: return
         }
+    }
+
+    private func check(
+        _ signature: String,
+        of context: EvaluationContext?,
+        in environment: EnvironmentID
+    ) throws(Status) {
+        let text = context?.signedText(in: environment)
         guard let text, ContextSignature.isValid(signature, of: text, by: self.contextKey) else {
             throw Status(
                 code: .permissionDenied,

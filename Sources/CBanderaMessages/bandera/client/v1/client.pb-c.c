@@ -5947,6 +5947,96 @@ void   bandera__v1__usage_report__free_unpacked
   assert(message->base.descriptor == &bandera__v1__usage_report__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__unit_activity__init
+                     (Bandera__V1__UnitActivity         *message)
+{
+  static const Bandera__V1__UnitActivity init_value = BANDERA__V1__UNIT_ACTIVITY__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__unit_activity__get_packed_size
+                     (const Bandera__V1__UnitActivity *message)
+{
+  assert(message->base.descriptor == &bandera__v1__unit_activity__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__unit_activity__pack
+                     (const Bandera__V1__UnitActivity *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__unit_activity__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__unit_activity__pack_to_buffer
+                     (const Bandera__V1__UnitActivity *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__unit_activity__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__UnitActivity *
+       bandera__v1__unit_activity__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__UnitActivity *)
+     protobuf_c_message_unpack (&bandera__v1__unit_activity__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__unit_activity__free_unpacked
+                     (Bandera__V1__UnitActivity *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__unit_activity__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__unit_event__init
+                     (Bandera__V1__UnitEvent         *message)
+{
+  static const Bandera__V1__UnitEvent init_value = BANDERA__V1__UNIT_EVENT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__unit_event__get_packed_size
+                     (const Bandera__V1__UnitEvent *message)
+{
+  assert(message->base.descriptor == &bandera__v1__unit_event__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__unit_event__pack
+                     (const Bandera__V1__UnitEvent *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__unit_event__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__unit_event__pack_to_buffer
+                     (const Bandera__V1__UnitEvent *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__unit_event__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__UnitEvent *
+       bandera__v1__unit_event__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__UnitEvent *)
+     protobuf_c_message_unpack (&bandera__v1__unit_event__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__unit_event__free_unpacked
+                     (Bandera__V1__UnitEvent *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__unit_event__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__usage_receipt__init
                      (Bandera__V1__UsageReceipt         *message)
 {
@@ -15723,7 +15813,7 @@ const ProtobufCMessageDescriptor bandera__v1__verify_history_response__descripto
   (ProtobufCMessageInit) bandera__v1__verify_history_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[8] =
 {
   {
     "environment",
@@ -15809,6 +15899,18 @@ static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "units",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__UsageReport, n_units),
+    offsetof(Bandera__V1__UsageReport, units),
+    &bandera__v1__unit_activity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__usage_report__field_indices_by_name[] = {
   4,   /* field[4] = client */
@@ -15818,11 +15920,12 @@ static const unsigned bandera__v1__usage_report__field_indices_by_name[] = {
   6,   /* field[6] = observations */
   1,   /* field[1] = start_ms */
   2,   /* field[2] = table */
+  7,   /* field[7] = units */
 };
 static const ProtobufCIntRange bandera__v1__usage_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
 {
@@ -15832,11 +15935,178 @@ const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
   "Bandera__V1__UsageReport",
   "bandera.v1",
   sizeof(Bandera__V1__UsageReport),
-  7,
+  8,
   bandera__v1__usage_report__field_descriptors,
   bandera__v1__usage_report__field_indices_by_name,
   1,  bandera__v1__usage_report__number_ranges,
   (ProtobufCMessageInit) bandera__v1__usage_report__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__unit_activity__field_descriptors[4] =
+{
+  {
+    "context",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitActivity, context),
+    &bandera__flags__v1__evaluation_context__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "signature",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitActivity, signature),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "start_ms",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitActivity, start_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "events",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__UnitActivity, n_events),
+    offsetof(Bandera__V1__UnitActivity, events),
+    &bandera__v1__unit_event__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__unit_activity__field_indices_by_name[] = {
+  0,   /* field[0] = context */
+  3,   /* field[3] = events */
+  1,   /* field[1] = signature */
+  2,   /* field[2] = start_ms */
+};
+static const ProtobufCIntRange bandera__v1__unit_activity__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__unit_activity__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.UnitActivity",
+  "UnitActivity",
+  "Bandera__V1__UnitActivity",
+  "bandera.v1",
+  sizeof(Bandera__V1__UnitActivity),
+  4,
+  bandera__v1__unit_activity__field_descriptors,
+  bandera__v1__unit_activity__field_indices_by_name,
+  1,  bandera__v1__unit_activity__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__unit_activity__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__unit_event__field_descriptors[5] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitEvent, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flag",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitEvent, flag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "variant",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitEvent, variant),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitEvent, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "thousandths",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitEvent, thousandths),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__unit_event__field_indices_by_name[] = {
+  3,   /* field[3] = count */
+  1,   /* field[1] = flag */
+  0,   /* field[0] = name */
+  4,   /* field[4] = thousandths */
+  2,   /* field[2] = variant */
+};
+static const ProtobufCIntRange bandera__v1__unit_event__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__v1__unit_event__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.UnitEvent",
+  "UnitEvent",
+  "Bandera__V1__UnitEvent",
+  "bandera.v1",
+  sizeof(Bandera__V1__UnitEvent),
+  5,
+  bandera__v1__unit_event__field_descriptors,
+  bandera__v1__unit_event__field_indices_by_name,
+  1,  bandera__v1__unit_event__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__unit_event__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__usage_receipt__field_descriptors[1] =

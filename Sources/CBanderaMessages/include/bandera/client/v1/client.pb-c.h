@@ -150,6 +150,8 @@ typedef struct Bandera__V1__CallCountsResponse Bandera__V1__CallCountsResponse;
 typedef struct Bandera__V1__VerifyHistoryRequest Bandera__V1__VerifyHistoryRequest;
 typedef struct Bandera__V1__VerifyHistoryResponse Bandera__V1__VerifyHistoryResponse;
 typedef struct Bandera__V1__UsageReport Bandera__V1__UsageReport;
+typedef struct Bandera__V1__UnitActivity Bandera__V1__UnitActivity;
+typedef struct Bandera__V1__UnitEvent Bandera__V1__UnitEvent;
 typedef struct Bandera__V1__UsageReceipt Bandera__V1__UsageReceipt;
 typedef struct Bandera__V1__UsageQuery Bandera__V1__UsageQuery;
 typedef struct Bandera__V1__UsageQueryResponse Bandera__V1__UsageQueryResponse;
@@ -3532,12 +3534,81 @@ struct  Bandera__V1__UsageReport
    */
   uint64_t client;
   uint64_t number;
+  /*
+   * From clients that have rules. They are about the report's environment, whichever they name.
+   */
   size_t n_observations;
   Bandera__Flags__V1__Observations **observations;
+  /*
+   * From clients that have values.
+   */
+  size_t n_units;
+  Bandera__V1__UnitActivity **units;
 };
 #define BANDERA__V1__USAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__usage_report__descriptor) \
-    , NULL, 0, NULL, 0, 0, 0, 0,NULL }
+    , NULL, 0, NULL, 0, 0, 0, 0,NULL, 0,NULL }
+
+
+/*
+ * What happened in one context. The node finds its unit and arm in each experiment.
+ */
+struct  Bandera__V1__UnitActivity
+{
+  ProtobufCMessage base;
+  /*
+   * Who it happened to.
+   */
+  Bandera__Flags__V1__EvaluationContext *context;
+  /*
+   * As in `EvaluateRequest`.
+   */
+  ProtobufCBinaryData signature;
+  /*
+   * When the first event happened. 0 = in the current phase.
+   */
+  int64_t start_ms;
+  /*
+   * Exposures and outcomes.
+   */
+  size_t n_events;
+  Bandera__V1__UnitEvent **events;
+};
+#define BANDERA__V1__UNIT_ACTIVITY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__unit_activity__descriptor) \
+    , NULL, {0,NULL}, 0, 0,NULL }
+
+
+/*
+ * Events of one kind in one context.
+ */
+struct  Bandera__V1__UnitEvent
+{
+  ProtobufCMessage base;
+  /*
+   * As in `FlagMetric`. `evaluation` is an exposure.
+   */
+  ProtobufCBinaryData name;
+  /*
+   * Empty = all flags that measure the event.
+   */
+  ProtobufCBinaryData flag;
+  /*
+   * The variation that the application had. Empty = the current one.
+   */
+  ProtobufCBinaryData variant;
+  /*
+   * The number of events.
+   */
+  uint64_t count;
+  /*
+   * The sum of their values.
+   */
+  int64_t thousandths;
+};
+#define BANDERA__V1__UNIT_EVENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__unit_event__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, 0 }
 
 
 /*
@@ -6230,6 +6301,44 @@ Bandera__V1__UsageReport *
 void   bandera__v1__usage_report__free_unpacked
                      (Bandera__V1__UsageReport *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__UnitActivity methods */
+void   bandera__v1__unit_activity__init
+                     (Bandera__V1__UnitActivity         *message);
+size_t bandera__v1__unit_activity__get_packed_size
+                     (const Bandera__V1__UnitActivity   *message);
+size_t bandera__v1__unit_activity__pack
+                     (const Bandera__V1__UnitActivity   *message,
+                      uint8_t             *out);
+size_t bandera__v1__unit_activity__pack_to_buffer
+                     (const Bandera__V1__UnitActivity   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__UnitActivity *
+       bandera__v1__unit_activity__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__unit_activity__free_unpacked
+                     (Bandera__V1__UnitActivity *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__UnitEvent methods */
+void   bandera__v1__unit_event__init
+                     (Bandera__V1__UnitEvent         *message);
+size_t bandera__v1__unit_event__get_packed_size
+                     (const Bandera__V1__UnitEvent   *message);
+size_t bandera__v1__unit_event__pack
+                     (const Bandera__V1__UnitEvent   *message,
+                      uint8_t             *out);
+size_t bandera__v1__unit_event__pack_to_buffer
+                     (const Bandera__V1__UnitEvent   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__UnitEvent *
+       bandera__v1__unit_event__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__unit_event__free_unpacked
+                     (Bandera__V1__UnitEvent *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__UsageReceipt methods */
 void   bandera__v1__usage_receipt__init
                      (Bandera__V1__UsageReceipt         *message);
@@ -6760,6 +6869,12 @@ typedef void (*Bandera__V1__VerifyHistoryResponse_Closure)
                   void *closure_data);
 typedef void (*Bandera__V1__UsageReport_Closure)
                  (const Bandera__V1__UsageReport *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__UnitActivity_Closure)
+                 (const Bandera__V1__UnitActivity *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__UnitEvent_Closure)
+                 (const Bandera__V1__UnitEvent *message,
                   void *closure_data);
 typedef void (*Bandera__V1__UsageReceipt_Closure)
                  (const Bandera__V1__UsageReceipt *message,
@@ -7342,6 +7457,8 @@ extern const ProtobufCMessageDescriptor bandera__v1__call_counts_response__descr
 extern const ProtobufCMessageDescriptor bandera__v1__verify_history_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__verify_history_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__unit_activity__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__unit_event__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__usage_receipt__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__usage_query__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__usage_query_response__descriptor;

@@ -1,0 +1,108 @@
+package import BanderaClientProtocol
+internal import BanderaUsage
+package import FlagStore
+package import Flags
+
+/// Turns a report into the observations that its sender may contribute.
+///
+/// Servers are trusted. A `client_sdk` token is public, so it cannot choose an arm or name a hidden flag.
+package struct ObservationIntake {
+    private let store: FlagStore
+    private let environment: EnvironmentID
+    private let caller: Caller
+    private let now: Timestamp
+    private var buffer = ObservationBuffer(capacity: UsageLimits.unitsPendingMax)
+    private lazy var flagsByMetric = self.findFlagsByMetric()
+
+    /// The report's observations, and those of its units.
+    package static func observations(
+        in report: UsageReport,
+        from caller: Caller,
+        _ store: FlagStore,
+        now: Timestamp
+    ) -> [Observations] {
+        guard store.cluster.format >= FormatLevel.epochs,
+            let view = store.view(of: report.environment)
+        else { return [] }
+        var intake = Self(store: store, environment: report.environment, caller: caller, now: now)
+        for unit in report.units {
+            for event in unit.events where event.count > 0 {
+                for flag in intake.flags(of: event, in: view) {
+                    intake.add(event, of: unit, to: flag, in: view)
+                }
+            }
+        }
+        return intake.buffer.drain()
+            + report.observations.filter { view.compiledFlag($0.flag) != nil }
+    }
+
+    private init(store: FlagStore, environment: EnvironmentID, caller: Caller, now: Timestamp) {
+        self.store = store
+        self.environment = environment
+        self.caller = caller
+        self.now = now
+    }
+
+    private var isPublic: Bool { self.caller.authority.role == .clientSDK }
+
+    private mutating func flags(of event: UnitEvent, in view: EnvironmentView) -> [CompiledFlag] {
+        guard !event.flag.isEmpty else { return self.flagsByMetric[event.name] ?? [] }
+        guard let flag = view.compiledFlag(FlagKey(event.flag)), flag.phase != nil,
+            !(self.isPublic && flag.flag.isHiddenFromClients)
+        else { return [] }
+        return [flag]
+    }
+
+    private func findFlagsByMetric() -> [String: [CompiledFlag]] {
+        // A page may report a purchase for a server's experiment, but only for its own user.
+        let reachesHidden = !self.isPublic || !self.caller.contextKey.isEmpty
+        var flags: [String: [CompiledFlag]] = [:]
+        for stored in self.store.experiments(in: self.environment) where stored.experiment.isRunning
+        {
+            guard let flag = self.store.flag(self.environment, stored.experiment.flag)?.compiled,
+                reachesHidden || !flag.flag.isHiddenFromClients
+            else { continue }
+            for name in flag.phase?.events ?? [] where UnitEvent.isMetric(name) {
+                flags[name, default: []].append(flag)
+            }
+        }
+        return flags
+    }
+
+    private mutating func add(
+        _ event: UnitEvent,
+        of unit: UnitActivity,
+        to flag: CompiledFlag,
+        in view: EnvironmentView
+    ) {
+        guard let phase = flag.phase, !self.precedesPhase(unit, of: flag.flag),
+            var observation = Observation(event.name, event.total, of: unit.context, in: phase)
+        else { return }
+        if event.isExposure || self.isPublic && !event.variant.isEmpty {
+            let (evaluation, assigned) = flag.assign(unit.context, now: self.now, in: view)
+            guard var arm = assigned else { return }
+            if !event.variant.isEmpty, event.variant != evaluation.variation {
+                guard !self.isPublic, let served = phase.arm(serving: event.variant) else {
+                    return self.buffer.drop(event.count, of: phase, in: self.environment)
+                }
+                arm = served
+            }
+            if event.isExposure { observation.expose(to: arm) }
+        }
+        self.buffer.add(observation, in: self.environment)
+    }
+
+    /// Whether the activity began with the values of an earlier phase.
+    ///
+    /// It is ignored in all arms. Comparing variants alone would keep the units whose variant has not
+    /// changed, and so favor the control group.
+    private func precedesPhase(_ unit: UnitActivity, of flag: Flag) -> Bool {
+        guard unit.start.milliseconds != 0, let id = flag.phase?.experiment,
+            let stored = self.store.experiment(id, of: self.environment.organization)
+        else { return false }
+        let earliest =
+            self.isPublic ? self.now.milliseconds &- UsageLimits.deviceLagMillisecondsMax : .min
+        return max(unit.start.milliseconds, earliest)
+            < stored.experiment.phaseStartedAt.milliseconds
+    }
+}
