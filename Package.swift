@@ -257,7 +257,7 @@ let package = Package(
         .target(
             name: "Node",
             dependencies: [
-                "Backups", "Notifications",
+                "Backups", "Notifications", "Experiments",
                 "Gateway", "Markup", "Panel", "Replica", "RaftStorage", "Ledger", "Service",
                 "BanderaTransport",
                 "BanderaUsage", "BrowserSDK", "Drills", "OpenID", "Assistants",

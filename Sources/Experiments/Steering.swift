@@ -3,7 +3,7 @@ package import Flags
 internal import Statistics
 
 /// Decides what the leader does about one experiment.
-package struct Steering {
+package struct Steering: Sendable {
     private let experiment: Experiment
     private let data: PhaseData
     private let signals: Signals
@@ -19,6 +19,12 @@ package struct Steering {
         self.data = data
         self.signals = signals
         self.now = now
+    }
+
+    /// Whether `command` takes time in proportion to the number of units; never for an alarm.
+    package var readsAllUnits: Bool {
+        self.experiment.plan.goal?.readsAllUnits == true
+            && (!self.experiment.isRunning || self.isCheckpointDue && self.alarm() == nil)
     }
 
     /// The command to propose, if any.

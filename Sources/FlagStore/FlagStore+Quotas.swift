@@ -106,7 +106,7 @@ extension Command {
             false
         case .tenancy(let command):
             switch command.kind {
-            case .pruneHistory, .pruneUsage: false
+            case .pruneHistory, .pruneUsage, .steer: false
             default: true
             }
         default:

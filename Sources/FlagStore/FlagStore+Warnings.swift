@@ -6,12 +6,18 @@ extension FlagStore {
     /// Objects that are looked at to learn which regions and roles there are.
     private static let sampleMax = 2_000
     /// Names of one kind that one change is warned of.
-    private static let warningsMax = 10
+    static let warningsMax = 10
+
+    /// Effects of a change that its author may not expect.
+    package func warnings(about command: Command) -> [String] {
+        self.audienceWarnings(about: command) + self.measurementWarnings(about: command)
+            + self.gateWarnings(about: command)
+    }
 
     /// What a change names that its organization does not have, so that it reaches nobody.
     ///
     /// An organization that has recorded no plans or companies keeps them elsewhere.
-    package func warnings(about command: Command) -> [String] {
+    private func audienceWarnings(about command: Command) -> [String] {
         let environment: EnvironmentID
         let audiences: [Audience]
         switch command {

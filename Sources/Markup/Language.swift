@@ -3,6 +3,9 @@ package enum Language: String, CaseIterable, Codable, Sendable {
     case english = "en"
     case spanish = "es"
 
+    /// The language of a tag such as `es-MX`.
+    package init?(tag: String) { self.init(rawValue: tag.prefix { $0 != "-" }.lowercased()) }
+
     /// The text in the language: each stands beside its translation, so that none can be missing.
     package func either(_ english: String, _ spanish: String) -> String {
         switch self {

@@ -39,6 +39,8 @@ package final class Node: Sendable {
     private let clients: [NIOLoopBound<ClientLoop>]
     private let notifier: Notifier
     private let notifying: Task<Void, Never>
+    private let signals: SignalCollector
+    private let steering: Task<Void, Never>
     private let clientServer: TransportServer
     private let peerServer: TransportServer
     private let webServer: GatewayServer?
@@ -85,6 +87,13 @@ package final class Node: Sendable {
         self.clients = clients
         self.notifier = notifications.node.notifier
         self.notifying = Task { await notifications.node.notifier.run(on: notifications) }
+        self.signals = notifications.node.signals
+        let worker = SteeringWorker(
+            consensus: consensus,
+            client: clients[0],
+            node: notifications.node
+        )
+        self.steering = Task { await worker.run() }
         self.clientServer = clientServer
         self.peerServer = peerServer
         self.webServer = webServer
@@ -117,11 +126,12 @@ package final class Node: Sendable {
     /// Loads changed certificate files now and logs the result; connections stay open.
     package func reloadCertificates() { self.certificates.reload() }
 
-    /// Reads the notification channels and their secrets again; keeps the old ones if that fails.
-    package func reloadNotifications(from path: String) {
+    /// Reads the notification channels and Prometheus servers again; keeps the old ones if that fails.
+    package func reloadSettings(from path: String) {
         do {
-            let settings = try NodeConfiguration.load(path: path).notifications
-            self.notifier.settings.withLock { $0 = settings }
+            let settings = try NodeConfiguration.load(path: path)
+            self.notifier.settings.withLock { $0 = settings.notifications }
+            self.signals.servers.withLock { $0 = settings.prometheus }
             self.logger.notice("notification channels reloaded")
         } catch {
             self.logger.error(
@@ -145,7 +155,9 @@ package final class Node: Sendable {
     package func stop() async {
         self.logger.notice("node stops", metadata: ["node": "\(self.configuration.node.rawValue)"])
         self.notifying.cancel()
+        self.steering.cancel()
         await self.notifying.value
+        await self.steering.value
         async let web: Void? = self.webServer?.shutdown(grace: NodeLimits.drainTimeout)
         await self.clientServer.shutdown(grace: NodeLimits.drainTimeout)
         await web

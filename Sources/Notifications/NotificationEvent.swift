@@ -12,6 +12,7 @@ package struct NotificationEvent: Hashable, Sendable {
     }
 
     static let flagChanged = "flag_changed"
+    static let guardrailWarning = "guardrail_warning"
 
     /// The same for every attempt and on every node.
     package let id: String
@@ -67,7 +68,7 @@ package struct NotificationEvent: Hashable, Sendable {
     /// Such as `emergency_rollback` or `node_recovered`.
     var type: String {
         switch self.subject {
-        case .alert(let alert): alert.kind.rawValue
+        case .alert(let alert): alert.isWarning ? Self.guardrailWarning : alert.kind.rawValue
         case .flag: Self.flagChanged
         case .incident(let incident): incident.eventType
         case .test: "test"

@@ -10,8 +10,6 @@ internal import Raft
 /// Each is a command of its own in the log, which the state machine judges like any other: it
 /// refuses what is recorded already, so that a step that two leaders propose happens once.
 struct Duties: Sendable {
-    /// The actor that the history names.
-    static let actor = "system"
     /// No call has this number, so nobody is answered.
     static let proposal: UInt64 = 0
 
@@ -22,6 +20,9 @@ struct Duties: Sendable {
 }
 
 extension Replica {
+    /// The actor that the history names for the leader's own commands.
+    package static let systemActor = "system"
+
     /// Proposes what is due, if this node leads and its last proposals have been judged.
     ///
     /// A new leader first applies everything of its predecessors, so that it does not repeat what
@@ -58,7 +59,7 @@ extension Replica {
             incarnation: self.configuration.incarnation,
             proposal: Duties.proposal,
             time: time.milliseconds,
-            actor: Duties.actor,
+            actor: Self.systemActor,
             authority: .platform,
             request: WriteRequest(command: command).encode(using: self.arena)
         ).encode(using: self.arena)

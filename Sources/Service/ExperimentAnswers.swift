@@ -17,20 +17,22 @@ extension ExperimentsRequest: ServedRequest {
                 && (self.flag.isEmpty || stored.experiment.flag.rawValue == self.flag)
                 && (self.includeFinished || stored.experiment.isRunning)
         }
-        let analyzed = selected.lazy.map { stored in
-            var experiment = stored.experiment
-            experiment.result = experiment.analyzed(stored.data, now: context.now)
-            return experiment
-        }
-        let page = AnswerPage(analyzed, for: context) {
-            ExperimentsResponse(revision: revision, experiments: [$0])
-        }
-        return .state(
-            ExperimentsResponse(
+        let (source, now, bytesMax) = (context.signals, context.now, context.pageBytesMax)
+        return .computed(for: self.environment.organization) {
+            let analyzed = selected.map { stored in
+                var experiment = stored.experiment
+                let signals = source?.signals(of: experiment) ?? Signals()
+                experiment.result = experiment.analyzed(stored.data, signals: signals, now: now)
+                return experiment
+            }
+            let page = AnswerPage(analyzed, bytesMax: bytesMax) {
+                ExperimentsResponse(revision: revision, experiments: [$0])
+            }
+            return ExperimentsResponse(
                 revision: revision,
                 experiments: page.elements,
                 hasMore: page.hasMore
             )
-        )
+        }
     }
 }

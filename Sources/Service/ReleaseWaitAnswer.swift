@@ -1,8 +1,10 @@
 package import BanderaClientProtocol
 internal import BanderaReleases
 package import BanderaWire
+internal import Experiments
 package import FlagStore
 internal import Flags
+internal import Markup
 
 extension ReleaseWaitRequest: ServedRequest {
     package func answer(
@@ -37,7 +39,8 @@ extension ReleaseWaitRequest: ServedRequest {
                 outcome: self.goal.outcome(for: release),
                 id: release.id,
                 summary: "release \(release.id) of flag \(self.key) is \(release.state.rawValue) "
-                    + "at step \(Int(release.step) + 1) of \(release.plan.steps.count)",
+                    + "at step \(Int(release.step) + 1) of \(release.plan.steps.count)"
+                    + Self.guardrailNote(on: release, in: store),
                 release: release
             )
         case .proposed(let proposal):
@@ -47,6 +50,20 @@ extension ReleaseWaitRequest: ServedRequest {
                 summary: "proposal \(id) to release flag \(self.key) is \(proposal.state.rawValue)"
             )
         }
+    }
+
+    /// Why guardrails hold the release or have stopped it; empty if they do not.
+    private static func guardrailNote(on release: Release, in store: FlagStore) -> String {
+        let stored = store.experiment(release.id, of: release.environment.organization)
+        guard let experiment = stored?.experiment else { return "" }
+        if store.isStepDue(of: experiment, now: store.time) {
+            return " and waits for its guardrails"
+        }
+        let stop = experiment.decisions.last {
+            $0.phase == experiment.phase
+                && ($0.action == .rollback || $0.action == .pause && release.state == .paused)
+        }
+        return stop?.evidence.first.map { ". " + ExperimentWording(.english).sentence($0) } ?? ""
     }
 
     private func timeoutMilliseconds() throws(Status) -> Int64 {

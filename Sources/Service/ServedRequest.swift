@@ -83,6 +83,8 @@ package struct ServiceContext {
     package var certificate: PeerCertificate?
     /// When the last certificate authority that the node trusts expires, and every certificate with it.
     package var authorityExpiresAt = Timestamp(milliseconds: 0)
+    /// `nil` outside a running node.
+    package var signals: (any SignalSource)?
 
     package init(
         cluster: String,

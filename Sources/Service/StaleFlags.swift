@@ -42,6 +42,7 @@ extension StaleFlag {
 
     /// `nil` when the flag is still needed, as far as it says so itself.
     init?(_ flag: Flag, now: Timestamp, before long: Timestamp) {
+        guard flag.phase == nil else { return nil }
         let end = flag.labels.temporaryUntil.flatMap { $0 <= now ? $0 : nil }
         let same = flag.variationOfEverybody(now: now).flatMap { $0.since <= long ? $0 : nil }
         guard end != nil || same != nil else { return nil }

@@ -69,7 +69,7 @@ extension WriteRequest: ServedRequest {
             .write(
                 self,
                 packed: context.packed,
-                warnings: context.store.warnings(about: self.command)
+                warnings: context.warnings(about: self.command)
             )
         )
     }
@@ -85,7 +85,7 @@ extension WriteRequest: ServedRequest {
         return WriteResponse(
             revision: context.store.applied,
             previews: applied.effects.compactMap { WritePreview($0) },
-            warnings: context.store.warnings(about: self.command)
+            warnings: context.warnings(about: self.command)
         )
     }
 }
@@ -97,6 +97,7 @@ extension Command {
             switch self {
             case .recordSchedule, .advanceRelease, .recordUsage: true
             case .cluster(let command): command.isOwn
+            case .tenancy(let command): if case .steer = command.kind { true } else { false }
             default: false
             }
         guard isOwn else { return }

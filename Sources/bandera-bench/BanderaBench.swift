@@ -15,7 +15,7 @@ struct BanderaBench: AsyncParsableCommand {
             WritesCommand.self, PushesCommand.self, EvaluateCommand.self, RulesetCommand.self,
             FailoverCommand.self, CoreCommand.self, ReadsCommand.self, SnapshotCommand.self,
             RecordCommand.self, UsageCommand.self, FairnessCommand.self, SDKCommand.self,
-            ReconnectsCommand.self, HTTPCommand.self, BackupCommand.self,
+            ReconnectsCommand.self, HTTPCommand.self, BackupCommand.self, GuardrailCommand.self,
         ]
     )
 

@@ -107,7 +107,7 @@ enum TargetTable {
             [
                 "BanderaChecksum", "BanderaClientProtocol", "BanderaReleases", "BanderaTLS",
                 "BanderaUsage", "BanderaWire", "Flags", "FlagStore", "Ledger", "PeerProtocol",
-                "Raft", "Replica", "Synchronization",
+                "Raft", "Replica", "Synchronization", "Experiments", "Markup",
             ]
         ),
         TargetRow(
@@ -156,7 +156,7 @@ enum TargetTable {
             "Node",
             system.union(nio).union(files).union([
                 "BanderaChecksum", "BanderaClientProtocol", "Gateway", "BanderaPatterns",
-                "Backups", "Notifications",
+                "Backups", "Notifications", "Experiments",
                 "BanderaReleases", "BrowserSDK", "Drills", "OpenID", "WebClient", "Assistants",
                 "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire", "Flags",
                 "FlagStore", "Ledger", "Logging", "Metrics", "PeerProtocol", "Raft", "RaftStorage",

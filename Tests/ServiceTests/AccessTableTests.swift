@@ -18,7 +18,7 @@ struct AccessTableTests {
         let reads: Set<ClientMethod> = [
             .getFlag, .listFlags, .staleFlags, .segments, .rules, .history, .audit, .verifyHistory,
             .watch, .codeScans, .codeReferences, .removalList,
-            .releases, .proposals, .waitForRelease,
+            .releases, .proposals, .waitForRelease, .experiments,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
@@ -135,6 +135,8 @@ struct AccessTableTests {
             (.createFlag(Self.own, FlagDefinition(key: key)), .developer),
             (.createFlag(Self.own, FlagDefinition(key: key, status: .active)), .releaseManager),
             (.emergencyRollback(Self.own, key), .releaseManager),
+            (.tenancy(.init(kind: .startExperiment(Self.own, key, .init()))), .releaseManager),
+            (.tenancy(.init(kind: .stopExperiment(Self.own, key, winner: ""))), .releaseManager),
             (.controlRelease(Self.own, key, .pause, step: 0), .releaseManager),
             (
                 .setOverride(
@@ -248,6 +250,7 @@ struct AccessTableTests {
         case .watch: WatchRequest(environment: environment).encode()
         case .releases: ReleasesRequest(environment: environment).encode()
         case .waitForRelease: ReleaseWaitRequest(environment: environment, key: key).encode()
+        case .experiments: ExperimentsRequest(environment: environment).encode()
         case .proposals: ProposalsRequest(environment: environment).encode()
         case .alerts: AlertsRequest(organization: organization).encode()
         case .reportUsage: UsageReport(environment: environment, start: start).encode()

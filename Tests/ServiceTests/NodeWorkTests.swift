@@ -34,6 +34,18 @@ struct NodeWorkTests {
         self.store = store
     }
 
+    @Test func noCallerMayWriteASteeringDecision() {
+        let command = SteeringCommand(
+            environment: Self.environment,
+            flag: Self.key,
+            experiment: .zero,
+            basedOn: .zero
+        )
+        let write = WriteRequest(command: .tenancy(TenancyCommand(kind: .steer(command))))
+        let refusal = #expect(throws: Status.self) { _ = try write.answer(in: self.context()) }
+        #expect(refusal?.code == .permissionDenied)
+    }
+
     private func context(packed: [UInt8] = []) -> ServiceContext {
         var context = ServiceContext(
             cluster: "dev",

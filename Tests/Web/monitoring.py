@@ -41,7 +41,10 @@ def running(*command, **options):
 
 @contextmanager
 def prometheus(folder):
-    """Runs Prometheus with the example configuration. Yields a function that returns the values of a query."""
+    """Runs Prometheus with the example configuration. Yields a function that returns the values of a query.
+
+    Its attribute `url` is the address of the server.
+    """
     configuration = yaml.safe_load((FILES / "prometheus.yml").read_text())
     configuration["global"]["scrape_interval"] = "1s"
     configuration["rule_files"] = [str(FILES / name) for name in configuration["rule_files"]]
@@ -63,6 +66,7 @@ def prometheus(folder):
         assert response.ok, response.text
         return [series["value"][1] for series in response.json()["data"]["result"] if series["value"][1] != "NaN"]
 
+    query.url = f"http://{address}"
     options = ["--config.file=prometheus.yml", "--storage.tsdb.path=data", f"--web.listen-address={address}"]
     with running("prometheus", *options, cwd=folder):
         wait_until(is_ready, 60)

@@ -79,7 +79,7 @@ extension FlagPatch {
     }
 
     /// Whether it changes nothing that evaluation looks at.
-    private var isDescription: Bool {
+    package var isDescription: Bool {
         self.fields.isSubset(of: FlagLabels.fields.union([.name, .description]))
     }
 }

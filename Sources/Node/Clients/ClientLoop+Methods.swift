@@ -185,6 +185,7 @@ extension ClientLoop {
             answerBytesMax: call.answerBytesMax
         )
         context.packed = packed
+        context.signals = self.surroundings.signals
         context.isBehind = self.isBehind
         context.isWatching = call.isWatching
         context.certificate = call.certificate

@@ -60,7 +60,7 @@ extension ClientLoop {
         }
     }
 
-    func submitOwn(_ write: WriteRequest, _ pending: PendingCall) {
+    func submitOwn(_ write: WriteRequest, _ pending: PendingCall, as caller: Caller? = nil) {
         let surroundings = self.surroundings
         self.ask(pending) { id in
             .submit(
@@ -68,7 +68,7 @@ extension ClientLoop {
                     id,
                     of: write,
                     body: write.encode(),
-                    in: Caller(node: surroundings.local.id.rawValue)
+                    in: caller ?? Caller(node: surroundings.local.id.rawValue)
                 )
             )
         }

@@ -31,6 +31,7 @@ final class ClientLoop: TransportService {
         let downloads: BackupDownloads
         let usage: UsageCounter
         let notifier: Notifier
+        let signals: SignalCollector
         let watches: WatchCounts
         let metrics: NodeMetrics
         let dataFolder: String
@@ -92,8 +93,8 @@ final class ClientLoop: TransportService {
         case usage
         /// A change of the panel's sessions, and how the call goes on with its revision.
         case signIn(any ServiceCall, (Revision) -> Void)
-        /// A write of the notifier, which is told whether it was committed.
-        case notification((Bool) -> Void)
+        /// A write of a background task, which is told whether it was committed.
+        case background((Bool) -> Void)
         /// A linearizable read, and how it goes on with the revision that it must see.
         case read(any ServiceCall, (Revision) -> Void)
         /// Whether the cluster has the revision that a watch continues from.
@@ -106,7 +107,7 @@ final class ClientLoop: TransportService {
                 .administer(let call), .read(let call, _), .signIn(let call, _):
                 call
             case .nodes(let call, _): call
-            case .usage, .notification, .basis: nil
+            case .usage, .background, .basis: nil
             }
         }
     }
@@ -260,8 +261,8 @@ final class ClientLoop: TransportService {
         case (.write(let call, let attempt, _), .judged(.refused(let refusal))):
             if refusal.code == .permissionDenied { self.surroundings.usage.denied(attempt) }
             call.refuse(self.status(refusal, of: call))
-        case (.notification(let proceed), .judged(.done)): proceed(true)
-        case (.notification(let proceed), _): proceed(false)
+        case (.background(let proceed), .judged(.done)): proceed(true)
+        case (.background(let proceed), _): proceed(false)
         case (.signIn(_, let proceed), .judged(.done(let revision))):
             proceed(revision)
         case (.signIn(let call, _), .judged(.refused(let refusal))):

@@ -20,6 +20,7 @@ struct Scrape: Sendable {
         self.addConsensus(to: &text)
         self.addPeers(to: &text)
         self.node.notifier.metrics.add(to: &text, now: self.node.time.now)
+        self.node.signals.metrics.withLock { $0 }.add(to: &text)
         text.addBackups(self.node.metrics.backups.withLock { $0 })
         self.addStorage(to: &text)
         self.addClients(to: &text)

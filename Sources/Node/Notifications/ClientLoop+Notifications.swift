@@ -33,7 +33,7 @@ extension ClientLoop {
     func submit(_ change: NotificationChange, then proceed: @escaping (Bool) -> Void) {
         guard self.hasNotifications else { return proceed(false) }
         let write = WriteRequest(command: .cluster(ClusterCommand(.notifications(change))))
-        self.submitOwn(write, .notification(proceed))
+        self.submitOwn(write, .background(proceed))
     }
 
     func testChannel(_ name: String, for call: any ServiceCall) throws(Status) {

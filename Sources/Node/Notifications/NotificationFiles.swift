@@ -3,7 +3,7 @@ internal import Flags
 internal import FoundationEssentials
 internal import Notifications
 
-/// Reads the files that notification channels name.
+/// Reads the files that notification channels and Prometheus servers name.
 struct NotificationFiles: SettingFiles {
     /// Completes a relative path.
     let resolve: (String) -> String

@@ -43,7 +43,7 @@ extension NodeConfiguration {
     }
 
     private static let names = [
-        "notifications",
+        "notifications", "prometheus",
         "cluster", "node", "data", "members", "tls", "tokens", "timing", "listen", "client_threads",
         "join", "priorities", "reads", "snapshots", "compaction", "drills", "web", "backup",
     ]
@@ -83,10 +83,9 @@ extension NodeConfiguration {
         )
         self.join = try reader.bool("join", default: false)
         self.allowsDrills = try reader.bool("drills", default: false)
-        self.notifications = try NotificationSettings(
-            in: reader,
-            files: NotificationFiles(resolve: resolve)
-        )
+        let files = NotificationFiles(resolve: resolve)
+        self.notifications = try NotificationSettings(in: reader, files: files)
+        self.prometheus = try PrometheusServer.servers(in: reader, files: files)
         self.backup = try reader.partIfAny("backup", BackupSettings.names).map {
             try BackupSettings($0, resolve: resolve)
         }

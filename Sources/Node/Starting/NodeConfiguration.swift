@@ -123,6 +123,8 @@ package struct NodeConfiguration: Sendable {
     package var listen = Listen()
     /// Where alerts are sent.
     package var notifications = NotificationSettings()
+    /// The server that the guardrails of each organization query.
+    var prometheus: [String: PrometheusServer] = [:]
     /// `nil` serves no HTTP.
     package var web: Web?
     /// Threads that serve clients.

@@ -231,6 +231,7 @@ struct NodeStart {
                 loopCount: max(1, self.configuration.clientThreads)
             ),
             notifier: Notifier(self.configuration.notifications),
+            signals: SignalCollector(servers: self.configuration.prometheus),
             watches: WatchCounts(),
             metrics: self.metrics,
             dataFolder: self.configuration.data,

@@ -11,6 +11,8 @@ struct EventText {
         let flag =
             self.event.flag.map { "\($0.key) \(self.say("in", "en")) \($0.environment)" } ?? ""
         return switch self.event.subject {
+        case .alert(let alert) where alert.isWarning:
+            "\(self.say("Guardrail warning", "Advertencia de guardrail")): \(flag)"
         case .alert(let alert):
             "\(self.name(of: alert.kind) ?? "\(self.say("Alert", "Alerta")) \(alert.kind.rawValue)"): \(flag)"
         case .flag: "\(self.say("Flag changed", "Flag modificado")): \(flag)"
@@ -27,7 +29,8 @@ struct EventText {
             (self.say("Reason", "Motivo"), self.event.reason),
         ]
         switch self.event.subject {
-        case .alert(let alert) where alert.kind != .emergencyRollback:
+        case .alert(let alert)
+        where alert.kind != .emergencyRollback && alert.message != self.event.reason:
             // The stored message is in English.
             if self.language == .english || self.name(of: alert.kind) == nil {
                 facts.append((self.say("Details", "Detalles"), alert.message))

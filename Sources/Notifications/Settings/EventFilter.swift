@@ -4,7 +4,10 @@ internal import Flags
 package struct EventFilter: Hashable, Sendable {
     /// The name that selects a group, the kind of its history rows, and its topics.
     private static let groups: [(name: String, rowKind: String, topics: [String])] = [
-        ("alerts", ObjectHistoryRow.Kind.alert.rawValue, Alert.Kind.allCases.map(\.rawValue)),
+        (
+            "alerts", ObjectHistoryRow.Kind.alert.rawValue,
+            Alert.Kind.allCases.map(\.rawValue) + [NotificationEvent.guardrailWarning]
+        ),
         (
             "incidents", ObjectHistoryRow.Kind.incident.rawValue,
             NodeIncident.Kind.allCases.map(\.rawValue)

@@ -54,5 +54,8 @@ package protocol SettingFiles {
 }
 
 extension FlagsError {
-    static func setting(_ message: String) -> FlagsError { FlagsError(.invalidDocument, message) }
+    /// An invalid setting in the configuration of a node.
+    package static func setting(_ message: String) -> FlagsError {
+        FlagsError(.invalidDocument, message)
+    }
 }

@@ -95,7 +95,7 @@ struct BrandingPage: PanelPage {
     private var language: HTML {
         let locale = self.branding.locale
         // The option of the current language keeps the tag as it is, such as `es-MX`.
-        let isSpanish = locale.prefix { $0 != "-" } == Language.spanish.rawValue
+        let isSpanish = Language(tag: locale) == .spanish
         let choices = [
             (isSpanish ? "en" : locale, "English"), (isSpanish ? locale : "es", "Español"),
         ]

@@ -45,6 +45,16 @@ extension MessageCatalogue {
         "the release of {0}": "el lanzamiento de {0}",
         "another release of flag {0} runs, {1}: release {2} is over":
             "el flag {0} tiene otro lanzamiento en curso, {1}: el lanzamiento {2} ya terminó",
+        "users that match a rule, target or override of flag {0} are not measured":
+            "no se mide a los usuarios que coinciden con una regla, un target o un override del flag {0}",
+        "users that flag {0} excludes get the off variation of flag {1}, even if a rule, target or override matches them":
+            "los usuarios que el flag {0} excluye reciben la variación de apagado del flag {1}, aunque coincidan con una regla, un target o un override",
+        "the experiment of flag {0} uses flag {1} as its group or holdout: this change can move users into or out of it":
+            "el experimento del flag {0} usa el flag {1} como grupo o holdout: este cambio puede agregarle o quitarle usuarios",
+        "step {0} holds for less than a minute: it can end before Prometheus shows its effect":
+            "el paso {0} dura menos de un minuto: puede terminar antes de que Prometheus muestre su efecto",
+        "no Prometheus server is configured for organization {0}: guardrails with a query cannot pass until an operator adds one":
+            "la organización {0} no tiene un servidor Prometheus: los guardrails con consulta no se cumplirán hasta que un operador configure uno",
         "the release begins with {0} %, and the flag has {1} % now: the other users lose it":
             "el lanzamiento empieza con {0} % y el flag tiene ahora {1} %: los demás usuarios lo perderán",
         "flag {0} ends at {1}, before step {2} can start":

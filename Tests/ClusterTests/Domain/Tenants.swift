@@ -138,6 +138,7 @@ enum EveryMethod {
             _ = try await client.releases(ReleasesRequest(environment: place, flag: subject))
         case .waitForRelease:
             _ = try await client.call(ReleaseWaitRequest(environment: place, key: FlagKey(subject)))
+        case .experiments: _ = try await client.call(ExperimentsRequest(environment: place))
         case .proposals: _ = try await client.call(ProposalsRequest(environment: place))
         case .alerts: _ = try await client.alerts(AlertsRequest(organization: owner))
         case .reportUsage:

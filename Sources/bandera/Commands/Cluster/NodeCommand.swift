@@ -96,7 +96,7 @@ struct NodeCommand: AsyncParsableCommand {
         let reloads = Task {
             for await _ in hangups {
                 node.reloadCertificates()
-                node.reloadNotifications(from: self.config)
+                node.reloadSettings(from: self.config)
             }
         }
         defer { reloads.cancel() }

@@ -1,0 +1,84 @@
+internal import Flags
+internal import HashTreeCollections
+
+extension FlagStore {
+    /// Warns of users that an experiment or a guarded release will miss, and of changes that move its units.
+    func measurementWarnings(about command: Command) -> [String] {
+        switch command {
+        case .startRelease(let place, let key, let plan) where !plan.guardrails.isEmpty:
+            return self.exceptionWarnings(of: key, in: place) + Self.holdWarnings(about: plan)
+        case .tenancy(let command):
+            guard case .startExperiment(let place, let key, let plan) = command.kind else {
+                return []
+            }
+            return self.exceptionWarnings(of: key, in: place, gates: [plan.group, plan.holdout])
+        case .updateFlag(let place, let key, let patch):
+            guard self.flag(place, key)?.flag.phase != nil,
+                patch.rules?.isEmpty == false || patch.targets?.isEmpty == false
+            else { return [] }
+            return [Self.unmeasured(key)]
+        case .setOverride(let place, let key, _):
+            return self.flag(place, key)?.flag.phase == nil ? [] : [Self.unmeasured(key)]
+        default: return []
+        }
+    }
+
+    /// Warns if the command changes who gets a flag that running experiments use as a group or holdout.
+    func gateWarnings(about command: Command) -> [String] {
+        guard !self.openExperimentHomes.isEmpty, let place = command.place,
+            let key = command.reassignedFlag
+        else { return [] }
+        return self.experiments(in: place).map(\.experiment).filter {
+            $0.isRunning && [$0.plan.group, $0.plan.holdout].contains(key.rawValue)
+        }.prefix(Self.warningsMax).map {
+            "the experiment of flag \($0.flag) uses flag \(key) as its group or holdout: this change "
+                + "can move users into or out of it"
+        }
+    }
+
+    private func exceptionWarnings(
+        of key: FlagKey,
+        in environment: EnvironmentID,
+        gates: [String] = []
+    ) -> [String] {
+        guard let targeting = self.flag(environment, key)?.flag.targeting,
+            !(targeting.rules.isEmpty && targeting.targets.isEmpty && targeting.overrides.isEmpty)
+        else { return [] }
+        return [Self.unmeasured(key)]
+            + gates.filter { !$0.isEmpty }.map {
+                "users that flag \($0) excludes get the off variation of flag \(key), even if a rule, "
+                    + "target or override matches them"
+            }
+    }
+
+    private static func unmeasured(_ key: FlagKey) -> String {
+        "users that match a rule, target or override of flag \(key) are not measured"
+    }
+
+    private static func holdWarnings(about plan: ReleasePlan) -> [String] {
+        guard plan.guardrails.contains(where: { $0.metric == nil }),
+            let step = plan.steps.dropLast().firstIndex(where: {
+                $0.holdMilliseconds < 60_000 && $0.approvals == 0
+            })
+        else { return [] }
+        return [
+            "step \(step + 1) holds for less than a minute: it can end before Prometheus shows its effect"
+        ]
+    }
+}
+
+extension Command {
+    /// The flag whose users can get another variation after this command.
+    fileprivate var reassignedFlag: FlagKey? {
+        switch self {
+        case .updateFlag(_, let key, let patch): patch.isDescription ? nil : key
+        case .restoreFlag(_, let key, _, _), .emergencyRollback(_, let key),
+            .setOverride(_, let key, _), .removeOverride(_, let key, _, _),
+            .startRelease(_, let key, _):
+            key
+        case .tenancy(let command):
+            if case .startExperiment(_, let key, _) = command.kind { key } else { nil }
+        default: nil
+        }
+    }
+}

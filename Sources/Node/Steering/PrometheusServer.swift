@@ -1,0 +1,67 @@
+internal import Experiments
+internal import Flags
+internal import Gateway
+internal import Notifications
+internal import WebClient
+
+/// A server that answers the queries of guardrails.
+///
+/// Only the node's configuration names one, so a tenant cannot make a node call an address.
+struct PrometheusServer: Hashable, Sendable {
+    private let url: RemoteURL
+    private var token: String?
+    private var authorityPath: String?
+
+    /// Reads the part `prometheus` of the configuration, and returns the server of each organization.
+    static func servers(
+        in configuration: DocumentReader,
+        files: some SettingFiles
+    ) throws(FlagsError) -> [String: PrometheusServer] {
+        var servers: [String: PrometheusServer] = [:]
+        let names = ["organizations", "url", "token_file", "ca", "allow_plaintext"]
+        for (index, part) in try configuration.parts("prometheus", names).enumerated() {
+            try configuration.within("prometheus[\(index)]") { () throws(FlagsError) in
+                let server = try PrometheusServer(part, files)
+                let organizations = try part.texts("organizations")
+                guard !organizations.isEmpty,
+                    organizations.allSatisfy({ (try? EnvironmentID(parsing: "\($0)/any")) != nil })
+                else { throw .setting("organizations must list ids such as acme") }
+                for name in organizations where servers.updateValue(server, forKey: name) != nil {
+                    throw .setting("organization \(name) is listed twice")
+                }
+            }
+        }
+        return servers
+    }
+
+    private init(_ part: DocumentReader, _ files: some SettingFiles) throws(FlagsError) {
+        let base = try part.text("url")
+        let text = base + (base.hasSuffix("/") ? "" : "/") + "api/v1/query"
+        let allowsPlaintext = try part.bool("allow_plaintext", default: false)
+        guard !base.contains("?"), RemoteURL(base, allowsPlaintext: true) != nil,
+            let url = RemoteURL(text, allowsPlaintext: allowsPlaintext)
+        else {
+            throw .setting(
+                "the URL must start with https:// and contain no user or query; http:// needs allow_plaintext"
+            )
+        }
+        self.url = url
+        if let path = try part.textIfAny("ca") {
+            self.authorityPath = try files.authority(at: path)
+        }
+        guard let path = try part.textIfAny("token_file") else { return }
+        guard !allowsPlaintext else { throw .setting("a token needs TLS; remove allow_plaintext") }
+        self.token = try files.secret(at: path)
+    }
+
+    /// Runs an instant query.
+    func read(_ query: String) async throws(WebClientError) -> Signals.Reading {
+        let timeout = SteeringLimits.queryTimeoutMilliseconds
+        var request = OutgoingRequest(self.url)
+        request.body = WebAddress.encode(query: [("query", query), ("timeout", "\(timeout)ms")])
+        if let token { request.headers = [("Authorization", "Bearer \(token)")] }
+        let client = WebClient(authorityPath: self.authorityPath, timeoutMilliseconds: timeout)
+        let response = try await client.send(request)
+        return Signals.Reading(status: response.status, body: response.body)
+    }
+}
