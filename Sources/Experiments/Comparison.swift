@@ -30,12 +30,12 @@ struct Comparison {
         let expected =
             (control.nonzeroUnits + treatment.nonzeroUnits) * smaller.units
             / (control.units + treatment.units)
-        // A mean learns nothing from units without events, but for other metrics a missing event is evidence.
-        let eventUnits =
-            metric.aggregation == .mean
-            ? min(control.nonzeroUnits, treatment.nonzeroUnits)
-            : max(expected, smaller.nonzeroUnits)
-        self.isReliable = smaller.units >= Self.unitsMin && eventUnits >= Self.eventUnitsMin
+        // A missing event is evidence too, so the expected number suffices.
+        self.isReliable =
+            smaller.units >= Self.unitsMin
+            && max(expected, smaller.nonzeroUnits) >= Self.eventUnitsMin
+            && min(metric.measuredUnits(control), metric.measuredUnits(treatment))
+                >= Double(Self.eventUnitsMin)
     }
 
     /// Compares quantiles.
@@ -47,7 +47,8 @@ struct Comparison {
         self.treatment = treatment
         self.pooledVariance = max(control.variance, treatment.variance)
         self.isReliable =
-            min(control.count, treatment.count) >= Double(Self.unitsMin) && self.pooledVariance > 0
+            min(control.count, treatment.count) >= Double(Self.unitsMin)
+            && min(control.variance, treatment.variance) > 0
     }
 
     var difference: Estimate { self.treatment.difference(to: self.control) }
@@ -77,6 +78,18 @@ struct Comparison {
 extension FlagMetric {
     /// 1 if an increase is an improvement, otherwise -1.
     var direction: Double { self.lowerIsBetter ? -1 : 1 }
+
+    /// The number of units that tell something about the metric.
+    ///
+    /// The sums do not count the units with a denominator, so this is an estimate for means and rates.
+    func measuredUnits(_ sums: MetricSums) -> Double {
+        guard self.isRatio, self.per != FlagEvent.evaluation.rawValue else {
+            return Double(sums.units)
+        }
+        guard sums.yy > 0 else { return 0 }
+        // Kish's effective sample size.
+        return max(Double(sums.nonzeroUnits), Double(sums.y) * Double(sums.y) / Double(sums.yy))
+    }
 
     /// The metric in a group; `nil` if its denominator is zero.
     func sample(_ moments: Moments, slope: Double = 0) -> Sample? {

@@ -21,7 +21,7 @@ struct GoalAnalysis {
                 variance: samples[arm]?.variance
             )
             if arm > 0, let comparison = comparisons[arm], comparison.isReliable {
-                self.test(comparison, &result)
+                self.test(comparison, arm: arm, &result)
             }
             return result
         }
@@ -38,19 +38,22 @@ struct GoalAnalysis {
         return results
     }
 
-    private func test(_ comparison: Comparison, _ result: inout ArmResult) {
+    private func test(_ comparison: Comparison, arm: Int, _ result: inout ArmResult) {
         let (difference, alpha) = (comparison.difference, self.plan.significanceLevel)
         // A comparison sees only two of the arms.
-        let planned = 2 * Double(self.plan.plannedUnits) / Double(self.plan.variations.count)
+        let weight =
+            Double(self.plan.variations[0].weight) + Double(self.plan.variations[arm].weight)
+        let planned = Double(self.plan.plannedUnits) * weight / Double(WeightedVariation.total)
         let test = SequentialTest(alpha: alpha, tunedFor: planned > 0 ? planned : nil)
         result.variance = comparison.treatment.variance
         result.difference = ResultInterval(difference.value, test.interval(difference))
-        result.lift = comparison.lift.map { ResultInterval($0.value, test.interval($0)) }
-        // The larger one, so that no interval beside a finding contains zero.
-        result.pValue = max(
-            test.pValue(comparison.cautiousDifference),
-            comparison.lift.map(test.pValue) ?? 0
-        )
+        if let lift = comparison.lift {
+            result.lift = comparison.treatment.liftInterval(
+                over: comparison.control,
+                criticalValue: test.criticalValue(count: lift.count)
+            ).map { ResultInterval(lift.value, $0) }
+        }
+        result.pValue = test.pValue(comparison.cautiousDifference)
         guard let welch = WelchTest(comparison.control, comparison.treatment) else { return }
         result.welch = ResultInterval(difference.value, welch.interval(difference, alpha: alpha))
         result.welchPValue = welch.pValue(difference)

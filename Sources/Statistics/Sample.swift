@@ -52,6 +52,22 @@ package struct Sample: Hashable, Sendable {
         return lift
     }
 
+    /// Fieller's interval of the lift; `nil` if the value of `control` may be zero.
+    ///
+    /// Unlike the delta method, it excludes zero exactly if the interval of the difference does.
+    package func liftInterval(over control: Sample, criticalValue z: Double) -> Interval? {
+        guard abs(control.estimate.score) > z else { return nil }
+        let scale = z * z / (control.value * control.value)
+        let (own, other) = (self.squaredError * scale, control.squaredError * scale)
+        guard other < 1 else { return nil }
+        let ratio = 1 + self.difference(to: control).value / control.value
+        let center = ratio / (1 - other) - 1
+        return Interval(
+            center: control.value < 0 ? -center : center,
+            halfWidth: (other * ratio * ratio + own * (1 - other)).squareRoot() / (1 - other)
+        )
+    }
+
     /// Wilson's score interval of a proportion.
     package func wilsonInterval(criticalValue z: Double) -> Interval {
         let weight = z * z / self.count

@@ -15,7 +15,7 @@ package struct MetricSums: Hashable, Sendable {
 
     package init() {}
 
-    /// Adds a unit, or removes it if `sign` is -1.
+    /// Adds a unit `sign` times; -1 removes it.
     package mutating func add(_ value: (x: Int64, y: Int64), sign: Int = 1) {
         self.units += sign
         guard value != (0, 0) else { return }

@@ -19,6 +19,12 @@ package struct PhaseData: Hashable, Sendable {
         self.eventCount = plan.events.count
     }
 
+    /// Creates a phase without the records of its units, for simulations.
+    package init(summary: PhaseSummary) {
+        self.summary = summary
+        self.eventCount = 0
+    }
+
     /// The number of units, exposed or not.
     package var unitCount: Int { self.units.count }
 

@@ -30,7 +30,7 @@ package struct PhaseSummary: Hashable, Sendable {
             ?? self.armUnits.map { _ in MetricSums() }
     }
 
-    /// Adds a unit, or removes it if `sign` is -1.
+    /// Adds a unit `sign` times; -1 removes it.
     ///
     /// Its arms must be those of the plan.
     package mutating func add(_ record: UnitRecord, sign: Int = 1) {
