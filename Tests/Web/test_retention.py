@@ -1,5 +1,7 @@
 """The procedures in Retention.md."""
 
+import hashlib
+import json
 import re
 import sqlite3
 import subprocess
@@ -19,6 +21,8 @@ def start(cluster):
     """Starts the nodes, and returns the revisions of three changes of a flag."""
     cluster.start()
     cluster.variables["BANDERA_ENVIRONMENT"] = "acme/dev"
+    # Another node may not have applied the previous command yet.
+    cluster.variables["BANDERA_ENDPOINTS"] = cluster.nodes[0].client
     cluster.json("organization put acme --name Acme")
     cluster.json("environment put acme/dev --name Dev")
     return [cluster.json(f"flag {verb} search --name v{n}")["revision"] for n, verb in enumerate(["create", "update", "update"])]
@@ -78,6 +82,22 @@ def test_reads_are_answered_or_refused(cluster):
     cluster.json(f"flag rollback search --to {last}")
     history = cluster.json("flag history search")
     assert history["pruned"] and [row["after"]["name"] for row in history["history"]] == ["v2", "later"]
+
+
+def test_usage_is_archived_in_steps(cluster):
+    start(cluster)
+    # Nodes do not accept reports about earlier days.
+    rows = """
+        WITH n(i) AS (VALUES (0) UNION ALL SELECT i + 1 FROM n WHERE i < 2009)
+        INSERT INTO feature_usage SELECT 'day', (unixepoch() / 86400 - iif(i < 2000, 500, 9)) * 86400000,
+            'acme', 'dev', 'total', 'f' || i, 'on', '', i, 0, 0, 0, 0, 0, 0, 0, 0 FROM n"""
+    edit(cluster, rows)
+    [result] = cluster.json("history prune --older-than 400d --archive archive")["organizations"]
+    files = [(cluster.folder / name).read_bytes() for name in result["files"]]
+    assert sorted(json.loads(line)["evaluations"] for file in files for line in file.splitlines()) == list(range(2000))
+    steps = [json.loads(json.loads(line)["after"]) for line in cluster.run("history export --kind usage").stdout.splitlines()]
+    assert [step["sha256"] for step in steps] == [hashlib.sha256(file).hexdigest() for file in files] and len(steps) == 2
+    assert cluster.json(f"{PRUNE} --dry-run")["organizations"][0]["usage_rows"] == 10
 
 
 def test_nothing_is_deleted_by_mistake(cluster):
