@@ -1,18 +1,27 @@
 internal import ArgumentParser
+internal import FlagStore
 internal import Flags
+internal import Glibc
 internal import Node
 
 /// The command `bandera version`.
 struct VersionCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "version",
-        abstract: "Show the version of bandera."
+        abstract: "Show the version, commit, format levels and protocol of bandera.",
+        discussion: """
+            Only programs from a package contain their commit.
+
+            JSON fields: program, version, commit, format_level_min, format_level_max, protocol.
+            """
     )
 
     @OptionGroup var output: OutputOptions
 
     func run() throws {
-        StandardStreams.output(ProgramVersion.document.rendered(try self.output.format()))
+        let format = try self.output.format()
+        StandardStreams.output(ProgramVersion.document.rendered(format))
+        if format == .table { StandardStreams.error(ProgramVersion.details) }
     }
 }
 
@@ -20,13 +29,32 @@ struct VersionCommand: ParsableCommand {
 enum ProgramVersion {
     static let text = ProductVersion.text
 
-    /// The version and the protocols that it speaks.
+    /// `cluster/package` adds this symbol when it links, so that a new commit recompiles nothing.
+    private static var commit: String? {
+        guard let symbol = unsafe dlsym(nil, "bandera_commit") else { return nil }
+        return unsafe String(cString: symbol.assumingMemoryBound(to: CChar.self))
+    }
+
+    /// The lines after the version, for standard error: scripts expect one line of output.
+    static var details: String {
+        """
+        commit: \(Self.commit ?? "unknown (not built by cluster/package)")
+        format levels: \(FormatLevel.first) to \(FormatLevel.newest)
+        protocol: \(ProductVersion.wireProtocol)
+
+        """
+    }
+
+    /// The version, with all details in JSON.
     static var document: Document {
-        Document(text: "bandera \(Self.text)") { json in
-            json.beginObject()
-            json.member("program", "bandera")
-            json.member("version", Self.text)
-            json.endObject()
-        }
+        let json = Value.document([
+            "program": .string("bandera"),
+            "version": .string(Self.text),
+            "commit": Self.commit.map { .string($0) } ?? .null,
+            "format_level_min": .whole(FormatLevel.first),
+            "format_level_max": .whole(FormatLevel.newest),
+            "protocol": .string(ProductVersion.wireProtocol),
+        ])
+        return Document(text: "bandera \(Self.text)") { $0.value(json) }
     }
 }

@@ -151,6 +151,11 @@ extension ConnectionSource {
             given = GivenSettings.profile(profile, path: path).overridden(by: given)
         } else if named != nil {
             throw .usage("profile '\(name)' does not exist: cannot find \(path)")
+        } else if given.endpoints.isEmpty, let bytes = try? read(Profile.systemPath) {
+            // Only without endpoints: the local administrator's identity is not for other clusters.
+            let profile = try Profile.parse(bytes, path: Profile.systemPath)
+            SecretWarnings.check(profile, at: Profile.systemPath)
+            given = GivenSettings.profile(profile, path: Profile.systemPath).overridden(by: given)
         }
         return try ConnectionSettings(given)
     }

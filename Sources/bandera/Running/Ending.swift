@@ -21,6 +21,8 @@ struct Ending: Equatable {
         let message = command.fullMessage(for: error)
         let text = message.isEmpty ? "" : message + "\n"
         switch code {
+        case .success where message == ProgramVersion.text:
+            self.init(output: text, complaint: ProgramVersion.details, status: .success)
         case .success: self.init(output: text, complaint: "", status: .success)
         case .validationFailure: self.init(output: "", complaint: text, status: .usage)
         default: self.init(output: "", complaint: text, status: .failed)

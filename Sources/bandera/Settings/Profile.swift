@@ -18,6 +18,9 @@ struct Profile: Equatable, Sendable {
     /// The profile that is used when none is named, if its file exists.
     static let defaultName = "default"
 
+    /// The profile for the node of this machine, which the package creates.
+    static let systemPath = "/etc/bandera/profile.json"
+
     /// Where the profile called `name` is kept.
     static func path(
         of name: String,

@@ -87,12 +87,14 @@ struct NodeCommand: AsyncParsableCommand {
         var environment = NodeEnvironment(process: process)
         environment.slowMilliseconds = self.log.slowMilliseconds
         let hangups = await UnixSignalsSequence(trapping: .sighup)
+        let firstStart = FirstStart(configuration: configuration)
         let node = try await Node.start(
             configuration,
-            mayInitialize: self.initialize,
+            mayInitialize: self.initialize || firstStart.isPermitted,
             in: environment,
             logger: logger
         )
+        firstStart.complete()
         let reloads = Task {
             for await _ in hangups {
                 node.reloadCertificates()

@@ -1,0 +1,53 @@
+# Functions for the shells inside a test system. Sourced, never run.
+# shellcheck shell=bash
+
+sudo() { "$@"; }
+
+unit_file() { find /usr/lib /usr/local/lib -maxdepth 3 -name bandera-node.service; }
+
+# Replaces the shell by a command of the unit, as the unit's user.
+run_as_unit() {
+    local user
+    user="$(sed -n 's/^User=//p' "$(unit_file)")"
+    cd /
+    exec setpriv --reuid "$user" --regid "$user" --init-groups --no-new-privs sh -c "exec $1"
+}
+
+run_node() { run_as_unit "$(sed -n 's/^ExecStart=//p' "$(unit_file)")"; }
+
+# systemd does not run in a chroot, so this function runs the commands of the unit.
+systemctl() {
+    case "$1" in
+        start)
+            run_node </dev/null >>/var/log/node 2>&1 &
+            echo $! >/run/node.pid
+            ;;
+        stop)
+            kill "$(</run/node.pid)"
+            timeout 60 tail -s 0.1 --pid "$(</run/node.pid)" -f /dev/null
+            ;;
+        restart) systemctl stop && systemctl start ;;
+        reload)
+            sed -n 's/^ExecReload=//p' "$(unit_file)" | while read -r line; do
+                (MAINPID="$(</run/node.pid)" run_as_unit "$line")
+            done
+            ;;
+        *) command systemctl "$@" ;;
+    esac
+}
+
+eventually() {
+    local deadline=$((SECONDS + 60))
+    until "$@"; do
+        ((SECONDS < deadline)) || return 1
+        sleep 0.1
+    done
+}
+
+# Succeeds if the command fails with the given text.
+refuses() {
+    local output
+    if output="$("${@:2}" 2>&1)"; then return 1; fi
+    echo "$output"
+    [[ "$output" == *"$1"* ]]
+}
