@@ -71,6 +71,8 @@ public struct BanderaError: Error, Sendable {
     public let code: Code
     /// What happened, to what, in words for a person.
     public let message: String
+    /// The reason code of a node's refusal, such as `NOT_CAUGHT_UP`; empty if there is none.
+    package var reason = ""
 
     /// An error of `code` that says `message`.
     public init(_ code: Code, _ message: String) {

@@ -14,6 +14,7 @@ struct BanderaBench: AsyncParsableCommand {
         subcommands: [
             WritesCommand.self, PushesCommand.self, EvaluateCommand.self, RulesetCommand.self,
             FailoverCommand.self, CoreCommand.self, ReadsCommand.self, SnapshotCommand.self,
+            RecoveryCommand.self, MetricsCommand.self,
             RecordCommand.self, UsageCommand.self, FairnessCommand.self, SDKCommand.self,
             ReconnectsCommand.self, HTTPCommand.self, BackupCommand.self,
         ]

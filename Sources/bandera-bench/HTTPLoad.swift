@@ -5,7 +5,7 @@ internal import LocalCluster
 struct HTTPLoad {
     static let wrk = "/usr/bin/wrk"
     static let nginx = "/usr/sbin/nginx"
-    private static let curl = "/usr/bin/curl"
+    static let curl = "/usr/bin/curl"
     private static let environment = ["PATH=/usr/bin:/bin"]
     private static let context =
         #"{"context":{"targetingKey":"user-1234","plan":"PREMIUM","role":"ADMIN","region":"MX"}}"#

@@ -22,7 +22,7 @@ import BanderaWire
     /// Commands that ask no cluster, or another one than they change.
     private static let local: Set<String> = [
         "cluster restore", "cluster verify-backup",
-        "node", "demo", "version", "certificates init", "certificates issue",
+        "node", "demo", "version", "certificates init", "certificates issue", "cluster recover",
         "certificates renew", "certificates show", "drill list", "drill report",
         "explain", "man-pages",
     ]

@@ -83,6 +83,7 @@ def test_sighup_reloads_and_keeps_streams(cluster):
     certificates = wait_until(lambda: cluster.json("cluster status")["certificates"], 30)
     assert certificates == [{"node": 1, "not_after": end, "expires_soon": True}]
     wait_until(lambda: "certificates renew node 1" in cluster.run("cluster status -o table").stdout, 30)
+    wait_until(lambda: "WARNING - The certificate of node 1" in cluster.run("cluster health -o nagios").stdout, 30)
 
 
 def test_the_authority_changes_without_a_restart(tmp_path):

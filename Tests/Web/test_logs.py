@@ -26,6 +26,15 @@ def test_requests_are_logged_by_id_without_secrets(cluster):
     assert "/published/*" in log and "private" not in log and cluster.http.token not in log
 
 
+def test_a_failed_readiness_probe_is_no_warning(tmp_path):
+    with Cluster(tmp_path, 2) as cluster:
+        node = cluster.nodes[0]
+        node.start()
+        wait_until(lambda: node.logged("node serves"), 60)
+        assert Client().get(f"http://{node.web}/readyz").status_code == 503
+        assert not node.logged("request failed")
+
+
 def test_slow_writes_are_logged_at_a_limited_rate(cluster):
     cluster.start("--log-slow-ms", "0")
     node = cluster.nodes[0]

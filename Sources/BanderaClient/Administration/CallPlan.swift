@@ -129,7 +129,9 @@ package struct CallPlan: Sendable {
             // The replicated memory of this write is gone: an earlier attempt may have been applied.
             return self.final(.sessionExpired, message)
         }
-        return BanderaError(Self.code(of: status), message)
+        var error = BanderaError(Self.code(of: status), message)
+        error.reason = status.detail?.reason ?? ""
+        return error
     }
 
     /// Whether the write's session is not known to the cluster any more.

@@ -42,7 +42,9 @@ final class RequestLog: Sendable {
                 "status": .stringConvertible(status), "duration_ms": .stringConvertible(duration),
             ]
         }
-        if status >= 500 {
+        let isUnready =
+            status == 503 && call.request.address.path == [MonitoringPath.readyz.rawValue]
+        if status >= 500, !isUnready {
             self.warn("request failed", metadata())
         } else if status == 401 || status == 403 {
             self.logger.info("request denied", metadata: metadata())

@@ -24,6 +24,9 @@ enum DataFolder {
 }
 
 extension NodeConfiguration {
+    /// The actor in the history of changes that are made directly in the data folder.
+    package var actor: String { "node/\(self.node.rawValue)" }
+
     /// The owner of the log in the data folder.
     var logIdentity: LogIdentity { LogIdentity(cluster: self.cluster, node: self.node) }
 

@@ -30,7 +30,7 @@ struct ClusterHealth: JSONAnswer {
         self.nodes = []
     }
 
-    init(_ status: StatusResponse) {
+    init(_ status: StatusResponse, expiries: [UInt64: Timestamp]) {
         func check(_ name: String, _ level: Level, _ problems: [String], else good: String) -> Check
         {
             problems.isEmpty
@@ -45,7 +45,7 @@ struct ClusterHealth: JSONAnswer {
             "the disk of node \($0.id) is full"
         }
         self.nodes = status.nodes
-        self.checks = [
+        var checks = [
             Check(name: "connection", level: .ok, message: "node \(status.answeredBy) answered"),
             Check(
                 name: "leader",
@@ -61,6 +61,19 @@ struct ClusterHealth: JSONAnswer {
                 else: "the clocks agree"
             ),
         ]
+        // Only operators receive the addresses at which the certificates are read.
+        if !expiries.isEmpty {
+            let warnings = ClusterRendering.certificateWarnings(status, expiries: expiries)
+            checks.append(
+                check(
+                    "certificates",
+                    .warning,
+                    warnings,
+                    else: "no certificate of a reachable node expires soon"
+                )
+            )
+        }
+        self.checks = checks
     }
 
     func write(to json: inout JSONWriter) {

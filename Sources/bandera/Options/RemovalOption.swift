@@ -19,16 +19,8 @@ struct RemovalOption: ParsableArguments {
         on terms: WriteTerms,
         _ warning: String
     ) throws(CommandFailure) {
-        guard !terms.isDryRun else { return }
-        var typed = self.confirm
-        if typed == nil, Confirmation.isPossible {
-            StandardStreams.error("\(warning)\nType \(id) to continue: ")
-            typed = readLine()
+        guard terms.isDryRun || Confirmation.isTyped(id, given: self.confirm, warning) else {
+            throw Confirmation.missing(id)
         }
-        guard typed?.filter({ !$0.isWhitespace }) != id else { return }
-        throw .usage(
-            "cancelled: nothing was changed",
-            next: "to confirm the command, use --confirm \(id)"
-        )
     }
 }

@@ -7,7 +7,7 @@ struct ClusterCommand: AsyncParsableCommand {
         commandName: "cluster",
         abstract: "Show the cluster's status and manage its nodes.",
         subcommands: [
-            ClusterStatusCommand.self, ClusterHealthCommand.self,
+            ClusterStatusCommand.self, ClusterHealthCommand.self, ClusterRecoverCommand.self,
             ClusterAddCommand.self, ClusterPromoteCommand.self,
             ClusterRemoveCommand.self, ClusterReplaceCommand.self, ClusterTransferCommand.self,
             ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self, ClusterTopCommand.self,

@@ -6,7 +6,7 @@ internal import Glibc
 struct ClusterHealthCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "health",
-        abstract: "Check the cluster's leader, nodes, disks and clocks.",
+        abstract: "Check the cluster's leader, nodes, disks, clocks and certificates.",
         discussion: """
             For this command, -o also accepts text (the same as table), nagios and prometheus.
 
@@ -29,7 +29,11 @@ struct ClusterHealthCommand: AsyncParsableCommand {
                 connection,
                 doing: Texts.cannot("check", "the cluster's health")
             ) { session in
-                let health = ClusterHealth(try await session.client.status())
+                let status = try await session.client.status()
+                let health = ClusterHealth(
+                    status,
+                    expiries: await session.certificateExpiries(status)
+                )
                 Self.finish(health, in: format, status: health.level == .ok ? .success : .failed)
             }
         } catch let failure as CommandFailure {

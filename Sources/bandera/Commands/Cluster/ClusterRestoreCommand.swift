@@ -52,7 +52,7 @@ struct ClusterRestoreCommand: ParsableCommand {
                     + "\"\(node.cluster)\"; check both paths"
             )
         }
-        let seed = ClusterSeed(configuration: node, actor: "node", reason: self.reason ?? "")
+        let seed = ClusterSeed(configuration: node, actor: node.actor, reason: self.reason ?? "")
         try seed.prepareFolder()
         let recovery = try reader.extract(passphrase: passphrase, in: node.data) {
             try seed.restore(recordStore: $0, revision: header.revision)

@@ -83,9 +83,8 @@ struct ClusterWait {
 }
 
 extension BanderaError {
-    /// Whether the leader rejected a change with NOT_CAUGHT_UP or NODE_BEHIND.
+    /// Whether the leader rejected a change because its node has not caught up.
     fileprivate var isNodeBehind: Bool {
-        self.code == .refused && self.message.contains("caught up")
-            && self.message.contains("try again")
+        self.code == .refused && ["NOT_CAUGHT_UP", "NODE_BEHIND"].contains(self.reason)
     }
 }

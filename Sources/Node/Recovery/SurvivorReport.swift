@@ -1,0 +1,18 @@
+package import FlagStore
+
+/// What the data folder of a stopped node contains, to compare the survivors of a quorum loss.
+package struct SurvivorReport: Sendable {
+    package let node: UInt64
+    /// The term of the last log entry; the survivor with the highest term, then index, loses least.
+    package let lastTerm: UInt64
+    /// The index of the last log entry.
+    package let lastIndex: UInt64
+    /// The last entry that the disk records as committed.
+    package let commitIndex: UInt64
+    /// The members that a recovery removes.
+    package let removedNodes: [UInt64]
+    /// False if the node is the only voter, and so has a majority.
+    package let needsRecovery: Bool
+    /// The recovery, if this call performed one.
+    package internal(set) var recovery: ClusterState.Recovery?
+}

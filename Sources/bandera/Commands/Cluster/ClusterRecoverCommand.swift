@@ -1,0 +1,67 @@
+internal import ArgumentParser
+internal import Node
+
+/// The command `bandera cluster recover`.
+struct ClusterRecoverCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "recover",
+        abstract: "Recover from quorum loss: make a stopped node the only voter.",
+        discussion: """
+            Use this only if a majority of the voters is lost permanently. Writes that did not \
+            reach this node are lost, and all other nodes are removed. This cannot be undone.
+
+            Stop all remaining nodes and compare them with --dry-run. Recover only the one with \
+            the highest last term, then the highest last index. Start it, and add new nodes with \
+            'bandera cluster add'. If the command is interrupted, repeat it.
+
+            JSON fields: node, last_term, last_index, commit_index, removed_nodes, needed, \
+            recovered, revision (the first one after the recovery).
+            """
+    )
+
+    @Option(help: ArgumentHelp("The node's configuration file.", valueName: "file"))
+    var config: String
+
+    @Flag(help: "Show the node's last log entry and what can be lost, without recovering.")
+    var dryRun = false
+
+    @Option(
+        help: ArgumentHelp(
+            "The name of the cluster. Without it, the command asks for it on a terminal.",
+            valueName: "cluster"
+        )
+    )
+    var confirm: String?
+
+    @Option(help: "The reason for the recovery, recorded in the history.")
+    var reason: String?
+
+    @OptionGroup var output: OutputOptions
+
+    func run() throws {
+        let format = try self.output.format()
+        do {
+            let configuration = try NodeConfiguration.load(path: self.config)
+            let name = configuration.cluster
+            let seed = ClusterSeed(
+                configuration: configuration,
+                actor: configuration.actor,
+                reason: self.reason ?? ""
+            )
+            let report = try seed.recover { report in
+                !self.dryRun
+                    && Confirmation.isTyped(
+                        name,
+                        given: self.confirm,
+                        RecoveryRendering.plan(report)
+                    )
+            }
+            guard self.dryRun || !report.needsRecovery || report.recovery != nil else {
+                throw Confirmation.missing(name)
+            }
+            StandardStreams.output(RecoveryRendering.document(report).rendered(format))
+        } catch let error as NodeError {
+            throw CommandFailure(.failed, "\(Texts.cannot("recover", "the cluster")): \(error)")
+        }
+    }
+}
