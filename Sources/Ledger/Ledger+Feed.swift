@@ -27,8 +27,11 @@ extension Ledger {
         select: @escaping @Sendable (ChainedRow) -> Item?
     ) throws(LedgerError) -> FeedPage<Item> {
         let (start, last) = (Int64(clamping: cursor), Int64(clamping: revision.rawValue << 3 | 7))
-        let end = start + min(last - start, Self.feedRevisionsMax << 3)
         return try self.read { database in
+            // Counts from the next row, so that a long gap in the revisions takes only one page.
+            let next = "SELECT min(id) FROM release_history WHERE id > ?"
+            let first = try Int64.fetchOne(database, sql: next, arguments: [start]) ?? last
+            let end = first + min(last - first, Self.feedRevisionsMax << 3)
             let statement = try database.cachedStatement(
                 sql: """
                     SELECT id, organization, environment, kind, subject, time_ms, actor, action, reason, hash,

@@ -61,13 +61,18 @@ class NotifyingCluster(Cluster):
         leader = eventually(lambda: self.http.get(f"{self.api}/cluster").json()["leader"])
         return sorted(self.nodes, key=lambda node: node.number != leader)
 
-    def roll_back(self, organization="acme", reason="test"):
-        """Creates a flag, rolls it back, and returns its key."""
-        key, environment = new_name(), f"{self.api}/environments/{organization}/production"
+    def create_flag(self, organization, key):
+        """Returns the URL of the flag."""
+        environment = f"{self.api}/environments/{organization}/production"
         self.http.change("PUT", f"{self.api}/organizations/{organization}", {})
         self.http.change("PUT", environment, {})
         self.http.change("POST", f"{environment}/flags", {"key": key, "enabled": True, "status": "active"})
-        self.http.post(f"{environment}/flags/{key}/emergency-rollback", params={"reason": reason}).raise_for_status()
+        return f"{environment}/flags/{key}"
+
+    def roll_back(self, organization="acme", reason="test"):
+        """Creates a flag, rolls it back, and returns its key."""
+        key = new_name()
+        self.http.post(f"{self.create_flag(organization, key)}/emergency-rollback", params={"reason": reason}).raise_for_status()
         return key
 
     def event(self, kind, path="hook", status=200, **data):
@@ -128,6 +133,13 @@ def test_a_rollback_reaches_every_receiver_as_text(cluster):
     assert not changes(foreign)
     for request in cluster.web.requests["sentry"]:
         assert request.headers["X-Sentry-Signature"] == hmac.new(SECRET.encode(), request.body, "sha256").hexdigest()
+
+
+def test_a_stopped_release_is_reported(cluster):
+    flag = cluster.create_flag("acme", "search")
+    cluster.json("release start search --steps 5%:1h,100% -e acme/production")
+    cluster.http.change("POST", f"{flag}/archive")
+    cluster.event("release_stopped", flag="search")
 
 
 def test_mail_needs_tls_a_trusted_server_and_the_password(cluster):

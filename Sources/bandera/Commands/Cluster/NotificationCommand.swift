@@ -68,7 +68,7 @@ struct NotificationLogCommand: AsyncParsableCommand {
         ) { session in
             let answer = try await session.client.call(NotificationsRequest())
             if let channel, !answer.channels.contains(where: { $0.name == channel }) {
-                throw BanderaError(.notFound, "there is no notification channel \(channel)")
+                throw CommandFailure(unknownChannel: "there is no notification channel \(channel)")
             }
             let deliveries = answer.deliveries.filter {
                 self.channel == nil || $0.channel == self.channel
@@ -105,7 +105,13 @@ struct NotificationTestCommand: AsyncParsableCommand {
             doing: Texts.cannot("test", "the channel \(self.channel)")
         ) { session in
             let request = TestNotificationRequest(channel: self.channel)
-            let answer = try await session.client.call(request, until: .now + Self.waitMilliseconds)
+            let answer: TestNotificationResponse
+            do throws(BanderaError) {
+                answer = try await session.client.call(request, until: .now + Self.waitMilliseconds)
+            } catch {
+                guard error.code == .notFound else { throw error }
+                throw CommandFailure(unknownChannel: error.message)
+            }
             let delivery = answer.delivery
             session.answer(Document(table: NotificationRendering.table([delivery]), json: answer))
             guard delivery.result != .delivered else { return }
@@ -115,5 +121,11 @@ struct NotificationTestCommand: AsyncParsableCommand {
                 next: "check the receiver, and the channel in the node's configuration"
             )
         }
+    }
+}
+
+extension CommandFailure {
+    fileprivate init(unknownChannel message: String) {
+        self.init(.failed, message, next: "list the channels with 'bandera notification status'")
     }
 }
