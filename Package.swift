@@ -340,7 +340,7 @@ let package = Package(
             name: "bandera-fuzz",
             dependencies: [
                 "Assistants", "Gateway", "Ledger", "Linearizability", "Panel", "Simulation",
-                "Backups",
+                "Backups", "Experiments",
             ],
             swiftSettings: memorySafe
         ),

@@ -1,4 +1,6 @@
-/// Formats numbers for people. No `Double` makes it trap.
+/// Formats numbers for people.
+///
+/// No `Double` makes it trap.
 package enum NumberText {
     /// The nearest whole number, or the last one there is.
     package static func whole(_ number: Double) -> Int64 {

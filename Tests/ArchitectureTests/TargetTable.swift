@@ -211,7 +211,7 @@ enum TargetTable {
                 "BanderaChecksum", "BanderaClientProtocol", "BanderaReleases", "BanderaWire",
                 "Flags", "FlagStore", "Gateway", "Glibc", "Ledger", "Linearizability", "Panel",
                 "PeerProtocol", "Raft", "RaftStorage", "Replica", "Simulation", "Assistants",
-                "Backups",
+                "Backups", "Experiments",
             ]
         ),
         TargetRow(5, "CMallocCount", []),

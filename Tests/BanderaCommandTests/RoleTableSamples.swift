@@ -143,6 +143,10 @@ struct RoleTableSamples {
     }
     private static let releases: Calls = { [.releases(ReleasesRequest(environment: $0))] }
     private static let proposals: Calls = { [.proposals(ProposalsRequest(environment: $0))] }
+    private static let experiments: Calls = { [.experiments(ExperimentsRequest(environment: $0))] }
+    private static let activeFlag = Self.write {
+        .createFlag($0, FlagDefinition(key: FlagKey("new"), enabled: true, status: .active))
+    }
 
     static let calls: [String: Calls] = Self.reads.merging(Self.changes) { $1 }
         .merging(Self.administration) { $1 }
@@ -181,6 +185,7 @@ struct RoleTableSamples {
             [.verifyHistory(VerifyHistoryRequest(organization: $0.organization))]
         },
         "release list": Self.releases, "release show": Self.releases,
+        "experiment list": Self.experiments, "experiment show": Self.experiments,
         "release preview": Self.get,
         "release wait": {
             [.waitForRelease(ReleaseWaitRequest(environment: $0, key: FlagKey("f")))]
@@ -230,6 +235,11 @@ struct RoleTableSamples {
         "release start": Self.write {
             .startRelease($0, Self.live, ReleasePlan(steps: [ReleaseStep(rollout: .all)]))
         },
+        "experiment start": Self.tenancy {
+            .startExperiment($0, Self.live, ExperimentPlan(goal: .conversion))
+        },
+        "experiment stop": Self.tenancy { .stopExperiment($0, Self.live, winner: "") },
+        "experiment create-group": Self.activeFlag, "experiment create-holdout": Self.activeFlag,
         "release approve": Self.control(.approve), "release pause": Self.control(.pause),
         "release resume": Self.control(.resume), "release skip": Self.control(.skip),
         "release abort": Self.control(.abort),

@@ -11,6 +11,9 @@ package struct ExperimentSizing: Sendable {
         package let power: Double
     }
 
+    /// The conventional power of an experiment.
+    package static let usualPower = 0.8
+
     /// The value of the metric in the control group.
     package let baseline: Double
     /// The change to detect, in the unit of the metric.
@@ -21,7 +24,7 @@ package struct ExperimentSizing: Sendable {
     package let units: UInt64
     /// `nil` if the traffic is unknown.
     package let days: Int?
-    /// At most 12, to beyond the planned end. Empty if the traffic is unknown.
+    /// At most 12, to beyond the planned end; empty if the traffic is unknown.
     package let weeks: [Week]
 
     /// Sizes an experiment for the sequential test that will analyze it.
@@ -37,7 +40,7 @@ package struct ExperimentSizing: Sendable {
         weights: [UInt32] = [],
         unitsPerDay: Double? = nil,
         alpha: Double = 0.05,
-        power: Double = 0.8
+        power: Double = Self.usualPower
     ) throws(FlagsError) {
         let arms = weights.isEmpty ? arms : weights.count
         let values = [baseline, baseline + effect]

@@ -1,7 +1,9 @@
 package import Flags
 
 extension ExperimentResult {
-    /// Whether the groups can be compared. Otherwise no finding or leader may be shown.
+    /// Whether the groups can be compared.
+    ///
+    /// Otherwise no finding or leader may be shown.
     package var isComparable: Bool {
         !self.quality.hasBrokenSplit && !self.quality.hasManyMultipleExposures
     }
@@ -15,20 +17,20 @@ extension ExperimentWording {
         }
         let (leader, control) = (result.leader, experiment.plan.variations.first?.variation ?? "")
         let decide =
-            experiment.isRunning ? self.say(" You can decide now.", " Ya puede decidir.") : ""
-        let wait = experiment.isRunning ? self.say(" Keep measuring.", " Siga midiendo.") : ""
+            experiment.isRunning ? self.say(" You can decide now.", " Ya puedes decidir.") : ""
+        let wait = experiment.isRunning ? self.say(" Keep measuring.", " Sigue midiendo.") : ""
         return switch result.recommendation {
         case .noExposures: self.say("No exposures were reported.", "No se reportaron exposiciones.")
         case .noOutcomes: self.say("No outcomes were reported.", "No se reportaron resultados.")
         case .brokenSplit:
             self.say(
                 "The split is broken. Do not trust the results.",
-                "El reparto está mal. No confíe en los resultados."
+                "El reparto está mal. No confíes en los resultados."
             )
         case .multipleExposures:
             self.say(
                 "The groups overlap. Do not trust the results.",
-                "Los grupos se superponen. No confíe en los resultados."
+                "Los grupos se superponen. No confíes en los resultados."
             )
         case .guardrailBreached: self.say("A guardrail was breached.", "Se incumplió un guardrail.")
         case .ship where experiment.isRelease:
@@ -70,20 +72,20 @@ extension ExperimentWording {
         case .noExposures:
             return self.say(
                 "Check that the application evaluates the flag with an SDK that reports exposures.",
-                "Verifique que la aplicación evalúe el flag con un SDK que reporte exposiciones."
+                "Verifica que la aplicación evalúe el flag con un SDK que reporte exposiciones."
             )
         case .noOutcomes:
             let (event, unit) = (experiment.plan.goal?.event ?? "", experiment.plan.unit)
             return self.say(
                 "No exposed unit has the event \(event). Check that the application tracks it with the same \(unit).",
-                "Ninguna unidad expuesta tiene el evento \(event). Verifique que la aplicación lo registre con el mismo \(unit)."
+                "Ninguna unidad expuesta tiene el evento \(event). Verifica que la aplicación lo registre con el mismo \(unit)."
             )
         case .brokenSplit: return self.brokenSplit(result.quality)
         case .multipleExposures:
             return self.overlap(result.quality)
                 + self.say(
                     " Check that all programs report the variation that they serve.",
-                    " Verifique que todos los programas reporten la variación que entregan."
+                    " Verifica que todos los programas reporten la variación que entregan."
                 )
         case .guardrailBreached:
             return result.guardrails.filter { $0.status == .breached }.map(self.sentence).joined(

@@ -82,7 +82,7 @@ extension ExperimentWording {
         ) + self.sizes(quality)
             + self.say(
                 " Look for a crash, redirect or cache that loses the exposures of one variation.",
-                " Busque una falla, redirección o caché que pierda las exposiciones de una variación."
+                " Busca una falla, redirección o caché que pierda las exposiciones de una variación."
             )
     }
 

@@ -56,7 +56,9 @@ package struct ExperimentWording: Sendable {
         }
     }
 
-    /// A value with its unit, or "unknown". The value of a query has no metric.
+    /// A value with its unit, or "unknown".
+    ///
+    /// The value of a query has no metric.
     package func value(_ value: Double?, of metric: FlagMetric?) -> String {
         value.map { self.amount($0, metric?.unit ?? .plain) }
             ?? self.say("unknown", "valor desconocido")
@@ -78,7 +80,9 @@ package struct ExperimentWording: Sendable {
             ? self.amount(fraction, .percent) : self.format(fraction * 100, 1) + " %"
     }
 
-    /// A probability. It is never rounded to certainty.
+    /// A probability.
+    ///
+    /// It is never rounded to certainty.
     package func chance(_ probability: Double) -> String {
         if probability > 0.999 { return "> " + self.percent(0.999) }
         return probability < 0.001 ? "< " + self.percent(0.001) : self.percent(probability)
@@ -101,7 +105,7 @@ package struct ExperimentWording: Sendable {
             return size
                 + self.say(
                     " An experiment holds at most \(limit): plan for a larger effect.",
-                    " Un experimento admite hasta \(limit): planifique un efecto mayor."
+                    " Un experimento admite hasta \(limit): planifica un efecto mayor."
                 )
         }
         guard let days = sizing.days.map(self.days) else {

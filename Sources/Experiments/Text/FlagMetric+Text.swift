@@ -22,7 +22,10 @@ extension FlagMetric {
             try self.init(subject: call.argument, default: .mean)
             self.quantile = level
         } else {
-            try self.init(subject: form.subject, default: .share)
+            // A misspelled `error_rate` must not become an event for which higher is better.
+            let isKnown =
+                Self.named[form.subject] != nil || FlagEvent(rawValue: form.subject) != nil
+            try self.init(subject: form.subject, default: isKnown ? .share : nil)
         }
         self.lowerIsBetter =
             form.take(oneOf: ["lower", "higher"]).map { $0 == "lower" }
@@ -38,7 +41,7 @@ extension FlagMetric {
         }
     }
 
-    private init(subject: String, default aggregation: Aggregation) throws(FlagsError) {
+    private init(subject: String, default aggregation: Aggregation?) throws(FlagsError) {
         let call = TextForm.call(subject)
         let events = (call?.argument ?? subject).split(
             separator: "/",
@@ -86,6 +89,7 @@ extension FlagMetric {
         let isDefault =
             self.aggregation == (self.quantile == nil ? .share : .mean)
             && Self.named[self.event] == nil
+            && (self.quantile != nil || FlagEvent(rawValue: self.event) != nil)
         let events = self.per.isEmpty ? self.event : "\(self.event)/\(self.per)"
         let inner = name ?? (isDefault ? self.event : "\(self.aggregation.rawValue)(\(events))")
         return self.quantile.map { "\(Self.percentile($0))(\(inner))" } ?? inner

@@ -55,7 +55,9 @@ package struct MetricAmount: Hashable, Sendable {
         return self.number
     }
 
-    /// The amount as a change of `metric`. Percent is relative to the control group; other units are absolute.
+    /// The amount as a change of `metric`.
+    ///
+    /// Percent is relative to the control group; other units are absolute.
     package func change(
         of metric: FlagMetric
     ) throws(FlagsError) -> (size: Double, isRelative: Bool) {
@@ -71,7 +73,9 @@ package struct MetricAmount: Hashable, Sendable {
         return (self.number, self.unit == .percent)
     }
 
-    /// Moves the decimal point. A multiplication would turn 0.07 into 7.000000000000001.
+    /// Moves the decimal point.
+    ///
+    /// A multiplication would turn 0.07 into 7.000000000000001.
     private static func shifted(_ number: Double, by places: Int) -> Double {
         let parts = number.description.split(separator: "e")
         let exponent = parts.dropFirst().first.flatMap { Int($0) } ?? 0

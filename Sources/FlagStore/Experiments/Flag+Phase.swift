@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 extension Flag {
     /// What decides which arm a unit is in, and what it gets there.
@@ -41,7 +41,7 @@ extension Flag {
     /// Undoes what an experiment has set.
     ///
     /// A rollout or weights that were changed since then stay.
-    mutating func leave(_ experiment: Experiment, keepsHoldout: Bool) {
+    package mutating func leave(_ experiment: Experiment, keepsHoldout: Bool) {
         self.phase = nil
         guard let previous = experiment.previous else { return }
         (self.salt, self.bucketBy) = (previous.salt, previous.bucketBy)

@@ -1,5 +1,5 @@
-internal import BanderaReleases
-internal import Flags
+package import BanderaReleases
+package import Flags
 
 extension Proposal {
     /// Completes the proposal to start an experiment, or to stop it with a winner; `nil` for other commands.
@@ -15,7 +15,7 @@ extension Proposal {
     }
 
     /// The command that `with` was given; `nil` if the proposal is not about an experiment.
-    var experimentCommand: TenancyCommand? {
+    package var experimentCommand: TenancyCommand? {
         guard self.kind == ObjectHistoryRow.Kind.experiment.rawValue, let flag = self.flag else {
             return nil
         }

@@ -6,6 +6,7 @@ struct ReleasePreviewAnswer: JSONAnswer {
     let environment: EnvironmentID
     let key: FlagKey
     let steps: [ReleasePreview]
+    var guardrails: [Guardrail] = []
 
     func write(to json: inout JSONWriter) {
         json.beginObject()
@@ -24,6 +25,7 @@ struct ReleasePreviewAnswer: JSONAnswer {
             json.member("evaluations_min", step.evaluationsMin)
             json.endObject()
         }
+        if !self.guardrails.isEmpty { json.member("guardrails", self.guardrails.map(\.document)) }
         json.endObject()
     }
 }

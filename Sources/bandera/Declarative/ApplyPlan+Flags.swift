@@ -39,6 +39,12 @@ extension ApplyPlan {
             wanted.audience = present.audience
             wanted.targeting.weights = present.targeting.weights
         }
+        if known.experiment != nil {
+            (wanted.salt, wanted.bucketBy) = (present.salt, present.bucketBy)
+            wanted.rollout = present.rollout
+            wanted.targeting.weights = present.targeting.weights
+            wanted.targeting.prerequisites = present.targeting.prerequisites
+        }
         wanted = try self.completed(wanted)
         let difference = Difference(
             kind: "flag",

@@ -12,17 +12,21 @@ enum ApplyWarnings {
             + self.spellings(in: steps, from: current)
     }
 
-    /// The fields in a file that a running release decides, so that they are not applied.
+    /// The fields in a file that a running release or experiment decides, so that they are not applied.
     static func ignored(_ desired: DesiredState, _ current: CurrentState) -> [String] {
         desired.flags.compactMap { item in
             guard let known = current.flags[item.environment]?[item.definition.key],
-                known.release != nil
+                known.release != nil || known.experiment != nil
             else { return nil }
-            let fields = self.released.filter {
-                item.said.contains($0) && item.definition.value(of: $0) != known.value(of: $0)
+            let (owner, decided) =
+                known.release != nil
+                ? ("a release", self.released) : ("an experiment", Flag.experimentFields)
+            let lasting = current.withoutExperiment(known)
+            let fields = decided.filter {
+                item.said.contains($0) && item.definition.value(of: $0) != lasting.value(of: $0)
             }
             guard !fields.isEmpty else { return nil }
-            return "a release decides \(fields.map(\.rawValue).joined(separator: ", ")) of flag "
+            return "\(owner) decides \(fields.map(\.rawValue).joined(separator: ", ")) of flag "
                 + "\(known.key) now: the values in the file are ignored"
         }
     }

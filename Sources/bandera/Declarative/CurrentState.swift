@@ -15,6 +15,8 @@ struct CurrentState: Sendable {
     var segments: [EnvironmentID: [String: Segment]] = [:]
     /// By environment and key, including archived flags, whose keys cannot be reused.
     var flags: [EnvironmentID: [FlagKey: Flag]] = [:]
+    /// The running experiments, by id.
+    var experiments: [Revision: Experiment] = [:]
 
     /// The revision that the objects are at least as new as; `nil` before anything is read.
     private(set) var revision: Revision?
@@ -42,6 +44,7 @@ struct CurrentState: Sendable {
         for place in desired.places where self.environments[place] != nil {
             try await self.load(place, from: client)
         }
+        try await self.loadExperiments(from: client)
     }
 
     /// Adds the segments and flags of an environment.

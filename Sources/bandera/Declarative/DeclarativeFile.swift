@@ -113,9 +113,9 @@ extension DeclarativeFile {
         return try self.items(rules.node, at: "rules")
     }
 
-    /// Reads a release plan: a list of steps, or an object with the list in `steps`.
+    /// Reads a release plan: a list of steps, or an object with `steps` and `guardrails`.
     func plan() throws(CommandFailure) -> ReleasePlan {
-        var root = self.root
+        var root = self.root.expandingTextForms
         if case .list = root.content {
             root = FileNode(
                 .object([FileNode.Member(name: "steps", line: root.line, node: root)]),

@@ -23,7 +23,7 @@ enum ExportDocument {
         let flags = state.flags.sorted { $0.key.description < $1.key.description }
             .flatMap { place, flags in
                 flags.values.filter { !$0.isArchived }.sorted { $0.key.rawValue < $1.key.rawValue }
-                    .map { flag in
+                    .map(state.withoutExperiment).map { flag in
                         self.placed(FlagDefinition(flag).document, place, default: environment)
                     }
             }

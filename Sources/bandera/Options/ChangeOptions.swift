@@ -40,8 +40,8 @@ struct ChangeOptions: ParsableArguments {
     @ArgumentParser.Flag(
         name: .customLong("propose"),
         help: ArgumentHelp(
-            "Propose the change of a flag, a segment, a release or an environment: it is made when "
-                + "others have approved it. See 'bandera help proposal'."
+            "Propose the change of a flag, a segment, a release, an experiment or an environment: "
+                + "it is made when others have approved it. See 'bandera help proposal'."
         )
     )
     var isProposal = false

@@ -15,7 +15,8 @@ enum AlertRendering {
             rows: response.alerts.map { alert in
                 [
                     alert.id.description, alert.environment.description, alert.flag.rawValue,
-                    alert.kind.rawValue, alert.raisedAt.rfc3339, alert.raisedBy, alert.message,
+                    alert.isWarning ? "warning" : alert.kind.rawValue, alert.raisedAt.rfc3339,
+                    alert.raisedBy, alert.message,
                     alert.deliveries.map(self.text).joined(separator: "; "),
                     alert.acknowledgedAt == nil ? "" : alert.acknowledgedBy,
                 ]

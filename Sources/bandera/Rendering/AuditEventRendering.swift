@@ -26,10 +26,7 @@ struct AuditEventRendering: Sendable {
         case .change(let row):
             let isInEnvironment = !row.environment.isEmpty && row.kind != "environment"
             let place = isInEnvironment ? "\(row.environment)/" : ""
-            let changes = DifferenceRendering.sentence(
-                AuditRendering.value(row.before),
-                AuditRendering.value(row.after)
-            )
+            let changes = AuditRendering.changes(row)
             let reason = row.reason.isEmpty ? "" : "(\(row.reason))"
             let details = [changes, reason].filter { !$0.isEmpty }.joined(separator: " ")
             return Self.row(start + [row.action, "\(row.kind) \(place)\(row.subject)", details])

@@ -7,10 +7,17 @@ enum AuditRendering {
     static func line(_ row: AuditRow) -> String {
         var text =
             "  revision \(row.revision), \(row.time.rfc3339), \(RecordedActor(row.actor).words), \(row.action)"
-        let changes = DifferenceRendering.sentence(self.value(row.before), self.value(row.after))
+        let changes = self.changes(row)
         if !changes.isEmpty { text += ": \(Table.printable(changes))" }
         if !row.reason.isEmpty { text += " (\(Table.printable(row.reason)))" }
         return text
+    }
+
+    /// What a row changed, in one line.
+    static func changes(_ row: AuditRow) -> String {
+        let after = self.value(row.after)
+        return ExperimentHistory.sentence(kind: row.kind, after)
+            ?? DifferenceRendering.sentence(self.value(row.before), after)
     }
 
     /// The results of verifying histories, a row each.

@@ -16,6 +16,9 @@ enum DifferenceRendering {
 
     /// An object and how it differs: `+` is new, `-` is gone, `~` is changed.
     static func lines(_ difference: Difference) -> String {
+        if let event = ExperimentHistory.sentence(kind: difference.kind, difference.after) {
+            return "~ experiment \(difference.subject)\n    \(event)"
+        }
         let sign =
             difference.before == .null ? "+" : difference.after == .null ? "-" : "~"
         let heading = "\(sign) \(difference.kind) \(difference.subject)"

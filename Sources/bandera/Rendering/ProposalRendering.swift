@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
+internal import FlagStore
 internal import Flags
 
 /// Prints proposals.
@@ -36,13 +37,28 @@ enum ProposalRendering {
         if !proposal.finishedReason.isEmpty { heading += ": \(proposal.finishedReason)" }
         let changes = [difference].filter { !$0.isEmpty }
         return Document(
-            text: [title, heading].map(Table.printable)
+            text: ([title, heading].map(Table.printable) + self.measurement(proposal))
                 .joined(separator: "\n") + "\n\(DifferenceRendering.text(changes))"
         ) { json in
             json.beginObject()
             json.member("proposal", self.heading(proposal))
             json.member("changes", changes)
             json.endObject()
+        }
+    }
+
+    /// The experiment that it starts or stops, or the guardrails of its release.
+    private static func measurement(_ proposal: Proposal) -> [String] {
+        let rendering = ExperimentRendering()
+        switch proposal.experimentCommand?.kind {
+        case .startExperiment(_, _, let plan):
+            return ["Starts an experiment"] + rendering.lines(plan)
+        case .stopExperiment(_, let key, let winner):
+            return [
+                Table.printable("Stops the experiment with the winner \"\(winner)\""),
+                "  'bandera experiment show \(key)' shows whether the data support it",
+            ]
+        default: return [rendering.rules(proposal.plan?.guardrails ?? [])].filter { !$0.isEmpty }
         }
     }
 

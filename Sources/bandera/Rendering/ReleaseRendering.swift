@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
+internal import Experiments
 internal import Flags
 
 /// Prints releases and previews of release plans.
@@ -27,10 +28,12 @@ enum ReleaseRendering {
 
     /// A release with a row for each step.
     ///
-    /// - Parameter evaluations: how many evaluations of the flag were ever reported.
+    /// `evaluations` counts all that were ever reported for the flag. `measured` has the results
+    /// of the guardrails.
     static func document(
         _ release: Release,
         evaluations: UInt64,
+        measured: Experiment? = nil,
         now: Timestamp
     ) -> Document {
         let heading =
@@ -51,8 +54,21 @@ enum ReleaseRendering {
             }
         )
         let waits = release.isUnfinished ? self.waits(release, evaluations, now: now) : ""
-        let text = [heading, table.text, waits].filter { !$0.isEmpty }.joined(separator: "\n")
+        let lines = [heading, table.text, waits] + self.guardrails(of: release, measured)
+        let text = lines.filter { !$0.isEmpty }.joined(separator: "\n")
         return Document(text: text, json: release.document)
+    }
+
+    /// Whether the guardrails hold the step, and their evidence.
+    private static func guardrails(of release: Release, _ measured: Experiment?) -> [String] {
+        let rendering = ExperimentRendering()
+        guard let measured else { return [rendering.rules(release.plan.guardrails)] }
+        let isHeld = release.isUnfinished && measured.result?.recommendation != .ship
+        return [
+            isHeld ? "waiting for the guardrails. \(rendering.wording.headline(measured))" : "",
+            rendering.guardrails(measured),
+            "'bandera experiment show \(release.flag) --id \(release.id)' shows all decisions",
+        ]
     }
 
     private static func number(_ release: Release) -> String {
@@ -95,7 +111,9 @@ enum ReleaseRendering {
         )
         let waits = answer.steps.contains { !self.conditions($0).isEmpty }
         let note = waits ? "\nwhile a step waits, the flag serves the rollout of that step" : ""
-        return Document(text: table.text + note, json: answer)
+        let rules =
+            answer.guardrails.isEmpty ? "" : "\n" + ExperimentRendering().rules(answer.guardrails)
+        return Document(text: table.text + note + rules, json: answer)
     }
 
     /// What must happen before the next step starts.

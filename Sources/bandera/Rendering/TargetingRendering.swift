@@ -43,12 +43,12 @@ enum TargetingRendering {
             ),
             ("WEIGHTS", self.text(targeting.weights)),
             ("RELEASE", flag.release.map(\.description) ?? ""),
-        ] + self.others(flag)
+        ] + (flag.experiment.map { [("EXPERIMENT", $0.description)] } ?? []) + self.others(flag)
     }
 
     /// Fields that are printed as JSON.
     private static func others(_ flag: Flag) -> [(String, String)] {
-        Flag.Field.later.inOrder.map { field in
+        Flag.Field.later.inOrder.filter { $0 != .phase }.map { field in
             let name = String(field.rawValue.map { $0 == "_" ? " " : $0 })
             return (name.uppercased(), FlagRendering.cell(flag.value(of: field)))
         }

@@ -22,7 +22,9 @@ enum WriteRendering {
     /// What was done, in the past tense.
     static func sentence(_ answer: WriteAnswer) -> String {
         let (kind, name) = (answer.kind, answer.name)
-        let object = kind == "release" ? "the release of flag \(name)" : "\(kind) \(name)"
+        let object =
+            ["release", "experiment"].contains(kind)
+            ? "the \(kind) of flag \(name)" : "\(kind) \(name)"
         if kind == "proposal", answer.action == "approve" {
             return "approved proposal \(name), revision \(answer.revision)"
         }
@@ -42,6 +44,7 @@ enum WriteRendering {
         case "add", "start", "abort", "reopen": "\(action)ed"
         case "skip": "skipped a step of"
         case "approve": "approved a step of"
+        case "stop": "stopped"
         case "reject": "rejected"
         case "override": "changed the overrides of"
         case "rollout": "changed the rollout of"

@@ -136,9 +136,10 @@ struct Mutation: Sendable {
         )
     }
 
-    /// The start of a release is based on the revision of its flag.
+    /// Experiments and the start of a release are based on the revision of their flag.
     private var recordedKind: String {
-        if case .startRelease = self.command { "flag" } else { self.kind }
+        if case .startRelease = self.command { return "flag" }
+        return self.kind == ObjectHistoryRow.Kind.experiment.rawValue ? "flag" : self.kind
     }
 
     /// Runs a command that makes a single change.

@@ -28,27 +28,20 @@ struct DrillReportCommand: AsyncParsableCommand {
     var report: String?
 
     @Option(
-        help: ArgumentHelp("Write the report as a page to this file.", valueName: "file"),
+        help: ArgumentHelp(
+            "Write the report as a page in --language to this file.",
+            valueName: "file"
+        ),
         completion: .file(extensions: ["html"])
     )
     var page: String?
 
-    @Option(help: "The language of the page: en or es.")
-    var language: String = "en"
-
+    @OptionGroup var language: LanguageOption
     @OptionGroup var output: OutputOptions
 
     func run() async throws {
         let format = try self.output.format()
-        guard let language = Language(rawValue: self.language.lowercased()) else {
-            throw CommandFailure.usage(
-                Texts.invalidChoice(
-                    self.language,
-                    option: "--language",
-                    Language.allCases.map(\.rawValue)
-                )
-            )
-        }
+        let language = try self.language.checked()
         guard let name = self.report else {
             guard self.page == nil else {
                 throw CommandFailure.usage("--page needs the name of a report")

@@ -45,6 +45,8 @@ struct ExportCommand: AsyncParsableCommand {
             } else {
                 try await state.load(environment, from: session.client)
             }
+            try await state.loadExperiments(from: session.client)
+            state.exportWarnings.forEach(StandardStreams.warn)
             // The credentials of an SDK read flags, but not the status of the cluster.
             let cluster = try? await session.client.status().cluster
             let revision = state.revision ?? .zero

@@ -25,10 +25,12 @@ extension AdministrationClient {
     /// What a proposal changes of the thing that it is based on.
     func difference(of proposal: Proposal) async throws -> Difference {
         let environment = proposal.environment
+        // The proposal of an experiment contains the flag that results from it.
+        let kind = proposal.kind == "experiment" ? "flag" : proposal.kind
         var before = Value.null
         var after = proposal.plan?.document ?? proposal.segment?.document ?? .null
         if proposal.basedOn > .zero {
-            switch proposal.kind {
+            switch kind {
             case "flag":
                 let flag = try await self.getFlag(
                     FlagKey(proposal.subject),
@@ -50,7 +52,7 @@ extension AdministrationClient {
         if let flag = proposal.flag { after = flag.document }
         if let setting = proposal.setting { after = setting.document }
         return Difference(
-            kind: proposal.kind,
+            kind: kind,
             subject: proposal.subject,
             before: before,
             after: after

@@ -22,9 +22,11 @@ struct PlanOptions: ParsableArguments {
     )
     var file: String?
 
+    @OptionGroup var guardrails: GuardrailOptions
+
     /// The plan, checked.
     func checked() throws(CommandFailure) -> ReleasePlan {
-        let plan: ReleasePlan
+        var plan: ReleasePlan
         switch (self.steps, self.file) {
         case (let steps?, nil): plan = try PlanText.plan(steps)
         case (nil, let file?):
@@ -36,6 +38,7 @@ struct PlanOptions: ParsableArguments {
             )
         case (.some, .some): throw .usage(Texts.cannotCombine("--steps", "--file"))
         }
+        plan.guardrails += try self.guardrails.checked()
         do throws(FlagsError) {
             try plan.validate()
             return plan

@@ -11,7 +11,7 @@ struct ReleasePreviewCommand: AsyncParsableCommand {
         abstract: "Preview the steps of a release plan and their earliest start times.",
         discussion:
             "JSON fields: environment, key, steps (step, earliest_start, earliest_end, "
-            + "rollout_percentage, audience, approvals, evaluations_min)."
+            + "rollout_percentage, audience, approvals, evaluations_min), guardrails."
     )
 
     @OptionGroup var flag: FlagArgument
@@ -48,7 +48,12 @@ struct ReleasePreviewCommand: AsyncParsableCommand {
         let now = SystemClock.now
         let preview = plan.completed(for: flag, isTyped: isTyped)
             .preview(from: flag, startingAt: max(now, flag.start ?? now))
-        let answer = ReleasePreviewAnswer(environment: environment, key: flag.key, steps: preview)
+        let answer = ReleasePreviewAnswer(
+            environment: environment,
+            key: flag.key,
+            steps: preview,
+            guardrails: plan.guardrails
+        )
         session.answer(ReleaseRendering.document(answer))
     }
 }

@@ -1,13 +1,15 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import Flags
 
 /// The command `bandera release show`.
 struct ReleaseShowCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show the latest release of a flag: its steps and the conditions it waits for."
+        abstract: "Show the latest release of a flag: its steps and the conditions it waits for.",
+        aliases: ["status"]
     )
 
     @OptionGroup var flag: FlagArgument
@@ -25,9 +27,14 @@ struct ReleaseShowCommand: AsyncParsableCommand {
             // The caller may not be allowed to read metrics; the release is shown without them.
             let request = MetricsRequest(environment: environment, flag: key.rawValue)
             let metrics = try? await session.client.metrics(request).metrics.first
+            // The cluster keeps fewer finished experiments than releases.
+            let measured =
+                release.isGuarded
+                ? try? await session.client.experiment(release.id, of: key, in: environment) : nil
             return ReleaseRendering.document(
                 release,
                 evaluations: metrics?.usageCount ?? 0,
+                measured: measured,
                 now: SystemClock.now
             )
         }

@@ -16,6 +16,11 @@ struct ReleaseStartCommand: AsyncParsableCommand {
               bandera release start new_search \\
                 --steps 'regions=MX:100%:1d, regions=CO+AR:1d, regions=*'
 
+            With guardrails, a step also waits until they pass, and a breach stops the release:
+
+              bandera release start new_search --steps '5%:30m, 25%:1h, 100%' \\
+                --guardrail 'error_rate max=2%' --guardrail 'latency margin=10% pause'
+
             While a release is running, it controls the flag's rollout, audience and weights, and \
             the flag cannot be completed. To stop the release, use 'bandera release pause' or \
             'abort', or roll the flag back.
@@ -58,6 +63,9 @@ struct ReleaseStartCommand: AsyncParsableCommand {
                 .startRelease(environment, key, steps)
             )
             mutation.basis = basis
+            if session.format == .table, !plan.guardrails.isEmpty {
+                StandardStreams.output(ExperimentRendering().rules(plan.guardrails) + "\n")
+            }
             try await mutation.run(in: session, on: self.change.terms)
         }
     }

@@ -1,0 +1,57 @@
+internal import BanderaClient
+internal import BanderaClientProtocol
+internal import FlagStore
+internal import Flags
+
+extension Flag {
+    /// The fields that an experiment sets while it runs.
+    static let experimentFields: [Field] = [.rollout, .weights, .prerequisites, .salt, .bucketBy]
+
+    /// The running experiment; `nil` also for a guarded release.
+    var experiment: Revision? { self.release == nil ? self.phase?.experiment : nil }
+}
+
+extension CurrentState {
+    /// Reads the experiments of the loaded flags, if the credentials permit it.
+    mutating func loadExperiments(from client: AdministrationClient) async throws {
+        for (place, flags) in self.flags
+        where flags.values.contains(where: { $0.experiment != nil }) {
+            do throws(BanderaError) {
+                let request = ExperimentsRequest(
+                    environment: place,
+                    atLeast: self.revision ?? .zero
+                )
+                for item in try await client.portions(request).experiments {
+                    self.experiments[item.id] = item
+                }
+            } catch {
+                guard error.code == .unauthorized else { throw error }
+            }
+        }
+    }
+
+    /// The flag as a file describes it: without the temporary values of an experiment.
+    ///
+    /// A file with the experiment's salt could not be applied once the experiment has stopped.
+    func withoutExperiment(_ flag: Flag) -> Flag {
+        guard let experiment = flag.experiment.flatMap({ self.experiments[$0] }) else {
+            return flag
+        }
+        var flag = flag
+        // A bandit may have changed its weights between the two reads.
+        flag.targeting.weights = experiment.plan.variations
+        flag.leave(experiment, keepsHoldout: false)
+        return flag
+    }
+
+    /// Tells which values an export contains for each flag with an experiment.
+    var exportWarnings: [String] {
+        self.flags.values.flatMap(\.values).compactMap { flag in
+            flag.experiment.map { id in
+                self.experiments[id] == nil
+                    ? "cannot read experiment \(id): flag \(flag.key) is exported with its temporary values"
+                    : "flag \(flag.key) is exported without the temporary values of experiment \(id)"
+            }
+        }.sorted()
+    }
+}

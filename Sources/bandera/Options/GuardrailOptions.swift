@@ -1,0 +1,27 @@
+internal import ArgumentParser
+internal import Experiments
+internal import Flags
+
+/// The guardrails of a release or an experiment.
+struct GuardrailOptions: ParsableArguments {
+    @Option(
+        name: .customLong("guardrail"),
+        help: ArgumentHelp(
+            "A metric that must not get worse than in the control group, such as error_rate, "
+                + "latency, conversion or 'sum(order_value)'. Add a tolerance ('latency margin=10%' "
+                + "is relative, 'error_rate margin=0.5pp' is in percentage points) or a threshold "
+                + "('error_rate max=2%', 'conversion min=5%', 'promql(QUERY) max=0.5'). A breach "
+                + "rolls the flag back, unless you add 'pause' or 'warn'. May be repeated.",
+            valueName: "guardrail"
+        )
+    )
+    var texts: [String] = []
+
+    func checked() throws(CommandFailure) -> [Guardrail] {
+        try self.texts.map { (text) throws(CommandFailure) in
+            try MetricText.reading("guardrail '\(text.prefix(80))'") { () throws(FlagsError) in
+                try Guardrail(text: text)
+            }
+        }
+    }
+}
