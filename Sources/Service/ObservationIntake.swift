@@ -12,6 +12,8 @@ package struct ObservationIntake {
     private let caller: Caller
     private let now: Timestamp
     private var buffer = ObservationBuffer(capacity: UsageLimits.unitsPendingMax)
+    /// Those of the current unit: a flag is evaluated once, however many events name it.
+    private var assignments: [FlagKey: (evaluation: Evaluation, arm: Int?)] = [:]
     private lazy var flagsByMetric = self.findFlagsByMetric()
 
     /// The report's observations, and those of its units.
@@ -26,6 +28,7 @@ package struct ObservationIntake {
         else { return [] }
         var intake = Self(store: store, environment: report.environment, caller: caller, now: now)
         for unit in report.units {
+            intake.assignments.removeAll(keepingCapacity: true)
             for event in unit.events where event.count > 0 {
                 for flag in intake.flags(of: event, in: view) {
                     intake.add(event, of: unit, to: flag, in: view)
@@ -79,7 +82,9 @@ package struct ObservationIntake {
             var observation = Observation(event.name, event.total, of: unit.context, in: phase)
         else { return }
         if event.isExposure || self.isPublic && !event.variant.isEmpty {
-            let (evaluation, assigned) = flag.assign(unit.context, now: self.now, in: view)
+            let (evaluation, assigned) =
+                self.assignments[phase.flag] ?? flag.assign(unit.context, now: self.now, in: view)
+            self.assignments[phase.flag] = (evaluation, assigned)
             guard var arm = assigned else { return }
             if !event.variant.isEmpty, event.variant != evaluation.variation {
                 guard !self.isPublic, let served = phase.arm(serving: event.variant) else {

@@ -107,6 +107,48 @@ import Testing
         await node.stop()
     }
 
+    @Test(.timeLimit(.minutes(1)), arguments: [true, false])
+    func errorsOfAnExperimentDoNotWaitForUsage(hasRules: Bool) async throws {
+        let cluster = try FakeCluster()
+        defer { cluster.remove() }
+        let node = try await FakeNode.start(cluster, id: 1, region: "MX")
+        let client = try BanderaClient(
+            self.configuration(
+                cluster,
+                node,
+                context: hasRules ? nil : self.ana,
+                usage: .on(interval: .seconds(3_600))
+            )
+        )
+        let key = FlagKey("search")
+        try await client.waitForRevision(cluster.change("search") { $0.startExperiment() })
+        _ = client.allValues(for: self.ana)
+        _ = client.preview(key, context: self.ana)
+        _ = client.isEnabled(key, context: self.ana)
+        client.track(.error, key, context: self.ana)
+        while cluster.reports.isEmpty { try await Task.sleep(for: .milliseconds(10)) }
+        #expect(self.evaluations(cluster) == 0)
+        for value in [12.5, -2, .nan] {
+            client.track(metric: "order", value: value, context: self.ana)
+        }
+        client.track(metric: "error", context: self.ana)
+        await client.shutdown()
+        var record = UnitRecord()
+        for row in cluster.reports.flatMap(\.observations).flatMap(\.rows) {
+            record.merge(row.record)
+        }
+        let totals =
+            hasRules
+            ? record.totals : cluster.reports.flatMap(\.units).flatMap(\.events).map(\.total)
+        #expect(
+            totals == [
+                EventTotal(count: 1), EventTotal(count: 1), EventTotal(count: 2, sum: 10_500),
+            ]
+        )
+        #expect(client.usage.dropped == 1)
+        await node.stop()
+    }
+
     @Test(.timeLimit(.minutes(1))) func nothingIsCountedWhenThatIsOff() async throws {
         let cluster = try FakeCluster()
         defer { cluster.remove() }

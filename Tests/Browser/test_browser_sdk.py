@@ -144,6 +144,29 @@ def test_signed_contexts(site, tenant):
     assert site.client.post("/api/v1/environments/acme/production/usage", json={}).status_code == 403
 
 
+def test_experiments_get_exposures_metrics_and_early_errors(site, tenant):
+    plan = {"goal": {"event": "order_value", "aggregation": "sum"}}
+    tenant.operator.change("POST", f"{tenant.flags}/menu/experiment", plan)
+    page = site.context.new_page()
+    page.clock.install()
+    site.open(page=page)
+    page.clock.pause_at(page.evaluate("Date.now() / 1000 + 10"))
+    metrics = """flags.isEnabled("menu")
+        for (const value of [12.5, 2, NaN, 1e13]) flags.trackMetric("order_value", value)
+        flags.trackMetric("error")"""
+    for script in [metrics, "flags.track('error', 'menu')"]:
+        with page.expect_response("**/usage") as sent:
+            page.evaluate(script)
+            page.clock.run_for(1000)
+        assert sent.value.status == 200
+
+    def arms():
+        [experiment] = tenant.operator.get(f"{tenant.environment}/experiments").json()["experiments"]
+        return [(arm["variation"], arm["value"]) for arm in experiment["result"]["goal"] if arm["units"]]
+
+    assert wait_until(arms, 30) == [(page.evaluate("flags.details('menu', false).variant"), 14.5)]
+
+
 def test_usage_survives_a_lost_answer_and_a_closing_page(site, tenant):
     page = site.open(url=WEB)
     page.evaluate("""async (luis) => {

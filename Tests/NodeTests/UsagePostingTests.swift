@@ -34,6 +34,30 @@ struct UsagePostingTests {
         #expect(Self.dropped(second) == 3)
     }
 
+    @Test func observationsNeitherHastenNorStarveUsage() throws {
+        var (posting, aggregator) = Self.opened()
+        aggregator.drop(7)
+        #expect(posting.next(&aggregator, includingUsage: false) == nil)
+        posting.observations.add(Self.observations(units: 10_000))
+        #expect(posting.next(&aggregator, includingUsage: false).map(Self.dropped) == 0)
+        #expect(posting.hasBacklog)
+        // The interval of usage ends while that batch is being written.
+        #expect(posting.next(&aggregator) == nil)
+        posting.answered(.judged(.done(Revision(9))), &aggregator)
+        #expect(posting.next(&aggregator, includingUsage: false).map(Self.dropped) == 7)
+    }
+
+    @Test func observationsThatCannotBeWrittenCountAsDroppedOnce() throws {
+        var (posting, aggregator) = Self.opened()
+        let report = Self.observations(units: 3)
+        posting.observations.add(report)
+        for expected in [report, report.asDropped] {
+            #expect(Self.batch(try Self.next(&posting, &aggregator))?.observations == [expected])
+            posting.answered(.failed(Status(code: .invalidArgument)), &aggregator)
+        }
+        #expect(posting.isEmpty)
+    }
+
     @Test func aBatchWhoseOutcomeIsUnknownIsRepeatedUnderItsNumber() throws {
         var (posting, aggregator) = Self.opened()
         aggregator.drop(7)
@@ -132,6 +156,17 @@ struct UsagePostingTests {
             counts,
             in: EnvironmentID(organization: "acme", environment: "production"),
             at: Timestamp(milliseconds: 60_000)
+        )
+    }
+
+    private static func observations(units: UInt64) -> Observations {
+        let record = UnitRecord(arms: 1, totals: [EventTotal(count: 1)])
+        let rows = (0..<units).map { Observations.Row(unit: $0, record: record) }
+        return Observations(
+            environment: "acme/production",
+            flag: "f",
+            phase: Revision(2),
+            rows: rows
         )
     }
 

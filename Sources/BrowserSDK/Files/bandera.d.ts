@@ -104,6 +104,8 @@ export interface Client {
   identify(context: Context | null, options?: Pick<Options, "signature" | "bootstrap">): Promise<Status>;
   /** Counts an event for the current variant. `latency` takes milliseconds, `feedback` a score from 0 to 5. */
   track(event: UsageEvent, key: string, amount?: number): void;
+  /** Reports an outcome with a name of your own, such as `order_value`, to the experiments that measure it. */
+  trackMetric(name: string, value?: number): void;
   /** Sends the usage that was counted. Never rejects. */
   flush(): Promise<void>;
   /** Loads stored values and connects, unless the client is running. Also works after `close()`. */

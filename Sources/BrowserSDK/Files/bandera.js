@@ -5,7 +5,7 @@
 /** @typedef {import("./bandera.js").Evaluation} Evaluation */
 /** @typedef {{status: State["status"], flags?: Evaluation[], error?: string, id?: string, node?: number}} Update */
 /** @typedef {{session: Session, id: number, start: Date, rows: Map<string, any>,
- *   node?: number, sending?: Promise<unknown>}} Report */
+ *   events?: any[], node?: number, sending?: Promise<unknown>}} Report */
 /** @typedef {ReturnType<typeof createSession>} Session */
 
 const json = JSON.stringify;
@@ -15,8 +15,7 @@ const page = globalThis.document;
 const SILENCE = 25000;
 const deadline = (/** @type {number} */ time) => /** @type {any} */ (AbortSignal).timeout(time);
 
-/** The requests of one user.
- * @param {Options} options */
+/** @param {Options} options */
 function createSession({ url, environment, token, context, signature, timeout = 3000 }) {
   const urls = [url].flat();
   const need = (/** @type {unknown} */ valid, /** @type {string} */ what) => {
@@ -181,12 +180,13 @@ function createUsage() {
   /** @type {Report | undefined} */
   let open;
   let timer = 0;
+  let pause = 1000;
   /** @param {Report} report */
   const send = (report) => {
-    const { session, id, start, rows, node = session.node } = report;
+    const { session, id, start, rows, events, node = session.node } = report;
     if (report === open) open = undefined;
     return (report.sending = report.sending ?? session
-      .post("usage", { keepalive: true, signal: deadline(SILENCE) }, { id, start, flags: [...rows.values()] }, node | 0)
+      .post("usage", { keepalive: true, signal: deadline(SILENCE) }, { id, start, events, flags: [...rows.values()] }, node | 0)
       .then((response) => response.text())
       .then(() => reports.delete(report), (error) => {
         // Two attempts per node: only the same node recognizes a repeated report.
@@ -205,27 +205,31 @@ function createUsage() {
   const tick = async () => {
     const [oldest] = reports;
     timer = 0;
+    pause = 5000;
     if (oldest && (await send(oldest))) flush();
   };
   const schedule = () => {
-    if (usage.running && !timer) timer = setTimeout(tick, 5000);
+    if (usage.running && !timer) timer = setTimeout(tick, pause);
   };
   const usage = {
     running: false,
     flush,
-    /** @param {Session} session @param {Evaluation} flag @param {Record<string, number>} counts */
-    count(session, { key, variant }, counts) {
-      if (open?.session !== session || open.rows.size >= 200) {
+    /** @param {Session} session @param {any} event @param {Record<string, number>} [counts] */
+    count(session, event, counts) {
+      const { key, variant } = event;
+      if (open?.session !== session || open.rows.size >= 200 || open.events?.[200]) {
         if (reports.size >= 100) return;
         reports.add((open = { session, id: Math.ceil(Math.random() * 2 ** 52), start: new Date(), rows: new Map() }));
         // A page that closes runs no more timers.
         if (/^(pagehide|visibilitychange|unload)$/.test(`${globalThis.event?.type}`)) queueMicrotask(flush);
       }
+      schedule();
+      if (!counts) return void (open.events = [...(open.events ?? []), event]);
       const row = open.rows.get(`${key} ${variant}`) ?? { key, variant, counts: {} };
       open.rows.set(`${key} ${variant}`, row);
+      if (usage.running && counts.errors && !row.counts.errors) setTimeout(tick, 1000);
       for (const name in counts) row.counts[name] = (row.counts[name] ?? 0) + counts[name];
       if (row.counts[Object.keys(counts)[0]] >= 1e6) open = undefined;
-      schedule();
     },
   };
   return usage;
@@ -303,8 +307,7 @@ function createStore(options) {
   return store;
 }
 
-/** Connects and disconnects with the page.
- * @param {Session} session @param {ReturnType<typeof createStore>} store @param {() => void} flush */
+/** @param {Session} session @param {ReturnType<typeof createStore>} store @param {() => void} flush */
 function connect(session, store, flush) {
   const events = new AbortController();
   let stop = () => {};
@@ -372,7 +375,12 @@ export function createClient(options) {
       if (/^(view|click|error|conversion)$/.test(event)) count(key, { [`${event}s`]: 1 });
       else if (event === "latency" && sum >= 0 && sum <= 36e8) count(key, { latencies: 1, latency_microseconds: sum });
       else if (event === "feedback" && sum >= 0 && sum <= 5000) count(key, { feedbacks: 1, feedback_thousandths: sum });
-      else console.warn("Bandera tracks view, click, error, conversion, latency (ms) and feedback (0-5), not", event, amount);
+      else console.warn("Bandera cannot track", event, amount);
+    },
+    trackMetric(name, value = 0) {
+      if (/^(view|click|error|conversion|latency|feedback|evaluation)$/.test(name) || !(Math.abs(value) <= 1e12)) {
+        console.warn("Bandera cannot track", name, value);
+      } else if (options.usage !== false) usage.count(session, { name: `${name}`, value: +value });
     },
     async ready() {
       for (let last; last !== connection; ) await (last = connection)?.ready;

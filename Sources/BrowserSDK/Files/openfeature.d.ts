@@ -28,6 +28,6 @@ export class BanderaProvider {
   resolveStringEvaluation(key: string, fallback: string): Resolution<string>;
   resolveNumberEvaluation(key: string, fallback: number): Resolution<number>;
   resolveObjectEvaluation<T>(key: string, fallback: T): Resolution<T>;
-  /** Counts a usage event for the flag `details.flag`. Ignores events without it. */
+  /** Counts a usage event for the flag `details.flag`. Events without it go to `trackMetric`. */
   track(name: string, context?: Context, details?: { value?: number; [name: string]: unknown }): void;
 }

@@ -129,6 +129,8 @@ export class BanderaProvider {
   /** @param {import("./bandera.js").UsageEvent} name @param {Context} _context
    * @param {{flag?: string, value?: number}} details */
   track(name, _context, { flag, value } = {}) {
-    if (flag && this.identified) this.client.track(name, flag, value);
+    if (!this.identified) return;
+    if (flag) this.client.track(name, flag, value);
+    else this.client.trackMetric(name, value);
   }
 }
