@@ -19,15 +19,20 @@ extension UnitEvent {
 
     /// Creates one evaluation of a flag.
     package init(exposureTo flag: String, variant: String = "") {
-        self.init(FlagEvent.evaluation.rawValue, EventTotal(count: 1), flag: flag, variant: variant)
+        self.init(
+            BuiltInEvent.evaluation.rawValue,
+            EventTotal(count: 1),
+            flag: flag,
+            variant: variant
+        )
     }
 
     /// The count and the sum.
     package var total: EventTotal { EventTotal(count: self.count, sum: self.thousandths) }
 
     /// Whether the events are evaluations of the flag.
-    package var isExposure: Bool { self.name == FlagEvent.evaluation.rawValue }
+    package var isExposure: Bool { self.name == BuiltInEvent.evaluation.rawValue }
 
     /// Whether events with this name count for all flags: an application has chosen it.
-    package static func isMetric(_ name: String) -> Bool { FlagEvent(rawValue: name) == nil }
+    package static func isMetric(_ name: String) -> Bool { BuiltInEvent(rawValue: name) == nil }
 }

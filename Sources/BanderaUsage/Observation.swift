@@ -29,7 +29,7 @@ package struct Observation: Sendable {
 
     /// One evaluation; `nil` if the phase does not measure the context.
     package init?(evaluationOf context: borrowing EvaluationContext, in phase: CompiledPhase) {
-        self.init(FlagEvent.evaluation.rawValue, EventTotal(count: 1), of: context, in: phase)
+        self.init(BuiltInEvent.evaluation.rawValue, EventTotal(count: 1), of: context, in: phase)
     }
 
     /// Marks the unit as exposed to an arm.
@@ -40,7 +40,7 @@ extension UsageCounts {
     /// The counts that are not zero, as events of experiments.
     package var eventTotals: [(name: String, total: EventTotal)] {
         // Microseconds are thousandths of the milliseconds that latency metrics have.
-        let all: [(event: FlagEvent, count: UInt64, sum: UInt64)] = [
+        let all: [(event: BuiltInEvent, count: UInt64, sum: UInt64)] = [
             (.evaluation, self.evaluations, 0), (.view, self.views, 0), (.click, self.clicks, 0),
             (.error, self.errors, 0), (.conversion, self.conversions, 0),
             (.latency, self.latencies, self.latencyMicroseconds),

@@ -83,7 +83,7 @@ extension FlagMetric {
     ///
     /// The sums do not count the units with a denominator, so this is an estimate for means and rates.
     func measuredUnits(_ sums: MetricSums) -> Double {
-        guard self.isRatio, self.per != FlagEvent.evaluation.rawValue else {
+        guard self.isRatio, self.per != BuiltInEvent.evaluation.rawValue else {
             return Double(sums.units)
         }
         guard sums.yy > 0 else { return 0 }

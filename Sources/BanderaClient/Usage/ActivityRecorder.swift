@@ -59,7 +59,7 @@ package final class ActivityRecorder: Sendable {
             } else {
                 state.positions[kind] = state.users[user].events.count
                 state.users[user].events.append(event)
-                if event.name == Flags.FlagEvent.error.rawValue { state.hasError = true }
+                if event.name == BuiltInEvent.error.rawValue { state.hasError = true }
             }
             return true
         }

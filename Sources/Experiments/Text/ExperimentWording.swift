@@ -23,7 +23,7 @@ package struct ExperimentWording: Sendable {
     package func name(_ metric: FlagMetric) -> String {
         let event = metric.event
         let name =
-            switch (metric.aggregation, FlagEvent(rawValue: event)) {
+            switch (metric.aggregation, BuiltInEvent(rawValue: event)) {
             case (.share, .conversion): self.say("conversion", "conversión")
             case (.rate, .error) where metric.per == FlagMetric.errorRate.per:
                 self.say("error rate", "tasa de errores")

@@ -24,12 +24,12 @@ extension FlagMetric {
         } else {
             // A misspelled `error_rate` must not become an event for which higher is better.
             let isKnown =
-                Self.named[form.subject] != nil || FlagEvent(rawValue: form.subject) != nil
+                Self.named[form.subject] != nil || BuiltInEvent(rawValue: form.subject) != nil
             try self.init(subject: form.subject, default: isKnown ? .share : nil)
         }
         self.lowerIsBetter =
             form.take(oneOf: ["lower", "higher"]).map { $0 == "lower" }
-            ?? (self.isUsuallyHarmful || hasMaximum && FlagEvent(rawValue: self.event) == nil)
+            ?? (self.isUsuallyHarmful || hasMaximum && BuiltInEvent(rawValue: self.event) == nil)
         self.covariate = form.take(valueOf: "covariate") ?? ""
         if let cap = form.take(valueOf: "cap") {
             self.capQuantile = Self.level(cap)
@@ -89,7 +89,7 @@ extension FlagMetric {
         let isDefault =
             self.aggregation == (self.quantile == nil ? .share : .mean)
             && Self.named[self.event] == nil
-            && (self.quantile != nil || FlagEvent(rawValue: self.event) != nil)
+            && (self.quantile != nil || BuiltInEvent(rawValue: self.event) != nil)
         let events = self.per.isEmpty ? self.event : "\(self.event)/\(self.per)"
         let inner = name ?? (isDefault ? self.event : "\(self.aggregation.rawValue)(\(events))")
         return self.quantile.map { "\(Self.percentile($0))(\(inner))" } ?? inner
@@ -105,6 +105,6 @@ extension FlagMetric {
     }
 
     private var isUsuallyHarmful: Bool {
-        [.error, .latency].contains(FlagEvent(rawValue: self.event))
+        [.error, .latency].contains(BuiltInEvent(rawValue: self.event))
     }
 }

@@ -87,7 +87,7 @@ extension FlagMetric {
     /// The unit in which its values are shown.
     package var unit: MetricAmount.Unit {
         if self.aggregation == .share || self.aggregation == .rate { return .percent }
-        return self.event == FlagEvent.latency.rawValue && self.aggregation != .count
+        return self.event == BuiltInEvent.latency.rawValue && self.aggregation != .count
             ? .milliseconds : .plain
     }
 

@@ -19,7 +19,7 @@ extension ExperimentPlan {
     ///
     /// The first is `evaluation`.
     package var events: [String] {
-        var events = [FlagEvent.evaluation.rawValue]
+        var events = [BuiltInEvent.evaluation.rawValue]
         for event in self.metrics.flatMap({ [$0.event, $0.per, $0.covariate] })
         where !event.isEmpty && !events.contains(event) {
             events.append(event)

@@ -15,21 +15,24 @@ extension FlagMetric {
 
     /// Errors per evaluation.
     public static let errorRate = FlagMetric(
-        event: FlagEvent.error.rawValue,
+        event: BuiltInEvent.error.rawValue,
         aggregation: .rate,
-        per: FlagEvent.evaluation.rawValue,
+        per: BuiltInEvent.evaluation.rawValue,
         lowerIsBetter: true
     )
     /// The mean latency in milliseconds.
     public static let latency = FlagMetric(
-        event: FlagEvent.latency.rawValue,
+        event: BuiltInEvent.latency.rawValue,
         aggregation: .mean,
         lowerIsBetter: true
     )
     /// The share of units with a conversion.
-    public static let conversion = FlagMetric(event: FlagEvent.conversion.rawValue)
+    public static let conversion = FlagMetric(event: BuiltInEvent.conversion.rawValue)
     /// The mean feedback score.
-    public static let feedback = FlagMetric(event: FlagEvent.feedback.rawValue, aggregation: .mean)
+    public static let feedback = FlagMetric(
+        event: BuiltInEvent.feedback.rawValue,
+        aggregation: .mean
+    )
 
     /// Whether its denominator counts events, and not units.
     package var isRatio: Bool { self.aggregation == .mean || self.aggregation == .rate }
@@ -38,7 +41,7 @@ extension FlagMetric {
 /// The events that belong to one flag.
 ///
 /// Events with other names count for all flags.
-package enum FlagEvent: String, Hashable, Sendable, CaseIterable {
+package enum BuiltInEvent: String, Hashable, Sendable, CaseIterable {
     case evaluation, view, click, error, conversion, latency, feedback
 }
 

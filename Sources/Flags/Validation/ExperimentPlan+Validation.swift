@@ -147,7 +147,7 @@ extension FlagMetric {
             "means, rates and quantiles cannot have a covariate"
         )
         try require(
-            self.covariate != self.event && FlagEvent(rawValue: self.covariate) == nil,
+            self.covariate != self.event && BuiltInEvent(rawValue: self.covariate) == nil,
             "a covariate must be a separate event with a value from before the experiment"
         )
         let isCapped = self.cap != nil || self.capQuantile != nil

@@ -56,7 +56,7 @@ extension UnitEvent {
         guard let total = EventTotal(value: value ?? 0) else {
             throw invalid("a value must be within ±\(Int64(ExperimentLimits.valueMax))")
         }
-        switch FlagEvent(rawValue: name) {
+        switch BuiltInEvent(rawValue: name) {
         case .evaluation: throw invalid("report evaluations as exposures, not as events")
         case .some where flag.isEmpty: throw invalid("the event \(name) needs a flag")
         case .latency where value ?? -1 < 0:
