@@ -245,7 +245,7 @@ let package = Package(
             dependencies: [
                 "BanderaClientProtocol", "BanderaReleases", "BanderaTLS", "BanderaWire", "Flags",
                 "BanderaUsage", "Drills", "FlagStore", "Gateway", "Ledger", "Markup", "OpenID",
-                "PanelAssets", "Service", "Sheets", "TimeZones",
+                "PanelAssets", "Service", "Sheets", "TimeZones", "Experiments",
             ],
             swiftSettings: memorySafe
         ),

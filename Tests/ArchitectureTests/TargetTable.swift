@@ -148,7 +148,7 @@ enum TargetTable {
             [
                 "BanderaClientProtocol", "BanderaReleases", "BanderaTLS", "BanderaWire", "Flags",
                 "BanderaUsage", "Drills", "FlagStore", "Gateway", "Ledger", "Markup", "OpenID",
-                "PanelAssets", "Service", "Sheets", "TimeZones",
+                "PanelAssets", "Service", "Sheets", "TimeZones", "Experiments",
             ]
         ),
         TargetRow(

@@ -51,7 +51,7 @@ struct MessageCatalogueTests {
         var sources = ""
         for target in [
             "Flags", "FlagStore", "BanderaReleases", "Service", "TimeZones", "BanderaPatterns",
-            "Ledger", "Replica", "Node", "Panel",
+            "Ledger", "Replica", "Node", "Panel", "Experiments",
         ] {
             for file in try FileManager.default.subpathsOfDirectory(atPath: "\(root)/\(target)")
             where file.hasSuffix(".swift") && !file.contains("MessageCatalogue") {

@@ -39,12 +39,16 @@ struct AlertPage: PanelPage {
 
     var contents: HTML {
         """
-        <section class="now bad">\(icon: .rolledBack)<div><h1>\(self.title)</h1>
-        <p>\(self.words.origin), \(self.format.revision(self.alert.id))\(if: !self.reason.isEmpty, ": “\(self.reason)”")</p></div>
+        <section class="now \(self.words.tone)">\(icon: self.words.icon)<div><h1>\(self.title)</h1>
+        <p>\(self.words.origin), \(self.format.revision(self.alert.id))\(self.explanation)</p></div>
         <div class="acts"><a class="button" href="\(self.link(.flags, self.alert.flag.rawValue))#history">\(self.say("History of the flag", "Historial del flag"))</a>
         \(self.words.acknowledgement)</div></section>
         \(if: self.alert.kind.isRollback, self.progress)
         """
+    }
+
+    private var explanation: HTML {
+        self.words.evidence.map { ". \($0)" } ?? "\(if: !self.reason.isEmpty, ": “\(self.reason)”")"
     }
 
     private var progress: HTML {

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Experiments
 internal import FlagStore
 internal import Flags
 internal import Gateway
@@ -18,8 +19,8 @@ struct AlertsPage: PanelPage {
         let head: HTML = "<div class=\"head\"><h1>\(self.title)</h1></div>"
         guard !self.alerts.isEmpty else {
             let text = self.say(
-                "A rollback or a stopped release raises an alert. It stays on the overview until somebody acknowledges it.",
-                "Un rollback o un lanzamiento detenido genera una alerta. Permanece en el resumen hasta que alguien la confirme."
+                "A rollback, a stopped release or a guardrail raises an alert. It stays on the overview until somebody acknowledges it.",
+                "Un rollback, un lanzamiento detenido o un guardrail genera una alerta. Permanece en el resumen hasta que alguien la confirme."
             )
             return "\(head)\(self.empty(self.say("No alerts", "No hay alertas"), text))"
         }
@@ -33,12 +34,13 @@ struct AlertsPage: PanelPage {
         let rows = self.alerts.map {
             [
                 $0.id.description, $0.kind.rawValue, $0.flag.rawValue, $0.message,
-                $0.raisedAt.rfc3339, $0.raisedBy, $0.acknowledgedBy,
+                $0.raisedAt.rfc3339, $0.raisedBy, $0.acknowledgedBy, String($0.isWarning),
             ]
         }
         return CSVTable(
             columns: [
                 "id", "kind", "flag", "message", "raised_at", "raised_by", "acknowledged_by",
+                "warning",
             ],
             rows: rows
         ).download(as: name)
@@ -47,8 +49,8 @@ struct AlertsPage: PanelPage {
     private func row(_ alert: Alert) -> HTML {
         let words = AlertWords(context: self.context, alert: alert)
         return """
-            <li id="alert-\(alert.id.description)">\(PanelIcon.rolledBack.html(class: alert.acknowledgedAt == nil ? "i bad" : "i dim"))
-            <div><p><b><a href="\(self.link(.alerts, alert.id.description))">\(words.title)</a></b>\(words.origin)</p></div>\(words.acknowledgement)</li>
+            <li id="alert-\(alert.id.description)">\(words.icon.html(class: alert.acknowledgedAt == nil ? "i " + words.tone : "i dim"))
+            <div><p><b><a href="\(self.link(.alerts, alert.id.description))">\(words.title)</a></b>\(words.origin)\(words.evidence.map { ". \($0)" } ?? HTML(""))</p></div>\(words.acknowledgement)</li>
             """
     }
 }
@@ -67,9 +69,38 @@ struct AlertWords: PanelView {
                 "\(key) was restored to an earlier revision",
                 "\(key) fue restaurado a una revisión anterior"
             )
+        case .releaseStopped where self.alert.isWarning:
+            self.say("Warning about \(key)", "Advertencia sobre \(key)")
+        case .releaseStopped where self.cause?.experiment.isRelease == true:
+            self.say(
+                "A guardrail paused the release of \(key)",
+                "Un guardrail pausó el lanzamiento de \(key)"
+            )
+        case .releaseStopped where self.cause != nil:
+            self.say(
+                "A guardrail stopped the experiment on \(key)",
+                "Un guardrail detuvo el experimento de \(key)"
+            )
         case .releaseStopped:
             self.say("The release of \(key) was stopped", "Se detuvo el lanzamiento de \(key)")
         }
+    }
+
+    private var cause: AlertCause? { AlertCause(self.alert, in: self.store) }
+    var icon: PanelIcon {
+        self.alert.isWarning ? .warn : self.alert.kind.isRollback ? .rolledBack : .paused
+    }
+    /// The class that colors the icon.
+    var tone: String { self.alert.isWarning ? "warn" : "bad" }
+
+    /// Why the cluster raised it; `nil` if a person did.
+    var evidence: HTML? {
+        guard let cause = self.cause else {
+            return RecordedActor(self.alert.raisedBy).isCluster
+                ? .message(self.alert.message, in: self.format.language) : nil
+        }
+        return
+            "\(self.wording.sentence(cause.decision, of: cause.experiment)) \(GuardrailsView(context: self.context).reportLink(cause.experiment.id))"
     }
 
     /// Who and when.

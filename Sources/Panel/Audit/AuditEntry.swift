@@ -21,6 +21,7 @@ struct AuditEntry: PanelView {
             <span class="sentence">\(self.sentence.unlinked)</span>\(if: isElsewhere, self.badge(row.place))
             <small class="num">\(self.format.revision(row.revision))</small>\(icon: .down)</summary>
             <div class="more">\(if: !DifferenceView.sideEffects.contains(row.kind), difference.lines(self.sentence.before, self.sentence.after))
+            \(self.sentence.experimentEntry?.details ?? "")
             <div class="acts">\(if: self.sentence.objectLink != nil, open)\(self.undo)</div>
             <small>\(RecordedActor(row.actor).words) · hash <code>\(String(row.hash.prefix(16)))</code></small></div></details></li>
             """

@@ -29,7 +29,9 @@ struct AuditSentence: PanelView {
 
     /// The name of the object; for a release, an alert or a proposal, that of its flag or segment.
     var object: String {
-        guard [.release, .alert, .proposal].contains(self.kind) else { return self.row.subject }
+        guard [.release, .alert, .proposal, .experiment].contains(self.kind) else {
+            return self.row.subject
+        }
         let fields = self.after.fields
         guard case .string(let name) = fields["subject"] ?? fields["flag"] ?? fields["key"] else {
             return self.row.subject
@@ -47,6 +49,10 @@ struct AuditSentence: PanelView {
         return PanelAddress(place, section, rest).link
     }
 
+    var experimentEntry: ExperimentEntry? {
+        self.kind == .experiment ? ExperimentEntry(sentence: self) : nil
+    }
+
     /// `nil` for a flag.
     private var kind: ObjectHistoryRow.Kind? { ObjectHistoryRow.Kind(rawValue: self.row.kind) }
 
@@ -58,6 +64,7 @@ struct AuditSentence: PanelView {
         case .company:
             self.store.company(name, of: place.organization) == nil ? nil : (.companies, [name])
         case .release, .proposal: (.releases, [])
+        case .experiment: self.experimentEntry?.experiment == nil ? nil : (.experiments, [name])
         case .alert: (.alerts, [])
         case .plan: (.plans, [])
         case .member, .token: (.people, [])
@@ -67,7 +74,8 @@ struct AuditSentence: PanelView {
     }
 
     private func sentence(_ object: HTML) -> HTML {
-        let (english, spanish) = AuditWords.verb(self.row.action, kind: self.row.kind)
+        let (english, spanish) =
+            self.experimentEntry?.verb ?? AuditWords.verb(self.row.action, kind: self.row.kind)
         return """
             <b>\(self.person(self.row.actor))</b> \(self.say(english, spanish)) \(object)\
             \(if: !self.row.reason.isEmpty, " <span class=\"any\">“\(self.row.reason)”</span>")

@@ -9,6 +9,10 @@ enum AuditWords {
         ("flag", ("Flags", "Flags"), ("the flag", "el flag")),
         ("segment", ("Segments", "Segmentos"), ("the segment", "el segmento")),
         ("release", ("Releases", "Lanzamientos"), ("the release of", "el lanzamiento de")),
+        (
+            "experiment", ("Experiments and guardrails", "Experimentos y guardrails"),
+            ("the experiment on", "el experimento de")
+        ),
         ("proposal", ("Proposals", "Propuestas"), ("a proposal for", "una propuesta para")),
         ("alert", ("Alerts", "Alertas"), ("an alert for", "una alerta de")),
         (

@@ -88,6 +88,8 @@ struct UndoEntryAction: PanelAction {
             definition.targeting.overrides = earlier
             return (try? self.writes(making: flag, definition)) ?? []
         }
+        // A patch cannot start or stop an experiment.
+        guard changed["phase"] == nil, entry.before.fields["phase"] == nil else { return [] }
         guard flag.release == nil else {
             throw InputError(
                 self.say(

@@ -25,9 +25,10 @@ struct DifferenceView: PanelView {
     private static let unsaid: Set = [
         "revision", "created_revision", "created_at", "created_by", "updated_at", "updated_by",
         "revoked_at", "release", "recorded_start", "recorded_end", "salt", "sha256", "organization",
+        "phase",
     ]
     /// Objects that only accompany the change of another one.
-    static let sideEffects: Set = ["release", "alert", "proposal"]
+    static let sideEffects: Set = ["release", "alert", "proposal", "experiment"]
 
     /// The fields in which two documents differ; null stands for an object that does not exist.
     func rows(_ before: Value, _ after: Value) -> [Row] {

@@ -32,6 +32,14 @@ struct FlagCautions: PanelView {
                 )
             )
         }
+        if before.experiment != nil, after.experiment == nil {
+            cautions.append(
+                self.say(
+                    "The experiment on \(key) ends, and cannot be resumed. Its report stays.",
+                    "El experimento de \(key) termina y no se puede reanudar. Su informe se conserva."
+                )
+            )
+        }
         return cautions
     }
 }

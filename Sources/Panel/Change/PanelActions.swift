@@ -8,6 +8,7 @@ enum PanelActions {
             FlagRestoreAction.self, SegmentSaveAction.self, SegmentRemoveAction.self,
             ReleaseStartAction.self, ReleaseControlAction.self, ProposalDecideAction.self,
             EmergencyRollbackAction.self, AlertAcknowledgeAction.self,
+            ExperimentStartAction.self, ExperimentStopAction.self,
 
             // Monitoring.
             TransferAction.self,

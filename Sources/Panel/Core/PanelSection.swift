@@ -6,14 +6,15 @@ internal import Markup
 enum PanelSection: String, CaseIterable, Sendable {
     case overview = ""
     case flags, releases, alerts, plans, companies, segments, playground, analytics, cluster
-    case report, people, audit, branding, organizations, settings, search, emergency
+    case report, people, audit, branding, organizations, settings, search, emergency, experiments
     case newFlag = "new-flag"
     /// Takes forms: see `PanelActions`.
     case action = "do"
 
     /// The entries of the navigation.
     static let navigation: [Self] = [
-        .overview, .flags, .releases, .alerts, .plans, .companies, .segments, .playground,
+        .overview, .flags, .releases, .experiments, .alerts, .plans, .companies, .segments,
+        .playground,
         .analytics, .cluster, .report, .people, .audit, .branding, .organizations,
     ]
 
@@ -30,6 +31,9 @@ enum PanelSection: String, CaseIterable, Sendable {
         case (.playground, 0): PlaygroundPage.self
         case (.releases, 0): ReleasesPage.self
         case (.releases, 1) where rest[0] == "new": ReleaseStartPage.self
+        case (.experiments, 0): ExperimentsPage.self
+        case (.experiments, 1) where rest[0] == "new": ExperimentStartPage.self
+        case (.experiments, 1): ExperimentPage.self
         case (.alerts, 0): AlertsPage.self
         case (.alerts, 1): AlertPage.self
         case (.emergency, 0...1): EmergencyPage.self
@@ -68,6 +72,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .flags, .newFlag, .playground, .emergency:
             .listFlags(ListFlagsRequest(environment: id))
         case .releases, .alerts: .releases(ReleasesRequest(environment: id))
+        case .experiments: .experiments(ExperimentsRequest(environment: id))
         case .segments: .segments(SegmentsRequest(environment: id))
         case .analytics: .metrics(MetricsRequest(environment: id))
         case .plans, .companies, .branding, .organizations:
@@ -91,6 +96,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .overview: (.home, say("Overview", "Resumen"))
         case .flags: (.flag, "Flags")
         case .releases: (.steps, say("Releases", "Lanzamientos"))
+        case .experiments: (.split, say("Experiments", "Experimentos"))
         case .alerts: (.bolt, say("Alerts", "Alertas"))
         case .plans: (.grid, say("Plans", "Planes"))
         case .companies: (.firm, say("Companies", "Empresas"))

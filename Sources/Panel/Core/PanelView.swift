@@ -8,6 +8,11 @@ protocol PanelView {
     var context: PanelContext { get }
 }
 
+extension RecordedActor {
+    /// Whether the cluster acted by itself.
+    var isCluster: Bool { self.actor.hasPrefix("node/") || self.actor == "system" }
+}
+
 extension PanelContext: PanelView {
     var context: PanelContext { self }
 }
@@ -39,9 +44,10 @@ extension PanelView {
 
     /// The name of an actor of the history, such as `ana` for `member/acme/ana`.
     func person(_ actor: String) -> String {
-        let parts = RecordedActor(actor).actor.split(separator: "/")
-        return parts.first == "node" || actor == "system"
-            ? self.say("The cluster", "El clúster") : String(parts.last ?? "")
+        let recorded = RecordedActor(actor)
+        return recorded.isCluster
+            ? self.say("The cluster", "El clúster")
+            : String(recorded.actor.split(separator: "/").last ?? "")
     }
 
     /// A link into this environment.

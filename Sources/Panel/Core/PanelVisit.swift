@@ -33,7 +33,7 @@ struct PanelVisit: Sendable {
             guard parts.count == 2, let name = Cookie(rawValue: parts[0].trimmed) else { continue }
             self.cookies[name] = String(parts[1])
         }
-        self.chosen = request.address.parameter("lang").flatMap(Language.init)
+        self.chosen = request.address.parameter("lang").flatMap(Language.init(rawValue:))
         let tags = (request.header("accept-language") ?? "").lowercased().split {
             ",; ".contains($0)
         }

@@ -46,7 +46,8 @@ struct FlagFields: PanelView {
 
     var slider: HTML {
         let (value, label) = (self.flag.rollout.description, self.label("rollout_percentage"))
-        let isFixed = self.flag.release != nil || self.flag.isArchived
+        let isFixed =
+            self.flag.release != nil || self.flag.experiment != nil || self.flag.isArchived
         return """
             <div class="slide"><label for="rollout">\(label)</label>\
             <input class="scripted" type="range" min="0" max="100" value="\(value)" aria-label="\(label)"\(if: isFixed, " disabled")>\

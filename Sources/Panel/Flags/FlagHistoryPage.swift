@@ -69,6 +69,7 @@ struct FlagHistoryPage: PanelPage {
                 row.before?.status == row.after.status
                 && row.before?.isArchived == row.after.isArchived
                 && row.before?.release == nil && row.after.release == nil
+                && row.before?.phase == row.after.phase
             return isSafe
                 ? self.undoButton(self.flag.key, row.revision)
                 : "<span class=\"any\">\(self.say("current", "actual"))</span>"

@@ -43,10 +43,13 @@ struct FlagLifecycleAction: PanelAction {
                 <button name="do" value="\(move.rawValue)"\(self.needs(right))>\(self.say(move.verb.english, move.verb.spanish))…</button>
                 """
         }
+        let experiment: HTML =
+            "<a href=\"\(self.link(.experiments, "new", query: [("flag", flag.key.rawValue)]))\">\(ExperimentStartPage(self.context).title)…</a>"
+        let isIdle = flag.isOn && flag.release == nil && flag.experiment == nil
         return """
             <details class="menu more"><summary class="button">\(self.say("More", "Más"))\(icon: .down)</summary>
             <form class="sheet" method="post" action="\(self.link(to: Self.self))">\
-            \(HTML.hidden([("key", flag.key.rawValue)]))\(buttons)</form></details>
+            \(HTML.hidden([("key", flag.key.rawValue)]))\(if: isIdle, experiment)\(buttons)</form></details>
             """
     }
 

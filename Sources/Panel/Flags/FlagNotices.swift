@@ -19,6 +19,15 @@ struct FlagNotices: PanelView {
             "<p>A <a href=\"\(releases)\">\(if: isPaused, "paused ")release</a> controls the percentage and the audience. Abort it to change them by hand.</p>",
             "<p>Un <a href=\"\(releases)\">lanzamiento\(if: isPaused, " en pausa")</a> controla el porcentaje y la audiencia. Abórtalo para cambiarlos a mano.</p>"
         )
+        let measured = self.flag.experiment.map(self.link(toExperiment:)).map { link in
+            HTML.notice(
+                .split,
+                self.tell(
+                    "<p>An <a href=\"\(link)\">experiment</a> controls the percentage, the variations and the prerequisites. Stop it to change them.</p>",
+                    "<p>Un <a href=\"\(link)\">experimento</a> controla el porcentaje, las variaciones y los prerrequisitos. Detenlo para cambiarlos.</p>"
+                )
+            )
+        }
         let proposed = self.tell(
             "<p>A change of this flag <a href=\"\(releases)\">waits for approval</a>.</p>",
             "<p>Un cambio de este flag <a href=\"\(releases)\">espera aprobación</a>.</p>"
@@ -28,7 +37,7 @@ struct FlagNotices: PanelView {
             "<p>Para volver a usar este flag, restaura una revisión de su historial o elige Más, Reabrir.</p>"
         )
         return """
-            <div id="notices">\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
+            <div id="notices">\(measured ?? "")\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
             \(if: self.flag.status == .rolledBack && !self.flag.isArchived, .notice(.undo, rolledBack))</div>
             """
     }

@@ -90,7 +90,7 @@ struct FlagPage: PanelPage {
         let notes = ([flag.name, flag.description, owner] + flag.labels.tags).filter { !$0.isEmpty }
         let links: HTML = """
             <a class="button" href="\(self.link(.flags, self.title, "edit"))">\(icon: .edit)\(self.say("Edit", "Editar"))</a>
-            \(if: flag.release == nil, ReleaseStartPage.link(self.context, flag: self.title))
+            \(if: flag.release == nil && flag.experiment == nil, ReleaseStartPage.link(self.context, flag: self.title))
             """
         return """
             <section class="now \(isServed ? "good" : flag.status == .rolledBack ? "bad" : "")" aria-labelledby="key">\

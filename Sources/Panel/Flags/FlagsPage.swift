@@ -126,6 +126,10 @@ struct FlagsPage: PanelPage {
             note =
                 "<a href=\"\(self.link(.releases))\">\(self.say("in a release", "en lanzamiento"))</a>"
         }
+        if let id = flag.experiment {
+            note =
+                "<a href=\"\(self.link(toExperiment: id))\">\(self.say("in an experiment", "en experimento"))</a>"
+        }
         if flag.status == .active, !flag.enabled { note = self.tell("turned off", "apagado") }
         return """
             <tr id="flag-\(key)"><td class="pick"><input type="checkbox" name="key" value="\(key)" \

@@ -12,7 +12,7 @@ struct PanelNavigation: PanelView {
     /// The key that opens a section after `G`.
     private static let keys: [PanelSection: String] = [
         .overview: "o", .flags: "f", .releases: "r", .plans: "p", .segments: "s", .analytics: "a",
-        .cluster: "c",
+        .cluster: "c", .experiments: "e",
     ]
 
     init(_ context: PanelContext) { self.context = context }
@@ -74,6 +74,8 @@ struct PanelNavigation: PanelView {
         case .releases:
             (store.releases(in: id, includeFinished: false)?.count ?? 0)
                 + (store.proposals(in: id, includeFinished: false)?.count ?? 0)
+        case .experiments:
+            store.experiments(in: id).count { $0.experiment.isRunning && !$0.experiment.isRelease }
         case .alerts: self.alerts(includeAcknowledged: false).count
         default: nil
         }

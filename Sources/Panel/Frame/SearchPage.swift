@@ -78,6 +78,13 @@ struct SearchPage: PanelPage {
             (
                 .release,
                 (
+                    .split, ExperimentStartPage(self.context).title, "",
+                    self.link(.experiments, "new")
+                )
+            ),
+            (
+                .release,
+                (
                     .steps, self.say("Start a release", "Iniciar un lanzamiento"), "",
                     self.link(.releases, "new")
                 )

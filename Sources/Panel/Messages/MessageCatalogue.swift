@@ -11,7 +11,7 @@ enum MessageCatalogue {
     /// All entries, the most specific first.
     static let templates: [MessageTemplate] = [
         Self.flags, Self.targeting, Self.values, Self.releases, Self.tenancy, Self.access,
-        Self.cluster, Self.patterns,
+        Self.cluster, Self.patterns, Self.experiments,
     ]
     .joined()
     .map { MessageTemplate(english: $0.key, spanish: $0.value) }

@@ -48,11 +48,23 @@ struct ProposalsView: PanelView {
     /// What approving it would change.
     func difference(_ proposal: Proposal) -> HTML {
         let (view, id) = (DifferenceView(context: self.context), self.environment)
+        if let plan = proposal.experiment {
+            return
+                "<p class=\"diff\">\(ExperimentStartPage(self.context).title)</p>\(ExperimentPlanView(context: self.context, plan: plan).html)"
+        }
         let text: String
         if let plan = proposal.plan {
             text =
                 self.say("Start a release: ", "Iniciar un lanzamiento: ")
                 + ReleaseWords(context: self.context).plan(plan)
+        } else if case .stopExperiment(_, let key, let winner) = proposal.experimentCommand?.kind {
+            let report = self.store.flag(id, key)?.flag.experiment.map(
+                GuardrailsView(context: self.context).reportLink
+            )
+            return self.tell(
+                "<p class=\"diff\">Stop the experiment, and give \(winner) to the audience. \(report ?? "")</p>",
+                "<p class=\"diff\">Detener el experimento y entregar \(winner) a la audiencia. \(report ?? "")</p>"
+            )
         } else if let flag = proposal.flag {
             return view.lines(
                 self.store.flag(id, flag.key)?.flag.definition.document ?? .null,

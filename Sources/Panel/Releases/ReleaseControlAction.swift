@@ -70,6 +70,11 @@ struct ReleaseControlAction: PanelAction {
             (
                 .skip, self.say("Advance", "Avanzar"),
                 self.say("\(next) follows now", "sigue \(next) ahora")
+                    + (release.isGuarded
+                        ? self.say(
+                            ", without waiting for guardrails",
+                            ", sin esperar a los guardrails"
+                        ) : "")
             )
         case .pause:
             (

@@ -10,8 +10,14 @@ struct ReleaseStartAction: PanelAction {
     let context: PanelContext
 
     func change(_ form: PanelForm) throws -> PanelChange {
-        let flag = try self.flag(named: form["key"])
-        let plan = ReleasePlan(steps: try self.steps(form, for: flag))
+        let (handover, flag) =
+            try form.has("experiment")
+            ? ExperimentStopAction(context: self.context).handover(form)
+            : ([], self.flag(named: form["key"]))
+        let plan = ReleasePlan(
+            steps: try self.steps(form, for: flag),
+            guardrails: try GuardrailFields(context: self.context).read(form)
+        )
         guard let last = plan.steps.last else {
             throw InputError(
                 self.say(
@@ -28,21 +34,27 @@ struct ReleaseStartAction: PanelAction {
                 )
             )
         }
+        var writes = try self.writes(
+            starting: .startRelease(self.environment, flag.key, plan),
+            of: flag
+        )
+        if !handover.isEmpty {
+            writes = handover + writes.map { WriteRequest(command: $0.command) }
+        }
         return PanelChange(
             title: self.say(
                 "Start the release of \(flag.key)",
                 "Iniciar el lanzamiento de \(flag.key)"
             ),
             verb: self.here("Start", "Iniciar"),
-            writes: try self.writes(starting: plan, of: flag),
+            writes: writes,
             effect: self.say("Steps: ", "Pasos: ") + ReleaseWords(context: self.context).plan(plan),
             destination: { _ in self.link(.releases) }
         )
     }
 
-    /// A release needs a flag that is on: any other is first turned on at 0 %.
-    private func writes(starting plan: ReleasePlan, of flag: Flag) throws -> [WriteRequest] {
-        let start = Command.startRelease(self.environment, flag.key, plan)
+    /// A release or an experiment needs a flag that is on: any other is first turned on at 0 %.
+    func writes(starting start: Command, of flag: Flag) throws -> [WriteRequest] {
         guard !flag.isOn, flag.release == nil else {
             return [WriteRequest(command: start, basedOn: flag.revision)]
         }
@@ -54,8 +66,8 @@ struct ReleaseStartAction: PanelAction {
         guard self.store.environment(self.environment)?.approvals ?? 0 == 0 else {
             throw InputError(
                 self.say(
-                    "\(flag.key) is off, and this environment requires approvals. Turn it on at 0 % first; start the release when that is approved.",
-                    "\(flag.key) está apagado y este entorno requiere aprobaciones. Primero enciéndelo al 0 %; inicia el lanzamiento cuando se apruebe."
+                    "\(flag.key) is off, and this environment requires approvals. Turn it on at 0 % first; start when that is approved.",
+                    "\(flag.key) está apagado y este entorno requiere aprobaciones. Primero enciéndelo al 0 %; inicia cuando se apruebe."
                 ),
                 code: .failedPrecondition
             )
@@ -95,15 +107,7 @@ struct ReleaseStartAction: PanelAction {
 
     private func step(_ row: PanelForm) throws -> ReleaseStep {
         var step = ReleaseStep(rollout: try self.percentage(row["rollout"]))
-        let hold = row["hold"].lowercased().filter { $0 != " " }.replacing("min", with: "m")
-        guard let milliseconds = hold.isEmpty ? 0 : try? HoldText.milliseconds(hold) else {
-            throw InputError(
-                self.say(
-                    "“\(row["hold"])” is not a duration such as 30m, 2h or 1d.",
-                    "«\(row["hold"])» no es una duración como 30m, 2h o 1d."
-                )
-            )
-        }
+        let milliseconds = try self.milliseconds(row["hold"])
         guard let approvals = UInt32("0" + row["approvals"]),
             let evaluations = UInt64("0" + row["evaluations"])
         else {
@@ -118,6 +122,22 @@ struct ReleaseStartAction: PanelAction {
             milliseconds, approvals, evaluations
         )
         return step
+    }
+}
+
+extension PanelView {
+    /// Reads a duration: `30m`, `2 h`; 0 if the text is empty.
+    func milliseconds(_ text: String) throws -> Int64 {
+        let hold = text.lowercased().filter { $0 != " " }.replacing("min", with: "m")
+        guard let milliseconds = hold.isEmpty ? 0 : try? HoldText.milliseconds(hold) else {
+            throw InputError(
+                self.say(
+                    "“\(text)” is not a duration such as 30m, 2h or 1d.",
+                    "«\(text)» no es una duración como 30m, 2h o 1d."
+                )
+            )
+        }
+        return milliseconds
     }
 }
 

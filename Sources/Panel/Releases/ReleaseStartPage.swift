@@ -18,6 +18,25 @@ struct ReleaseStartPage: PanelPage {
         """
     }
 
+    /// The experiment that the release continues.
+    private var experiment: Experiment? {
+        UInt64(self.context.parameter("experiment")).flatMap { self.storedExperiment(Revision($0)) }
+    }
+
+    private var subject: HTML {
+        guard let experiment = self.experiment else {
+            return
+                "\(HTML.field("Flag", "key", self.context.parameter("flag"), "required list=\"flag-keys\" class=\"code\""))\(self.flagSuggestions)"
+        }
+        let (key, name) = (experiment.flag.rawValue, self.context.parameter("variation"))
+        let text = self.tell(
+            "This stops the experiment on <b>\(key)</b> and releases <b>\(name)</b>. Users are assigned anew, so some lose it until a later step.",
+            "Esto detiene el experimento de <b>\(key)</b> y lanza <b>\(name)</b>. Los usuarios se reparten de nuevo: algunos la pierden hasta un paso posterior."
+        )
+        return
+            "\(HTML.hidden([("experiment", experiment.id.description), ("variation", name)]))\(HTML.notice(.split, text))"
+    }
+
     var contents: HTML {
         let words = ReleaseWords(context: self.context)
         let plans = [
@@ -53,10 +72,11 @@ struct ReleaseStartPage: PanelPage {
         return """
             <form class="fast" method="post" action="\(self.link(to: ReleaseStartAction.self))" data-edit>
             <h1>\(self.title)</h1>\(self.readOnlyNotice(.release))
-            \(HTML.field("Flag", "key", self.context.parameter("flag"), "required list=\"flag-keys\" class=\"code\""))\(self.flagSuggestions)
+            \(self.subject)
             <fieldset class="plans"><legend class="field">\(self.say("How", "Cómo"))</legend>\(plans)</fieldset>
             <div data-if="regions">\(HTML.field(self.say("Regions, in order", "Regiones, en orden"), "regions", "", "placeholder=\"AR, CO, MX\""))</div>
             <div data-if="custom">\(steps)</div>
+            \(GuardrailFields(context: self.context, isRelease: true).html(self.experiment?.plan.guardrails ?? []))
             <div class="acts"><button class="button go"\(self.needs(.release))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>
             <a class="button" href="\(self.link(.releases))">\(self.say("Cancel", "Cancelar"))</a></div></form>
             """

@@ -67,7 +67,8 @@ struct ReleaseTimeline: PanelView {
             \(if: release.isUnfinished, plan)<path class="done" d="\(done)"/></svg>\
             <line class="today" x1="\(today)" x2="\(today)" y1="0" y2="100%"/></svg>\
             <span class="said-of">\(state), \(release.currentStep.map(words.target) ?? "")\
-            <small>\(release.finishedAt.map(self.format.moment) ?? words.position(release))</small></span></li>
+            <small>\(release.finishedAt.map(self.format.moment) ?? words.position(release))\
+            \(if: self.storedExperiment(release.id) != nil, " · <a href=\"\(self.link(toExperiment: release.id))\">Guardrails</a>")</small></span></li>
             """
     }
 }

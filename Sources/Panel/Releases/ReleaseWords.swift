@@ -41,7 +41,11 @@ struct ReleaseWords: PanelView {
     }
 
     func plan(_ plan: ReleasePlan) -> String {
-        plan.steps.map { "\(self.target($0)) \(self.gate($0))".trimmed }.joined(separator: " → ")
+        let steps = plan.steps.map { "\(self.target($0)) \(self.gate($0))".trimmed }.joined(
+            separator: " → "
+        )
+        let rules = GuardrailsView(context: self.context).rules(plan.guardrails)
+        return rules.isEmpty ? steps : steps + ". " + rules.joined(separator: " ")
     }
 
     func position(_ release: Release) -> String {

@@ -9,11 +9,16 @@ struct ReleasesPage: PanelPage {
     let context: PanelContext
     /// Unfinished ones first.
     private let releases: [Release]
+    /// Empty while the node cannot analyze them: the controls must work without them.
+    private let measurements: [Experiment]
 
-    init(_ context: PanelContext) {
+    init(_ context: PanelContext) async {
         self.context = context
         let all = context.store.releases(in: context.environment) ?? []
         self.releases = all.filter(\.isUnfinished) + all.filter { !$0.isUnfinished }
+        let isGuarded = all.contains { $0.isUnfinished && $0.isGuarded }
+        self.measurements =
+            isGuarded ? (try? await context.experiments(includeFinished: false)) ?? [] : []
     }
 
     var contents: HTML {
@@ -33,7 +38,7 @@ struct ReleasesPage: PanelPage {
         let shown = Array(self.releases[pagination.range])
         return """
             <div class="head"><h1>\(self.title)</h1>\(start)</div>\(proposals.open)
-            \(each: shown.filter(\.isUnfinished), { RunningRelease(self.context, $0)?.html ?? "" })
+            \(each: shown.filter(\.isUnfinished), { RunningRelease(self.context, $0, measurements: self.measurements)?.html ?? "" })
             \(ReleaseTimeline(context: self.context, releases: shown).html)
             \(pagination.footer(csv: "releases"))\(proposals.decided)
             """

@@ -11,6 +11,7 @@ struct RunningRelease: PanelView {
     private let metrics: FeatureMetrics?
     private let gate: ReleaseGate
     private let starts: [Timestamp]
+    private let measurement: Experiment?
 
     private var words: ReleaseWords { ReleaseWords(context: self.context) }
     private var approvals: [Release.Approval] {
@@ -18,11 +19,12 @@ struct RunningRelease: PanelView {
     }
     private var holdEnd: Timestamp { self.starts[Int(self.release.step) + 1] }
 
-    init?(_ context: PanelContext, _ release: Release) {
+    init?(_ context: PanelContext, _ release: Release, measurements: [Experiment]) {
         guard let step = release.currentStep else { return nil }
         self.context = context
         self.release = release
         self.step = step
+        self.measurement = measurements.first { $0.id == release.id }
         self.metrics = context.store.metrics(context.environment, release.flag)
         self.gate = release.gate(evaluations: self.metrics?.usageCount ?? 0)
         self.starts = release.schedule(at: context.now)
@@ -38,6 +40,7 @@ struct RunningRelease: PanelView {
             <ol class="stairs">\(each: release.shares.enumerated(), { self.stair($0.offset, share: $0.element) })</ol>
             <div class="cols"><div><h3>\(self.say("This step waits for", "Este paso espera"))</h3><ul class="waits">\(self.waits)</ul></div>
             <div><h3>\(self.say("Results of the flag so far", "Resultados del flag hasta ahora"))</h3><ul class="waits">\(self.results)</ul></div></div>
+            \(self.measurement.map(GuardrailsView(context: self.context).summary) ?? "")
             \(self.controls)</section>
             """
     }
@@ -111,6 +114,16 @@ struct RunningRelease: PanelView {
                     self.words.evaluations(self.step.evaluationsMin),
                     isOver: self.gate.evaluationsMissing == 0,
                     missing(self.gate.evaluationsMissing)
+                )
+            )
+        }
+        if self.release.isGuarded {
+            let state = GuardrailsView(context: self.context).missing(for: self.measurement)
+            lines.append(
+                self.line(
+                    state == nil ? .check : .split,
+                    "Guardrails",
+                    state ?? self.say("none blocks it", "ninguno lo bloquea")
                 )
             )
         }

@@ -32,6 +32,7 @@ on('click', '[commandfor]', (button, event) => {
 })
 
 on('click', '[data-print]', () => print())
+addEventListener('beforeprint', () => $$('[data-printed]').forEach((part) => part.setAttribute('open', '')))
 
 let wentAt = -Infinity
 on('keydown', '*', (target, /** @type {KeyboardEvent} */ event) => {

@@ -1,0 +1,80 @@
+internal import BanderaWire
+internal import Experiments
+internal import Flags
+internal import Markup
+
+/// The report of an experiment or a guarded release: the recommendation first, then its evidence.
+struct ExperimentPage: PanelPage {
+    let context: PanelContext
+    private let experiment: Experiment
+
+    init(_ context: PanelContext) async throws {
+        guard let id = UInt64(context.address.rest[0]) else { throw Status(code: .notFound) }
+        self.context = context
+        self.experiment = try await context.experiment(Revision(id))
+    }
+
+    var title: String {
+        (self.experiment.isRelease ? "Guardrails: " : self.say("Experiment: ", "Experimento: "))
+            + self.experiment.flag.rawValue
+    }
+    var style: String { "experiment" }
+
+    var contents: HTML {
+        let (context, experiment) = (self.context, self.experiment)
+        let plan = ExperimentPlanView(context: context, plan: experiment.plan)
+        let guardrails = GuardrailsView(context: context)
+        let history = ExperimentHistory(context: context, experiment: experiment)
+        return """
+            \(self.head)
+            <section class="now \(experiment.icon.rawValue)" aria-labelledby="verdict">\(icon: experiment.icon)
+            <div><h1 id="verdict">\(self.wording.headline(experiment))</h1><p>\(self.wording.reason(experiment))</p>
+            <small>\(plan.progress(of: experiment))</small></div></section>
+            \(ExperimentChoices(context: context, experiment: experiment).html)
+            \(ArmsView(context: context, experiment: experiment).html)
+            <div class="cols">\(self.section("trust", self.say("Can it be trusted?", "¿Es confiable?"), self.trust))
+            \(self.section("intervals", self.say("Change against the control group", "Cambio frente al grupo de control"), IntervalsView(context: context, experiment: experiment).html))
+            \(self.section("guardrails", "Guardrails", guardrails.states(of: experiment)))
+            \(if: !experiment.isRelease, self.section("plan", "Plan", plan.html))</div>
+            \(self.section("days", history.title, history.html))
+            \(self.section("decisions", guardrails.decisionsTitle, guardrails.decisions(of: experiment)))
+            \(StatisticsView(context: context, experiment: experiment).html)
+            """
+    }
+
+    private var head: HTML {
+        let list: PanelSection = self.experiment.isRelease ? .releases : .experiments
+        return """
+            <div class="head"><p class="crumbs"><a href="\(self.link(list))">\(list.label(in: self.format.language).name)</a>\
+            \(icon: .right)\(self.flagWords.anchor(self.experiment.flag))\
+            <span class="printed"> · \(self.environment.description) · \(self.format.date(self.context.now)) \
+            \(self.format.clock(self.context.now))</span></p>
+            <button class="button scripted noprint" type="button" data-print>\(icon: .print)\(self.say("Print", "Imprimir"))</button></div>
+            """
+    }
+
+    private var trust: HTML {
+        let rows = self.wording.trustChecks(self.experiment, now: self.context.now).map {
+            check -> HTML in
+            let icon: PanelIcon =
+                switch check.answer {
+                case .yes: .good
+                case .no: .warn
+                case .notYet: .clock
+                case .unknown: .info
+                }
+            return .check(
+                icon,
+                check.question,
+                detail: check.detail,
+                answer: self.wording.name(check.answer)
+            )
+        }
+        return .checks(rows)
+    }
+
+    /// A section without contents is left out.
+    private func section(_ id: String, _ title: String, _ contents: HTML) -> HTML {
+        "\(if: !contents.text.isEmpty, "<section id=\"\(id)\"><h2>\(title)</h2>\(contents)</section>")"
+    }
+}
