@@ -327,7 +327,7 @@ let package = Package(
         ),
         .executableTarget(
             name: "bandera-sim",
-            dependencies: ["Linearizability", "Simulation", arguments],
+            dependencies: ["Experiments", "Linearizability", "Simulation", arguments],
             swiftSettings: memorySafe
         ),
         .executableTarget(

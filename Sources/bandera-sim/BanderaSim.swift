@@ -6,6 +6,9 @@ struct BanderaSim: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bandera-sim",
         abstract: "Runs simulated clusters under faults and checks that every promise holds.",
-        subcommands: [Run.self, CheckHistory.self, Mutants.self, SearchSeeds.self]
+        subcommands: [
+            Run.self, CheckHistory.self, Mutants.self, SearchSeeds.self, SimulateExperiments.self,
+            Analyze.self,
+        ]
     )
 }

@@ -198,7 +198,14 @@ enum TargetTable {
                 "FlagStore", "Assistants", "Backups", "Experiments",
             ])
         ),
-        TargetRow(5, "bandera-sim", ["ArgumentParser", "Glibc", "Linearizability", "Simulation"]),
+        TargetRow(
+            5,
+            "bandera-sim",
+            [
+                "ArgumentParser", "Experiments", "Flags", "FlagStore", "Glibc", "Linearizability",
+                "Raft", "Simulation",
+            ]
+        ),
         TargetRow(
             5,
             "bandera-start",

@@ -1,8 +1,14 @@
 # What the test suites in Python share. Sourced, never run.
 # shellcheck shell=bash
 
-: "${BANDERA_WEB:?source the file env of the cluster first}"
-: "${BANDERA_HOME:?name the folder of the cluster}"
+if "${needs_cluster:-true}"; then
+    : "${BANDERA_WEB:?source the file env of the cluster first}"
+    : "${BANDERA_HOME:?name the folder of the cluster}"
+    # A killed node starts again with the program that it ran.
+    BANDERA_BINARY="${BANDERA_BINARY:-$(command -v bandera)}"
+    BANDERA_HOME="$(realpath "$BANDERA_HOME")"
+    export BANDERA_BINARY BANDERA_HOME
+fi
 folder="$(mktemp -d)"
 trap 'rm -rf "$folder"' EXIT
 PATH="$PATH:/usr/sbin"
@@ -26,10 +32,7 @@ install_packages() {
 run_pytest() {
     /usr/bin/python3 -m venv "$folder/python"
     "$folder/python/bin/pip" install -q --disable-pip-version-check -r "$1"
-    # A killed node starts again with the program that it ran.
-    BANDERA_BINARY="${BANDERA_BINARY:-$(command -v bandera)}"
-    BANDERA_HOME="$(realpath "$BANDERA_HOME")"
-    export BANDERA_BINARY BANDERA_HOME NO_PROXY=127.0.0.1,localhost PYTHONDONTWRITEBYTECODE=1
+    export NO_PROXY=127.0.0.1,localhost PYTHONDONTWRITEBYTECODE=1
     cd "$folder"
     python/bin/pytest -q --tb=short -p no:cacheprovider "${@:2}"
 }

@@ -1,0 +1,109 @@
+import Experiments
+import FlagStore
+import Flags
+import Testing
+
+struct GuardrailStatusTests {
+    private func step(_ guardrail: Guardrail, percent: UInt32 = 50) -> ObservedPhase {
+        ObservedPhase(
+            ExperimentPlan(guardrails: [guardrail]),
+            percentages: [100 - percent, percent]
+        )
+    }
+
+    @Test func comparisonWithoutAMargin() {
+        let step = self.step(Guardrail(metric: .errorRate))
+        #expect(step.with([0, 49], of: 49).status == .unknown)
+        #expect(step.with([0, 0], of: 100).status == .unknown)
+        #expect(step.with([0, 1], of: 2_000).status == .passed)
+        #expect(step.with([20, 20], of: 200).status == .undecided)
+        #expect(step.with([30, 30], of: 3_000).status == .passed)
+        #expect(step.with([30, 46], of: 3_000).status == .undecided)
+        #expect(step.with([30, 53], of: 3_000).status == .predicted)
+        #expect(step.with([30, 70], of: 3_000).status == .breached)
+        #expect(self.step(Guardrail(metric: .errorRate), percent: 100).status == .notApplicable)
+    }
+
+    @Test func margins() {
+        let absolute = self.step(Guardrail(metric: .errorRate, margin: 0.05))
+        #expect(absolute.with([30, 70], of: 3_000).status == .passed)
+        #expect(absolute.with([30, 200], of: 3_000).status == .breached)
+        let relative = self.step(Guardrail(metric: .errorRate, margin: 0.5, relative: true))
+        #expect(relative.with([300, 300], of: 2_000).status == .passed)
+        #expect(relative.with([0, 0], of: 2_000).status == .passed)
+        #expect(relative.with([0, 30], of: 2_000).status == .breached)
+    }
+
+    @Test func thresholdUsesItsOwnVariance() {
+        let step = self.step(Guardrail(metric: .conversion, threshold: 0.99))
+        #expect(step.with([60, 60], of: 60).status == .undecided)
+        #expect(step.with([2_000, 2_000], of: 2_000).status == .passed)
+        let rare = self.step(Guardrail(metric: .conversion, threshold: 0.005))
+        #expect(rare.with([20, 10], of: 4_000).status != .breached)
+    }
+
+    @Test(arguments: [FlagMetric.Aggregation.share, .count, .sum], [nil, 0.03])
+    func missingConversionsBreachOnlyIfTheControlHasSome(
+        aggregation: FlagMetric.Aggregation,
+        threshold: Double?
+    ) {
+        let step = self.step(
+            Guardrail(
+                metric: FlagMetric(event: "order", aggregation: aggregation),
+                threshold: threshold
+            )
+        )
+        #expect(step.with([50, 0], of: 1_000).status == .breached)
+        #expect(step.with([0, 0], of: 1_000).status == .unknown)
+    }
+
+    @Test func meansCountZerosButNotMissingValues() {
+        #expect(self.step(Guardrail(metric: .latency)).with([0, 0], of: 2_000).status == .unknown)
+        var step = self.step(Guardrail(metric: .feedback))
+        step.add(arm: 0, 100, of: 500, value: 1)
+        step.add(arm: 1, 100, of: 500, value: 0)
+        #expect(step.status == .breached)
+    }
+
+    @Test(arguments: [
+        Guardrail(metric: .errorRate, threshold: 0.05), Guardrail(metric: .latency, threshold: 200),
+    ])
+    func windowDetectsAnOutageAndIgnoresOneUser(guardrail: Guardrail) {
+        var step = self.step(guardrail, percent: 100)
+        let healthy = guardrail.metric == .latency ? 500 : 0
+        step.add(arm: 1, healthy, of: 500, value: 100, times: 1_000)
+        step.add(arm: 1, 20, of: 20, value: 120)
+        step.signals.windowStart = step.data.summary
+        step.add(arm: 1, healthy, of: 200, value: 100, first: 0)
+        for times: UInt64 in [1, 100, 100_000] {
+            var noisy = step
+            noisy.add(arm: 1, 1, of: 1, value: 600_000, times: times, first: 0)
+            #expect(noisy.command() == nil)
+        }
+        step.add(arm: 1, 100, of: 100, value: 2_000, first: 0)
+        #expect(step.status == .breached && step.result.guardrails[0].recentEvents == 300)
+    }
+
+    @Test func queries() {
+        var step = self.step(Guardrail(query: "up", threshold: 1))
+        let readings: [Signals.Reading?] = [nil, .problem("timeout"), .value(1), .value(1.1)]
+        let statuses = readings.map { reading in
+            step.signals.readings["up"] = reading
+            return step.status
+        }
+        #expect(statuses == [.unknown, .unknown, .passed, .breached])
+    }
+
+    @Test func steeringWaitsWarnsOnceAndRollsBack() throws {
+        var step = self.step(Guardrail(metric: .errorRate))
+        #expect(step.command(isStepDue: true) == nil)
+        step = step.with([30, 30], of: 3_000)
+        #expect(step.command() == nil && step.command(isStepDue: true)?.decision?.cause == .passed)
+        step = step.with([0, 23], of: 23)
+        let warning = try #require(step.command()?.decision)
+        #expect(warning.action == .warn && warning.evidence[0].breachAtUnits > 3_023)
+        step.experiment.decisions.append(warning)
+        #expect(step.command(isStepDue: true) == nil)
+        #expect(step.with([0, 20], of: 20).command()?.decision?.action == .rollback)
+    }
+}
