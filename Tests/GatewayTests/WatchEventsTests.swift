@@ -21,7 +21,8 @@ import Testing
             createdRevision: Revision(7),
             recordedStart: nil,
             recordedEnd: nil,
-            release: nil
+            release: nil,
+            phase: nil
         )
         let change = Change(
             revision: Revision(7),
