@@ -25,7 +25,8 @@ class Handler(BaseHTTPRequestHandler):
         name = self.path[1:]
         body = self.rfile.read(int(self.headers["Content-Length"]))
         status = self.server.statuses.get(name, 200)
-        self.server.requests[name].append(Request(dict(self.headers), body, json.loads(body), status))
+        document = json.loads(body) if "json" in self.headers["Content-Type"] else None
+        self.server.requests[name].append(Request(dict(self.headers), body, document, status))
         if status is None:
             self.rfile.read()
         else:
