@@ -25,7 +25,7 @@ extension ExperimentWording {
         case .brokenSplit:
             self.say(
                 "The split is broken. Do not trust the results.",
-                "El reparto está mal. No confíes en los resultados."
+                "El reparto es incorrecto. No confíes en los resultados."
             )
         case .multipleExposures:
             self.say(
