@@ -84,6 +84,7 @@ def test_a_winner_from_plan_to_history(shop):
     shop.run(START)
     assert shop.json(f"experiment show shop --id {started['revision']}")["winner"] == "on"
     assert re.search("flag shop: goal conversion.*flag shop: winner on", shop.text("audit"))
+    assert f"experiment - -> {started['revision']}" in shop.text("flag history shop")
 
 
 def test_a_broken_split_has_no_winner(shop):
@@ -91,7 +92,7 @@ def test_a_broken_split_has_no_winner(shop):
     shop.observe("conversion", off=(700, 70), on=(300, 150))
     report = shop.text("experiment show shop --statistics")
     assert "The split is broken" in report and "FINDING" not in report and '"on"' not in report
-    wait_until(lambda: " warning " in shop.text("alert list"), 60)
+    wait_until(lambda: f"{shop.name}/production shop warning" in shop.text("alert list"), 60)
     assert "do not support" in shop.run("experiment stop shop --winner on").stderr
 
 

@@ -117,13 +117,19 @@ extension ExperimentWording {
             + (plan.plannedUnits > 0 ? [self.units(plan.plannedUnits)] : [])
         // A sequential test can decide before the planned size.
         let isDecided = [.ship, .keepControl].contains(experiment.result?.recommendation)
+        let early =
+            isDecided && units < plan.plannedUnits
+            ? self.say(
+                " The difference is clear before the planned size.",
+                " La diferencia es clara antes del tamaño planificado."
+            ) : ""
         let isEnough = isDecided || days >= plan.daysMin && units >= plan.plannedUnits
         return TrustCheck(
             question: self.say("Did it run long enough?", "¿Duró lo suficiente?"),
             detail: "\(self.days(days)), \(self.units(units)). "
                 + (planned.isEmpty
                     ? self.say("No length was planned.", "No se planificó la duración.")
-                    : "Plan: \(planned.joined(separator: ", "))."),
+                    : "Plan: \(planned.joined(separator: ", "))." + early),
             answer: planned.isEmpty
                 ? .unknown : isEnough ? .yes : experiment.isRunning ? .notYet : .no
         )

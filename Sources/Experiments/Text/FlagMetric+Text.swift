@@ -31,9 +31,11 @@ extension FlagMetric {
             form.take(oneOf: ["lower", "higher"]).map { $0 == "lower" }
             ?? (self.isUsuallyHarmful || hasMaximum && BuiltInEvent(rawValue: self.event) == nil)
         self.covariate = form.take(valueOf: "covariate") ?? ""
-        if let cap = form.take(valueOf: "cap") {
-            self.capQuantile = Self.level(cap)
-            if self.capQuantile == nil {
+        // A number may follow a percentile.
+        while self.cap == nil, let cap = form.take(valueOf: "cap") {
+            if self.capQuantile == nil, let level = Self.level(cap) {
+                self.capQuantile = level
+            } else {
                 self.cap = try MetricAmount(text: cap).value(
                     of: FlagMetric(event: self.event, aggregation: .sum)
                 )
@@ -73,8 +75,8 @@ extension FlagMetric {
         if self.lowerIsBetter != self.isUsuallyHarmful {
             words.append(self.lowerIsBetter ? "lower" : "higher")
         }
-        if let cap = self.cap { words.append("cap=" + MetricAmount(cap).text) }
         if let level = self.capQuantile { words.append("cap=" + Self.percentile(level)) }
+        if let cap = self.cap { words.append("cap=" + MetricAmount(cap).text) }
         if !self.covariate.isEmpty { words.append("covariate=" + self.covariate) }
         return words.joined(separator: " ")
     }

@@ -43,7 +43,8 @@ enum TargetingRendering {
             ),
             ("WEIGHTS", self.text(targeting.weights)),
             ("RELEASE", flag.release.map(\.description) ?? ""),
-        ] + (flag.experiment.map { [("EXPERIMENT", $0.description)] } ?? []) + self.others(flag)
+            ("EXPERIMENT", flag.experiment.map(\.description) ?? ""),
+        ] + self.others(flag)
     }
 
     /// Fields that are printed as JSON.

@@ -112,7 +112,7 @@ struct Mutation: Sendable {
                 "cannot \(self.action) \(self.kind) \(self.name): \(error.message)"
                     + rows.map { "\n" + AuditRendering.line($0) }.joined(),
                 next:
-                    "check the \(self.kind) again, and repeat the command with its current revision"
+                    "check the \(self.recordedKind) again, and repeat the command with its current revision"
             )
         }
     }

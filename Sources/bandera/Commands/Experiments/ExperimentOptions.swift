@@ -129,7 +129,9 @@ struct ExperimentOptions: ParsableArguments {
     }
 
     private static func variations(_ text: String) throws(CommandFailure) -> [WeightedVariation] {
-        let parts = text.split(separator: ",").map(\.trimmingSpaces)
+        let parts = text.split(separator: ",", omittingEmptySubsequences: false).map(
+            \.trimmingSpaces
+        )
         guard text.contains("=") else { return WeightedVariation.equal(parts) }
         return try parts.map { (part) throws(CommandFailure) in
             let sides = part.split(separator: "=").map(\.trimmingSpaces)
