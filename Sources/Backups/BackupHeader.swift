@@ -5,7 +5,7 @@ package import Flags
 package struct BackupHeader: Equatable, Sendable {
     /// The version of the file format.
     package static let format = 1
-    private static let magic = "bandera backup "
+    static let magic = "bandera backup "
     private static let lineBytesMax = 4_096
 
     package let cluster: String

@@ -25,8 +25,18 @@ package final class DraftFile: BackupOutput {
     }
 
     /// Starts a backup file, which `commit` reads back before it renames it.
+    ///
+    /// It replaces only a backup, which may be damaged, or an empty file.
     package convenience init(backup destination: String, passphrase: String?) throws {
         try self.init(for: destination) { try BackupReader(path: $0).read(passphrase: passphrase) }
+        guard access(destination, F_OK) == 0 else { return }
+        let magic = Array(BackupHeader.magic.utf8)
+        let start = try? OpenFile(reading: destination).read(magic.count)
+        guard start != magic, start != [] else { return }
+        self.discard()
+        throw BackupError(
+            "\(destination) is not a readable Bandera backup, so it is not replaced; choose another name"
+        )
     }
 
     var path: String { self.file.path }

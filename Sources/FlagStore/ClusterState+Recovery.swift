@@ -4,8 +4,8 @@ extension ClusterState {
     /// A point at which this cluster took over the data of another one, after quorum loss or from a
     /// backup.
     package struct Recovery: Documented, Hashable {
-        /// The id of the previous cluster; 0 if it had none.
-        package let previousID: UInt64
+        /// The id of the cluster whose nodes must stop; 0 if there is none, as after a restore.
+        package internal(set) var previousID: UInt64
         /// The last revision that was taken over.
         package let kept: Revision
         /// The first revision of the new cluster.

@@ -3,30 +3,42 @@ package import Flags
 extension FlagStore {
     /// The first revision of a cluster that continues after `last`; `nil` if no revisions are left.
     ///
-    /// It is far ahead, so that no lost revision or session id is used again, and clients never see
-    /// revisions decrease. The time separates two restores of the same backup.
+    /// It follows from the time, so it is ahead of all lost revisions and session ids, including those
+    /// of earlier restores of the same backup.
     package static func revision(resumingAfter last: Revision, at time: Timestamp) -> Revision? {
         let limit = FlagStoreLimits.resumedRevisionMax
         guard last.rawValue < limit else { return nil }
-        let clock = min(UInt64(clamping: time.milliseconds), limit)
-        return Revision(max(last.rawValue + FlagStoreLimits.recoveryRevisionGap, clock))
+        let gap = FlagStoreLimits.recoveryRevisionGap
+        let clock =
+            min(UInt64(clamping: time.milliseconds), limit)
+            * FlagStoreLimits.revisionsPerMillisecond
+        if max(last.rawValue, gap) < clock, clock < limit { return Revision(clock) }
+        // This clock or an earlier one is wrong. Its progress still separates two restores.
+        return Revision(last.rawValue + gap + clock % (1_000 * gap))
     }
 
     /// Makes this the state of the new cluster `id`, and records that in the platform's history.
     ///
-    /// `stamp.revision` MUST be greater than `applied`.
+    /// `stamp.revision` MUST be greater than `applied`. Nodes of earlier clusters are told to stop only
+    /// with `stopsOldNodes`.
     package mutating func resume(
         asCluster id: UInt64,
+        stopsOldNodes: Bool,
         subject: String,
         details: Value,
         stamp: CommandStamp
     ) -> (recovery: ClusterState.Recovery, applied: Applied) {
         precondition(stamp.revision > self.applied && id != 0, "a recovery moves ahead, with an id")
         let recovery = ClusterState.Recovery(
-            previousID: self.cluster.id,
+            previousID: stopsOldNodes ? self.cluster.id : 0,
             kept: self.applied,
             resumed: stamp.revision
         )
+        if !stopsOldNodes {
+            for index in self.cluster.recoveries.indices {
+                self.cluster.recoveries[index].previousID = 0
+            }
+        }
         // The only member runs this build.
         self.cluster.format = max(self.cluster.format, FormatLevel.epochs)
         self.cluster.id = id

@@ -44,10 +44,12 @@ package struct FlagStoreLimits: Hashable, Sendable {
     static let epochsMax = 64
     /// Recoveries and restores that are remembered.
     static let recoveriesMax = 16
-    /// Revisions that a recovery skips, at least.
+    /// Revisions that a recovery skips, at least, if the clock is wrong.
     static let recoveryRevisionGap: UInt64 = 1_000_000_000
-    /// The highest revision to recover from; JavaScript counts exactly up to twice as much.
-    static let resumedRevisionMax: UInt64 = 1 << 52
+    /// More than a cluster writes, so that its revisions never overtake the clock.
+    static let revisionsPerMillisecond: UInt64 = 250
+    /// The highest revision to recover from; history ids are exact in JSON up to revision 2^50.
+    static let resumedRevisionMax: UInt64 = 1_100_000_000_000_000
     /// How far it is followed who created a token with a token.
     static let actorChainMax = 64
 

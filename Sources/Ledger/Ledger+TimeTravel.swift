@@ -12,7 +12,8 @@ package struct PastEnvironment: Hashable, Sendable {
     package let segments: [Segment]
 }
 
-/// Reads of earlier revisions. They throw `pruned` if the answer needs pruned rows.
+/// Reads of earlier revisions. They throw `pruned` if the answer needs pruned rows, and `lost` for a
+/// revision that a recovery or restore skipped.
 extension Ledger {
     /// The flag as it was at `revision`; `nil` when it was not there yet.
     ///
@@ -187,6 +188,19 @@ extension Ledger {
     ) throws {
         let applied = try Self.applied(database)
         guard revision <= applied else { throw Self.notThereYet(revision, applied, path: path) }
+        guard try LedgerSchema.has(FormatLevel.epochs, database) else { return }
+        let sql = """
+            SELECT json_extract(value, '$.kept') AS kept
+            FROM cluster_state, json_each(document, '$.recoveries')
+            WHERE kept < ?1 AND ?1 < json_extract(value, '$.resumed')
+            """
+        guard let kept = try Int64.fetchOne(database, sql: sql, arguments: [revision.stored]) else {
+            return
+        }
+        throw LedgerError(
+            .lost,
+            "revision \(revision) was lost in a recovery or restore: the last one kept is \(kept)"
+        )
     }
 }
 

@@ -33,6 +33,8 @@ package struct LedgerError: Error, Hashable, Sendable, CustomStringConvertible {
         case tooFarBack
         /// The answer needs rows of history that were pruned.
         case pruned
+        /// The revision was lost in a recovery or restore.
+        case lost
         /// Anything else that SQLite reports.
         case failed
     }

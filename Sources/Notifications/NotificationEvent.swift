@@ -111,6 +111,7 @@ extension NodeIncident {
         case .nodeUnhealthy: "node_recovered"
         case .certificateExpiring: "certificate_renewed"
         case .noLeader: "leader_elected"
+        case .backupFailing: "backup_recovered"
         }
     }
 }

@@ -1,10 +1,16 @@
 package import BanderaClientProtocol
 package import BanderaWire
-internal import FlagStore
+package import FlagStore
 internal import Flags
 internal import PeerProtocol
 internal import Raft
 internal import Replica
+
+/// The notification channels in the configuration of a node.
+package protocol ChannelSource: AnyObject, Sendable {
+    /// Probable mistakes in the settings of one channel, or of all.
+    func warnings(in store: FlagStore, about name: String?) -> [String]
+}
 
 /// Channels, incidents and the delivery log.
 extension NotificationsRequest: ServedRequest {
@@ -20,7 +26,8 @@ extension NotificationsRequest: ServedRequest {
                     NotificationSender(node: $0, channels: state.channels(of: $0))
                 },
                 incidents: state.incidents,
-                deliveries: state.deliveries.reversed()
+                deliveries: state.deliveries.reversed(),
+                warnings: context.channels?.warnings(in: context.store, about: nil) ?? []
             )
         }
     }

@@ -85,6 +85,8 @@ package struct ServiceContext {
     package var authorityExpiresAt = Timestamp(milliseconds: 0)
     /// `nil` outside a running node.
     package var signals: (any SignalSource)?
+    /// `nil` outside a running node.
+    package var channels: (any ChannelSource)?
 
     package init(
         cluster: String,

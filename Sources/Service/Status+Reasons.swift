@@ -74,11 +74,11 @@ extension Status {
 
     /// Why the records cannot be read.
     package init(_ error: LedgerError) {
-        guard error.code != .pruned else {
+        guard error.code != .pruned, error.code != .lost else {
             self.init(
                 code: .outOfRange,
                 message: error.message,
-                detail: ErrorDetail(reason: "PRUNED")
+                detail: ErrorDetail(reason: error.code == .lost ? "REVISION_LOST" : "PRUNED")
             )
             return
         }

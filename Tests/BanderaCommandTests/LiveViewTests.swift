@@ -51,6 +51,9 @@ import Testing
         #expect(promote.obstacle(before: status, commit: 9) == "node 4 has not caught up")
         #expect(promote.obstacle(before: status, commit: 5) == nil)
         #expect(promote.obstacle(after: status, revision: 5) == nil)
+        #expect(
+            promote.obstacle(after: status, revision: 9) == "node 4 is still applying the change"
+        )
         let replace = ClusterAction.replace(3, with: 4)
         #expect(replace.obstacle(after: status, revision: 5) == "node 3 is still a member")
     }

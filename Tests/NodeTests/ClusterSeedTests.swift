@@ -80,11 +80,24 @@ struct ClusterSeedTests {
         #expect(throws: NodeError(.storage, "in use")) { try restore() }
     }
 
+    /// The backup is from a cluster that was recovered `age` milliseconds ago, by this clock.
+    @Test(arguments: [1_000, 86_400_000, -86_400_000] as [Int64])
+    func twoRestoresOfARecoveredClusterShareNoRevisions(age: Int64) throws {
+        func resume(after last: UInt64, _ offset: Int64) throws -> UInt64 {
+            let time = Timestamp(milliseconds: 1_800_000_000_000 + offset)
+            return try #require(FlagStore.revision(resumingAfter: Revision(last), at: time))
+                .rawValue
+        }
+        let backup = try resume(after: 7, 0) + 100
+        let (first, second) = try (resume(after: backup, age), resume(after: backup, age + 1_000))
+        #expect(first > backup + 200_000 && second > first + 200_000)
+    }
+
     @Test(arguments: [Int64.min, 0, 1_800_000_000_000, .max])
     func revisionsMoveAheadWithAnyClock(milliseconds: Int64) throws {
         let time = Timestamp(milliseconds: milliseconds)
         let next = try #require(FlagStore.revision(resumingAfter: Revision(7), at: time))
-        #expect(next.rawValue >= 1_000_000_007 && next.rawValue < 1 << 53)
+        #expect(next.rawValue >= 1_000_000_007 && next.rawValue << 3 < 1 << 53)
         #expect(FlagStore.revision(resumingAfter: Revision(.max), at: time) == nil)
     }
 }

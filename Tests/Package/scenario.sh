@@ -52,6 +52,7 @@ check_installation() {
     on 1 'problems="$(systemd-analyze verify --man=no bandera-node.service 2>&1)"; test -z "$problems"
         systemctl is-enabled bandera-node
         test -s /usr/share/man/man1/bandera-node.1.gz
+        test -s /usr/share/doc/bandera/Sources/Node/Node.docc/../../Ledger/Ledger.docc/History.md
         test -s /usr/share/doc/bandera/licenses/GRDB.swift.txt
         bash -n /usr/share/bash-completion/completions/bandera
         [[ "$(bandera --version)" =~ ^[0-9.]+$ ]]

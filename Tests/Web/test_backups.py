@@ -87,6 +87,8 @@ def test_a_restored_cluster_has_the_data_and_grows(tmp_path):
         flags = shop.get(f"{environment}/rules").json()["flags"]
         lost = cluster.http.change("PATCH", f"{environment}/flags/flag-0", {"description": "after the backup"})
 
+        stop(second)
+        refused(cluster, "cluster backup late.backup --timeout 1s", "needs a quorum", 5)
         for node in cluster.nodes:
             node.process.kill()
             node.process.wait()
@@ -103,6 +105,22 @@ def test_a_restored_cluster_has_the_data_and_grows(tmp_path):
         assert cluster.json("cluster backup again.backup")["revision"] > lost["revision"]
 
 
+def test_two_restores_of_a_restored_cluster_share_no_revisions(tmp_path):
+    with Cluster(tmp_path, 1) as cluster:
+        (node,) = cluster.nodes
+
+        def restore(folder):
+            configure(node, data=folder)
+            return cluster.json(f"cluster restore saved --config {node.config}")["resumed_revision"]
+
+        for folder in "first", "second":
+            cluster.start()
+            cluster.json("cluster backup saved --force")
+            stop(node)
+            resumed = restore(folder)
+        assert resumed < restore("third") < 2**50
+
+
 def test_refusals_leave_nothing_behind(tmp_path):
     with Cluster(tmp_path, 1) as cluster:
         cluster.start()
@@ -114,6 +132,8 @@ def test_refusals_leave_nothing_behind(tmp_path):
         refused(cluster, "cluster backup plain", "already exists", 2)
         refused(cluster, "cluster backup pki --force", "not a regular file")
         refused(cluster, "cluster backup new --passphrase-file short", "at least 16", 2)
+        refused(cluster, "cluster backup key --passphrase-file key --force", "not a readable Bandera backup")
+        assert (tmp_path / "key").read_text() == PASSPHRASE
         cluster.json("cluster backup plain --force")
         cluster.json("cluster backup sealed --passphrase-file key")
         plain = (tmp_path / "plain").read_bytes()

@@ -182,6 +182,47 @@ def test_a_follower_sends_what_the_leader_lacks_and_reports_drops(cluster):
     cluster.reload(follower)
 
 
+def test_a_scope_that_matches_nothing_is_a_warning(cluster):
+    node = cluster.nodes[0]
+    cluster.create_flag("acme", new_name())
+    scope = ["acme", "acme/production", "*/production", "acne", "acme/prod", "*/prod"]
+    cluster.reload(node, cluster.channels["hook"] | {"name": "typo", "scope": scope})
+    results = [cluster.run(f"notification {verb} --endpoint {node.client}") for verb in ("status", "test typo")]
+    cluster.reload(node)
+    for result in results:
+        assert "channel typo: no organization or environment matches the scope */prod, acme/prod, acne\n" in result.stderr
+
+
+def test_health_and_pruning_warn_of_a_failing_channel(cluster):
+    prune = "history prune --older-than 1s --organization acme --dry-run"
+    cluster.web.statuses["hook"] = 502
+    try:
+        cluster.roll_back()
+        eventually(lambda: "channel hook: HTTP 502" in cluster.run("cluster health").stdout)
+        eventually(lambda: "channel hook may not have sent" in cluster.run(prune).stderr)
+    finally:
+        cluster.web.statuses["hook"] = 200
+    eventually(lambda: "channel hook" not in cluster.run("cluster health").stdout + cluster.run(prune).stderr)
+
+
+def test_failing_backups_are_an_incident(cluster):
+    node, folder = cluster.nodes[2], cluster.folder / "backups"
+    folder.mkdir()
+    node.config.write_text(json.dumps(json.loads(node.config.read_text()) | {"backup": {"interval": "1s", "folder": str(folder)}}))
+    node.process.terminate()
+    node.process.wait(60)
+    node.start()
+    eventually(lambda: node.logged("node serves"))
+    folder.rename(cluster.folder / "unmounted")
+    cluster.event("backup_failing", node=3)
+    folder.mkdir()
+    cluster.event("backup_recovered", node=3)
+    cluster.wait_until_healthy()
+    # Later tests must not see the events of this restart.
+    eventually(lambda: not cluster.state(node).get("incidents"))
+    cluster.web.requests["hook"].clear()
+
+
 def test_an_expiring_certificate_is_reported_until_it_is_renewed(cluster):
     node, now = cluster.nodes[1], datetime.now(timezone.utc)
     cluster.set_validity(node, now - timedelta(days=90), now + timedelta(days=5))

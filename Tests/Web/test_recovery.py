@@ -85,6 +85,9 @@ def test_the_last_voter_continues_and_old_nodes_stop(cluster):
     events = "/api/v1/environments/acme/production/events"
     with Stream(f"http://{old[0].web}{events}", client=cluster.http) as stream:
         last_id = wait_until(lambda: stream.next_event().get("id"), 30)
+    for command, status in (dry_run, 0), (recover, 1):
+        result = cluster.run(command)
+        assert (result.returncode, "may still be running" in result.stderr) == (status, True)
     kill(*old)
 
     plan = cluster.json(dry_run)
@@ -102,6 +105,11 @@ def test_the_last_voter_continues_and_old_nodes_stop(cluster):
     row = cluster.json(audit)
     assert (row["subject"], row["reason"], row["after"]["kept"]) == ("recovery", "INC-42", plan["last_index"])
     assert "lost in a recovery" in cluster.run(f"flag enable kept {PLACE} --if-revision {lost}").stderr
+    for command in "flag rollback kept --to", "flag diff kept", "evaluate kept --as-of":
+        assert "lost in a recovery" in cluster.run(f"{command} {lost} {PLACE}").stderr
+        for revision in plan["last_index"], resumed:
+            cluster.json(f"{command} {revision} {PLACE}")
+    assert f"kept revision {plan['last_index']}," in cluster.run(f"{audit} -o table").stdout
     with Stream(f"http://{survivor.web}{events}", last_id, cluster.http) as stream:
         assert '"kept"' in stream.next_event()["data"]
 
@@ -119,6 +127,23 @@ def test_the_last_voter_continues_and_old_nodes_stop(cluster):
     cluster.json("history verify --platform")
     kill(survivor)
     assert flags(cluster, cluster.nodes[4], create(cluster, "newer")) == ["kept", "new", "newer"]
+
+
+def test_a_restore_does_not_stop_a_healthy_majority(cluster):
+    *healthy, dead = cluster.nodes[:3]
+    create(cluster, "kept")
+    cluster.json("cluster backup saved")
+    kill(dead)
+    shutil.rmtree(dead.folder / "data")
+    restore = f"cluster restore saved --config {dead.config}"
+    assert "may still be running" in cluster.run(restore).stderr
+    assert not (dead.folder / "data").exists()
+    cluster.json(f"{restore} --ignore-running-nodes")
+    start(dead)
+    wait_until(lambda: any("logs of two clusters" in (node.folder / "log").read_text() for node in healthy), 60)
+    cluster.variables["BANDERA_ENDPOINTS"] = ",".join(node.client for node in healthy)
+    revision = create(cluster, "new")
+    assert all(flags(cluster, node, revision) == ["kept", "new"] for node in healthy)
 
 
 def test_a_learner_keeps_its_whole_log_through_interrupted_recoveries(cluster):

@@ -68,6 +68,8 @@ def test_archives_and_the_rest_form_one_chain(tmp_path):
         refused(cluster, f"history verify --file {first} {third} live.jsonl", "rows are missing")
         third.write_text(third.read_text().split("\n", 1)[1])
         refused(cluster, f"history verify --file {third} live.jsonl", "rows are missing")
+        first.write_text(first.read_text().replace("operator/ana", "operator/eva"))
+        refused(cluster, f"history verify --file {first}", "compare the file with another copy")
         disks = wait_until(lambda: (found := cluster.json("cluster status")["disks"])[2:] and found, 60)
         assert all(all(disk.values()) for disk in disks)
 

@@ -323,6 +323,7 @@ extension NotificationsResponse: JSONAnswer {
         json.member("senders", self.senders)
         json.member("incidents", self.incidents)
         json.member("deliveries", self.deliveries)
+        if self.warnings != [] { json.member("warnings", self.warnings) }
         json.endObject()
     }
 }
@@ -331,6 +332,7 @@ extension TestNotificationResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
         json.member("delivery", self.delivery.document)
+        if self.warnings != [] { json.member("warnings", self.warnings) }
         json.endObject()
     }
 }

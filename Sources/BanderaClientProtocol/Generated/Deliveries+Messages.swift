@@ -169,6 +169,8 @@ extension NodeIncident.Kind: WireEnum {
         case .certificateExpiring:
             BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_CERTIFICATE_EXPIRING
         case .noLeader: BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_NO_LEADER
+        case .backupFailing:
+            BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_BACKUP_FAILING
         }
     }
 }

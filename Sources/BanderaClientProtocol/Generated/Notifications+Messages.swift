@@ -56,19 +56,30 @@ package struct NotificationsResponse: Hashable, Sendable {
     package var incidents: [NodeIncident]
     /// Newest first.
     package var deliveries: [NotificationDelivery]
+    /// Probable mistakes in the configuration of the node that answers.
+    package var warnings: [String]
 
     package init(
         revision: Revision,
         channels: [NotificationChannel],
         senders: [NotificationSender],
         incidents: [NodeIncident],
-        deliveries: [NotificationDelivery]
+        deliveries: [NotificationDelivery],
+        warnings: [String] = []
     ) {
         self.revision = revision
         self.channels = channels
         self.senders = senders
         self.incidents = incidents
         self.deliveries = deliveries
+        self.warnings = warnings
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.revision == rhs.revision && lhs.channels == rhs.channels && lhs.senders == rhs.senders
+            && lhs.incidents == rhs.incidents && lhs.deliveries == rhs.deliveries
+            && lhs.warnings.isSame(as: rhs.warnings)
     }
 }
 
@@ -87,6 +98,8 @@ extension NotificationsResponse: WireStruct {
         message.incidents = arena.messages(self.incidents)
         message.n_deliveries = self.deliveries.count
         message.deliveries = arena.messages(self.deliveries)
+        message.n_warnings = self.warnings.count
+        message.warnings = arena.strings(self.warnings)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__NotificationsResponse>) throws(WireError) {
@@ -116,7 +129,8 @@ extension NotificationsResponse: WireStruct {
                 raw.deliveries,
                 max: ListMax.notificationDelivery,
                 "deliveries"
-            )
+            ),
+            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 64, "warnings")
         )
     }
 }
@@ -187,9 +201,17 @@ extension TestNotificationRequest: WireMessage {
 package struct TestNotificationResponse: Hashable, Sendable {
     /// As in the delivery log.
     package var delivery: NotificationDelivery
+    /// Probable mistakes in the configuration of the node that answers.
+    package var warnings: [String]
 
-    package init(delivery: NotificationDelivery) {
+    package init(delivery: NotificationDelivery, warnings: [String] = []) {
         self.delivery = delivery
+        self.warnings = warnings
+    }
+
+    /// Compares bytes: texts that only look the same differ.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.delivery == rhs.delivery && lhs.warnings.isSame(as: rhs.warnings)
     }
 }
 
@@ -201,11 +223,16 @@ extension TestNotificationResponse: WireStruct {
 
     func fill(_ message: inout Bandera__V1__TestNotificationResponse, in arena: Arena) {
         message.delivery = self.delivery.build(in: arena)
+        message.n_warnings = self.warnings.count
+        message.warnings = arena.strings(self.warnings)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__TestNotificationResponse>) throws(WireError) {
         let raw = message.pointee
-        self.init(delivery: try readMessage(raw.delivery, "delivery"))
+        self.init(
+            delivery: try readMessage(raw.delivery, "delivery"),
+            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 64, "warnings")
+        )
     }
 }
 

@@ -24,6 +24,7 @@ extension NodeIncident {
         case nodeUnhealthy = "node_unhealthy"
         case certificateExpiring = "certificate_expiring"
         case noLeader = "no_leader"
+        case backupFailing = "backup_failing"
     }
 
     /// Identifies the problem, such as `certificate_expiring/2/web`.

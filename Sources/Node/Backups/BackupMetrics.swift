@@ -5,6 +5,8 @@ struct BackupMetrics: Sendable {
     let intervalMilliseconds: Int64
     var newest: Timestamp?
     var failures = 0
+    /// Whether the last attempt failed.
+    var isFailing = false
 }
 
 extension PrometheusText {

@@ -69,6 +69,7 @@ final class BackupSchedule: Sendable {
                 wait = 30_000 << min(failures, 8)
                 failures += 1
             }
+            self.metrics.backups.withLock { $0?.isFailing = failures > 0 }
             wait = min(wait, self.settings.intervalMilliseconds, Self.waitMillisecondsMax)
             let end = ContinuousClock.now + .milliseconds(wait)
             while !self.isStopped.isSet, ContinuousClock.now < end {

@@ -186,6 +186,7 @@ extension ClientLoop {
         )
         context.packed = packed
         context.signals = self.surroundings.signals
+        context.channels = self.surroundings.notifier
         context.isBehind = self.isBehind
         context.isWatching = call.isWatching
         context.certificate = call.certificate

@@ -25,6 +25,9 @@ extension ClientLoop {
             cluster.state = self.store.cluster.notifications
             cluster.applied = self.store.applied
             cluster.certificates = self.expiringCertificates()
+            cluster.isBackupFailing = self.surroundings.metrics.backups.withLock {
+                $0?.isFailing ?? false
+            }
             proceed(cluster)
         }
         self.ask(pending) { .nodes($0) }
@@ -45,6 +48,7 @@ extension ClientLoop {
                     + "notification channel \(Value.string(name).json)"
             )
         }
+        let warnings = notifier.warnings(in: self.store, about: name)
         let refusal = Status(code: .unavailable, message: "too many tests are running; try again")
         let answer = self.awaitAnswer(
             to: call,
@@ -52,7 +56,7 @@ extension ClientLoop {
             among: notifier.testCalls,
             otherwise: refusal
         ) {
-            call.answer(TestNotificationResponse(delivery: $0))
+            call.answer(TestNotificationResponse(delivery: $0, warnings: warnings))
         }
         if let answer { notifier.test(channel, answer) }
     }

@@ -4,6 +4,7 @@ internal import FlagStore
 internal import Flags
 internal import Logging
 internal import Notifications
+internal import Service
 internal import Synchronization
 
 /// Sends the notifications of a node, outside the path of writes.
@@ -59,9 +60,10 @@ final class Notifier: Sendable {
 
     private func replicateChanges(_ observations: Observations, _ host: NotificationHost) async {
         var health = IncidentDebounce()
+        var backups = IncidentDebounce()
         var missing: [String] = []
         for await observation in observations {
-            let changes = observation.changes(&health)
+            let changes = observation.changes(&health) + observation.backupChanges(&backups)
             for change in changes { guard await host.write(change) else { break } }
             guard changes.isEmpty, observation.missingChannels != missing else { continue }
             missing = observation.missingChannels
@@ -101,6 +103,26 @@ final class Notifier: Sendable {
                     )
                 }
             }
+        }
+    }
+}
+
+extension Notifier: ChannelSource {
+    func warnings(in store: FlagStore, about name: String?) -> [String] {
+        let channels = self.settings.withLock { $0.channels }.filter {
+            name == nil || $0.name == name
+        }
+        guard !channels.isEmpty else { return [] }
+        let known = Set(
+            store.organizations.map(\.id)
+                + store.environments().flatMap { EventFilter.scopes(of: $0.id) }
+        )
+        return channels.compactMap { channel in
+            guard let unknown = channel.filter.scope?.subtracting(known), !unknown.isEmpty else {
+                return nil
+            }
+            return "channel \(channel.name): no organization or environment matches the scope "
+                + unknown.sorted().joined(separator: ", ")
         }
     }
 }

@@ -37,7 +37,7 @@ extension ClusterSeed {
                 try Self.replay(log, into: copy),
                 in: log,
                 retiring: (retired + members.members).filter { $0 != self.configuration.node },
-                subject: "recovery"
+                as: .recovery
             )
             return report
         }

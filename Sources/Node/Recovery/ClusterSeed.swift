@@ -12,6 +12,9 @@ internal import RaftStorage
 /// The new cluster has its own id and epoch, and uses no revision of the previous one again. The data
 /// is installed like a snapshot, so an interrupted attempt can be repeated.
 package struct ClusterSeed {
+    /// The subject of the history row.
+    enum Kind: String { case recovery, restore }
+
     let configuration: NodeConfiguration
     let files = PosixFileSystem()
     private let actor: String
@@ -61,7 +64,7 @@ package struct ClusterSeed {
             defer { log.close() }
             let copy = try self.configuration.ledgerFolder.adopt(copy: path, at: revision)
             let store = FlagStore(restoring: try copy.load())
-            let recovery = try self.install(copy, store, in: log, retiring: [], subject: "restore")
+            let recovery = try self.install(copy, store, in: log, retiring: [], as: .restore)
             try self.files.rename("\(data)/\(Self.draftLog)", to: "\(data)/log")
             try self.files.synchronizeDirectory(data)
             return recovery
@@ -96,7 +99,7 @@ package struct ClusterSeed {
         _ store: consuming FlagStore,
         in log: LogStorage<PosixFileSystem>,
         retiring retired: [NodeID],
-        subject: String
+        as kind: Kind
     ) throws -> ClusterState.Recovery {
         let now = ClusterTime(NodeEnvironment().clock).now
         let last = max(store.applied, Revision(log.last.index.rawValue))
@@ -105,7 +108,8 @@ package struct ClusterSeed {
         }
         let (recovery, applied) = store.resume(
             asCluster: UInt64.random(in: 1...UInt64.max),
-            subject: subject,
+            stopsOldNodes: kind == .recovery,
+            subject: kind.rawValue,
             details: .document(["node": .string("\(self.configuration.node.rawValue)")]),
             stamp: CommandStamp(
                 revision: revision,

@@ -88,6 +88,14 @@ struct EventText {
                     "has no leader and rejects writes",
                     "no tiene líder y rechaza escrituras"
                 )
+        case (.backupFailing, true, _):
+            node + self.say("no longer reports backup errors", "ya no informa errores de respaldo")
+        case (.backupFailing, _, _):
+            node
+                + self.say(
+                    "cannot make scheduled backups",
+                    "no puede hacer los respaldos programados"
+                )
         case (.certificateExpiring, true, _): certificate + self.say("was renewed", "fue renovado")
         case (.certificateExpiring, _, "expired"): certificate + self.say("has expired", "venció")
         case (.certificateExpiring, _, _): certificate + self.say("expires soon", "vence pronto")

@@ -14,6 +14,8 @@ package struct ClusterObservation: Sendable {
     package var applied = Revision.zero
     /// The certificates of this node that expire soon.
     package var certificates: [NodeIncident] = []
+    /// Whether the last attempt of this node's backup schedule failed.
+    package var isBackupFailing = false
 
     package init(node: UInt64, now: Timestamp) {
         self.node = node
@@ -43,6 +45,18 @@ package struct ClusterObservation: Sendable {
         guard !self.state.channels.isEmpty else { return [] }
         return self.certificateChanges.map { .incident($0) }
             + (isLeader ? self.memberChanges(&health) : [])
+    }
+
+    /// The writes that open or resolve the incident about this node's scheduled backups.
+    package func backupChanges(_ debounce: inout IncidentDebounce) -> [NotificationChange] {
+        let incident = NodeIncident(kind: .backupFailing, node: self.node, startedAt: self.now)
+        let due = debounce.changes(
+            observed: self.isBackupFailing ? [incident] : [],
+            open: self.state.incidents.filter { $0.key == incident.key },
+            delay: self.settings.healthDelayMilliseconds,
+            now: self.now
+        )
+        return self.leader == nil || self.state.channels.isEmpty ? [] : due.map { .incident($0) }
     }
 
     private var certificateChanges: [NodeIncident] {

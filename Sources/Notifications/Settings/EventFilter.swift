@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// Selects the events of a channel.
 package struct EventFilter: Hashable, Sendable {
@@ -17,7 +17,7 @@ package struct EventFilter: Hashable, Sendable {
 
     private var topics: Set<String> = []
     /// `nil` selects all environments.
-    private let scope: Set<String>?
+    package let scope: Set<String>?
 
     /// A channel with a scope can belong to a tenant, so it gets incidents only if it lists them.
     init(events: [String]?, scope: [String]?) throws(FlagsError) {
@@ -56,8 +56,11 @@ package struct EventFilter: Hashable, Sendable {
     package func matches(_ event: NotificationEvent) -> Bool {
         guard self.topics.contains(event.topic) else { return false }
         guard let scope, let place = event.flag?.environment else { return true }
-        return [place.organization, place.description, "*/\(place.environment)"].contains(
-            where: scope.contains
-        )
+        return Self.scopes(of: place).contains(where: scope.contains)
+    }
+
+    /// The entries of a scope that select an environment.
+    package static func scopes(of place: EnvironmentID) -> [String] {
+        [place.organization, place.description, "*/\(place.environment)"]
     }
 }

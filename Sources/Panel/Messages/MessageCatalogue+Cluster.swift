@@ -9,6 +9,8 @@ extension MessageCatalogue {
             "{0} cambió en la revisión {1}, pero tu cambio se basa en la {2}: revísalo de nuevo",
         "revision {0} was lost in a recovery of the cluster: read the object again":
             "la revisión {0} se perdió en una recuperación del clúster: vuelve a leer el objeto",
+        "revision {0} was lost in a recovery or restore: the last one kept is {1}":
+            "la revisión {0} se perdió en una recuperación o restauración: la última conservada es {1}",
         "there is no revision {0} yet: the last one is {1}":
             "la revisión {0} aún no existe: la última es {1}",
         "this node is cut off from the cluster or behind it; use another node":

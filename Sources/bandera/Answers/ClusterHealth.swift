@@ -30,7 +30,7 @@ struct ClusterHealth: JSONAnswer {
         self.nodes = []
     }
 
-    init(_ status: StatusResponse, expiries: [UInt64: Timestamp]) {
+    init(_ status: StatusResponse, expiries: [UInt64: Timestamp], channels: [NotificationChannel]) {
         func check(_ name: String, _ level: Level, _ problems: [String], else good: String) -> Check
         {
             problems.isEmpty
@@ -72,6 +72,12 @@ struct ClusterHealth: JSONAnswer {
                     else: "no certificate of a reachable node expires soon"
                 )
             )
+        }
+        if !channels.isEmpty {
+            let failing = channels.filter { !$0.error.isEmpty }.map {
+                "channel \($0.name): \($0.error)"
+            }
+            checks.append(check("notifications", .warning, failing, else: "no channel is failing"))
         }
         self.checks = checks
     }

@@ -16,6 +16,12 @@ enum AuditRendering {
     /// What a row changed, in one line.
     static func changes(_ row: AuditRow) -> String {
         let after = self.value(row.after)
+        if row.kind == ObjectHistoryRow.Kind.cluster.rawValue,
+            let recovery = try? DocumentReader(opening: after, "a recovery"),
+            let kept = try? recovery.revision("kept")
+        {
+            return "kept revision \(kept), resumed at \(row.revision)"
+        }
         return ExperimentHistory.sentence(kind: row.kind, after)
             ?? DifferenceRendering.sentence(self.value(row.before), after)
     }

@@ -7,7 +7,10 @@ extension ClusterAction {
     func obstacle(before status: StatusResponse, commit: UInt64) -> String? {
         guard status.leader != nil else { return Self.noLeader }
         if case .add = self { return nil }
-        return status.nodes.first { $0.id == self.requiredNode }?.obstacle(applying: commit)
+        return status.nodes.first { $0.id == self.requiredNode }?.obstacle(
+            applying: commit,
+            else: "has not caught up"
+        )
     }
 
     /// Why the committed action is not in effect yet; `nil` if it is.
@@ -16,7 +19,12 @@ extension ClusterAction {
         for node in status.nodes {
             if node.id == self.leavingNode { return "node \(node.id) is still a member" }
             guard node.isReporting || node.id == self.requiredNode else { continue }
-            if let obstacle = node.obstacle(applying: revision) { return obstacle }
+            if let obstacle = node.obstacle(
+                applying: revision,
+                else: "is still applying the change"
+            ) {
+                return obstacle
+            }
         }
         return nil
     }
@@ -41,10 +49,10 @@ extension ClusterAction {
 }
 
 extension NodeStatus {
-    fileprivate func obstacle(applying index: UInt64) -> String? {
+    fileprivate func obstacle(applying index: UInt64, else delay: String) -> String? {
         guard self.isReporting else { return "node \(self.id) is unreachable" }
         if self.condition == .diskFull { return "the disk of node \(self.id) is full" }
         let isReady = self.health == .healthy && self.applied >= index
-        return isReady ? nil : "node \(self.id) has not caught up"
+        return isReady ? nil : "node \(self.id) \(delay)"
     }
 }

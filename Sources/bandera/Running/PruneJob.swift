@@ -87,7 +87,7 @@ struct PruneJob {
         }
         // Names sort in the order of the chain.
         let start = String(first.link.revision)
-        let padded = String(repeating: "0", count: max(0, 14 - start.count)) + start
+        let padded = String(repeating: "0", count: max(0, 16 - start.count)) + start
         let name = "\(self.name).history.\(padded).\(last.hash.prefix(16)).jsonl"
         self.files.append(try archive.store(bytes, as: name))
         return Revision(last.link.revision)

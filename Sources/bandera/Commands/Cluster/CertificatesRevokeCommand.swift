@@ -82,7 +82,7 @@ struct CertificatesRevokeCommand: AsyncParsableCommand {
             guard !certificate.isAuthority else {
                 throw CommandFailure.usage(
                     "\(word) is a CA certificate, which cannot be revoked",
-                    next: "replace the CA: see \"A stolen key\" in the page on operating a cluster"
+                    next: "replace the CA: see \"A stolen key\" in Certificates.md"
                 )
             }
             let end = certificate.validity.notAfterSeconds * 1_000

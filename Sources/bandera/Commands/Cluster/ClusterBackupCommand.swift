@@ -18,10 +18,12 @@ struct ClusterBackupCommand: AsyncParsableCommand {
             """
     )
 
+    private static let what = Texts.cannot("back up", "the cluster")
+
     @Argument(help: "The file to write.", completion: .file())
     var file: String
 
-    @ArgumentParser.Flag(help: "Replace the file if it exists.")
+    @ArgumentParser.Flag(help: "Replace the file if it is a backup.")
     var force = false
 
     @OptionGroup var passphrase: PassphraseOption
@@ -35,18 +37,31 @@ struct ClusterBackupCommand: AsyncParsableCommand {
         guard self.force || !Files.exist(self.file) else {
             throw CommandFailure.usage(
                 "\(self.file) already exists",
-                next: "choose another name, or replace the file with --force"
+                next: "choose another name, or replace a backup with --force"
             )
         }
-        let what = Texts.cannot("back up", "the cluster")
-        try await ClusterSession.run(self.connection, doing: what) { session in
+        try await ClusterSession.run(self.connection, doing: Self.what) { session in
             Interruption.endsCommand()
             do {
                 let header = try await self.download(session.client, passphrase: passphrase)
                 session.answer(BackupRendering.document(header, file: self.file))
             } catch let error as BackupError {
-                throw CommandFailure(.failed, "\(what): \(error)")
+                throw CommandFailure(.failed, "\(Self.what): \(error)")
             }
+        }
+    }
+
+    private func start(_ client: AdministrationClient) async throws -> StartBackupResponse {
+        do throws(BanderaError) {
+            return try await client.call(StartBackupRequest())
+        } catch {
+            guard error.code == .timedOut || error.code == .unavailable else { throw error }
+            throw CommandFailure(
+                .unavailable,
+                "\(Self.what): \(error.message)",
+                next: "a backup needs a quorum: check with 'bandera cluster status' that a "
+                    + "majority of the voters is running"
+            )
         }
     }
 
@@ -56,7 +71,7 @@ struct ClusterBackupCommand: AsyncParsableCommand {
     ) async throws -> BackupHeader {
         let output = try DraftFile(backup: self.file, passphrase: passphrase)
         defer { output.discard() }
-        let start = try await client.call(StartBackupRequest())
+        let start = try await self.start(client)
         func read(at offset: UInt64) async throws -> ReadBackupResponse {
             guard !Interruption.isRequested else {
                 _ = try? await client.call(ReadBackupRequest(id: start.id, offset: .max))

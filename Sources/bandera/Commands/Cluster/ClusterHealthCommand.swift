@@ -6,7 +6,7 @@ internal import Glibc
 struct ClusterHealthCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "health",
-        abstract: "Check the cluster's leader, nodes, disks, clocks and certificates.",
+        abstract: "Check the cluster's leader, nodes, disks, clocks, certificates and channels.",
         discussion: """
             For this command, -o also accepts text (the same as table), nagios and prometheus.
 
@@ -32,7 +32,8 @@ struct ClusterHealthCommand: AsyncParsableCommand {
                 let status = try await session.client.status()
                 let health = ClusterHealth(
                     status,
-                    expiries: await session.certificateExpiries(status)
+                    expiries: await session.certificateExpiries(status),
+                    channels: await session.notificationChannels()
                 )
                 Self.finish(health, in: format, status: health.level == .ok ? .success : .failed)
             }

@@ -36,6 +36,7 @@ struct ClusterRecoverCommand: ParsableCommand {
     @Option(help: "The reason for the recovery, recorded in the history.")
     var reason: String?
 
+    @OptionGroup var running: RunningNodesOption
     @OptionGroup var output: OutputOptions
 
     func run() throws {
@@ -48,13 +49,19 @@ struct ClusterRecoverCommand: ParsableCommand {
                 actor: configuration.actor,
                 reason: self.reason ?? ""
             )
+            var refusal: CommandFailure?
             let report = try seed.recover { report in
-                !self.dryRun
+                refusal = self.running.refusal(for: configuration)
+                return refusal == nil && !self.dryRun
                     && Confirmation.isTyped(
                         name,
                         given: self.confirm,
                         RecoveryRendering.plan(report)
                     )
+            }
+            if let refusal {
+                guard self.dryRun else { throw refusal }
+                StandardStreams.warn(refusal.what)
             }
             guard self.dryRun || !report.needsRecovery || report.recovery != nil else {
                 throw Confirmation.missing(name)

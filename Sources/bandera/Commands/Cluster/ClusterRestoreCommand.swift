@@ -28,12 +28,15 @@ struct ClusterRestoreCommand: ParsableCommand {
     var reason: String?
 
     @OptionGroup var passphrase: PassphraseOption
+    @OptionGroup var running: RunningNodesOption
     @OptionGroup var output: OutputOptions
 
     func run() throws {
         let (format, passphrase) = (try self.output.format(), try self.passphrase.read())
         do {
             StandardStreams.output(try self.restore(passphrase: passphrase).rendered(format))
+        } catch let failure as CommandFailure {
+            throw failure
         } catch {
             let cause = Table.printable("\(error)")
             throw CommandFailure(.failed, "\(Texts.cannot("restore", self.file)): \(cause)")
@@ -52,6 +55,7 @@ struct ClusterRestoreCommand: ParsableCommand {
                     + "\"\(node.cluster)\"; check both paths"
             )
         }
+        if let refusal = self.running.refusal(for: node) { throw refusal }
         let seed = ClusterSeed(configuration: node, actor: node.actor, reason: self.reason ?? "")
         try seed.prepareFolder()
         let recovery = try reader.extract(passphrase: passphrase, in: node.data) {

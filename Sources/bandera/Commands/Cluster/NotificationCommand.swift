@@ -28,7 +28,7 @@ struct NotificationStatusCommand: AsyncParsableCommand {
             MISSING ON lists the nodes whose configuration lacks the channel.
 
             JSON fields: revision, channels (name, cursor, delivered, dropped, error), senders \
-            (node, channels), incidents, deliveries.
+            (node, channels), incidents, deliveries, warnings.
             """
     )
 
@@ -41,6 +41,7 @@ struct NotificationStatusCommand: AsyncParsableCommand {
         ) { session in
             let answer = try await session.client.call(NotificationsRequest())
             session.answer(NotificationRendering.status(answer))
+            for warning in answer.warnings { StandardStreams.warn(Table.printable(warning)) }
         }
     }
 }
@@ -87,7 +88,7 @@ struct NotificationTestCommand: AsyncParsableCommand {
             The node that answers sends the message once. Use --endpoint to test each node. The \
             command waits up to 30 seconds, and its exit status is 1 if the delivery fails.
 
-            JSON fields: delivery, as in 'bandera notification log'.
+            JSON fields: delivery (as in 'bandera notification log'), warnings.
             """
     )
 
@@ -114,6 +115,7 @@ struct NotificationTestCommand: AsyncParsableCommand {
             }
             let delivery = answer.delivery
             session.answer(Document(table: NotificationRendering.table([delivery]), json: answer))
+            for warning in answer.warnings { StandardStreams.warn(Table.printable(warning)) }
             guard delivery.result != .delivered else { return }
             throw CommandFailure(
                 .failed,

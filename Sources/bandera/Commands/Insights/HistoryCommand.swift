@@ -201,6 +201,10 @@ struct HistoryCommand: AsyncParsableCommand {
             "keep a copy of the data folders for analysis; 'bandera cluster verify' shows which "
             + "nodes differ, and 'bandera help cluster replace' how to replace one"
 
+        private static let nextWhenFileAltered =
+            "compare the file with another copy, or export it again; 'bandera history verify' "
+            + "without --file checks the nodes"
+
         /// The error of the command; `nil` if the history is intact.
         static func failure(_ verdicts: [HistoryVerdict]) -> CommandFailure? {
             for verdict in verdicts {
@@ -224,7 +228,7 @@ struct HistoryCommand: AsyncParsableCommand {
                     .failed,
                     "the history of \(owner)\(place) was altered: row \(id) of revision "
                         + "\(id >> 3) does not match its hash",
-                    next: self.nextWhenAltered
+                    next: verdict.node == nil ? self.nextWhenFileAltered : self.nextWhenAltered
                 )
             }
             // All nodes answered for the same revision, so missing rows were removed.

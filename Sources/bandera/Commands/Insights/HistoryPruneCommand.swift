@@ -73,6 +73,7 @@ struct HistoryPruneCommand: AsyncParsableCommand {
                 )
                 jobs.append(try await PruneJob(organization, before: before, session.client))
             }
+            Self.warn(about: await session.notificationChannels(), jobs)
             if !self.why.trial.isDryRun {
                 try self.confirm(jobs, before: before, now: now)
                 let archive = self.archive.map { ArchiveFolder(path: $0) }
@@ -89,6 +90,20 @@ struct HistoryPruneCommand: AsyncParsableCommand {
     private func organizations(_ session: ClusterSession) async throws -> [String] {
         guard self.all else { return [try self.owner.id(session.settings)] }
         return try await [""] + session.client.tenancy().organizations.map(\.id)
+    }
+
+    /// The history is the queue of each channel, so pruning deletes the events that it has not sent.
+    private static func warn(about channels: [NotificationChannel], _ jobs: [PruneJob]) {
+        guard let last = jobs.map(\.found.through).max(), last > .zero else { return }
+        for channel in channels {
+            // A failing channel can be stuck between two rows of one revision.
+            let needed = channel.error.isEmpty ? last.rawValue << 3 : AuditRow.lastID(of: last)
+            guard channel.cursor < needed else { continue }
+            StandardStreams.warn(
+                "channel \(channel.name) may not have sent all of these rows, and pruning deletes "
+                    + "their events; see 'bandera notification status'"
+            )
+        }
     }
 
     private func confirm(_ jobs: [PruneJob], before: Timestamp, now: Timestamp) throws {

@@ -225,7 +225,7 @@ const ProtobufCMessageDescriptor bandera__v1__notifications_request__descriptor 
   (ProtobufCMessageInit) bandera__v1__notifications_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__notifications_response__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__notifications_response__field_descriptors[6] =
 {
   {
     "revision",
@@ -287,6 +287,18 @@ static const ProtobufCFieldDescriptor bandera__v1__notifications_response__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__NotificationsResponse, n_warnings),
+    offsetof(Bandera__V1__NotificationsResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__notifications_response__field_indices_by_name[] = {
   1,   /* field[1] = channels */
@@ -294,11 +306,12 @@ static const unsigned bandera__v1__notifications_response__field_indices_by_name
   3,   /* field[3] = incidents */
   0,   /* field[0] = revision */
   2,   /* field[2] = senders */
+  5,   /* field[5] = warnings */
 };
 static const ProtobufCIntRange bandera__v1__notifications_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__notifications_response__descriptor =
 {
@@ -308,7 +321,7 @@ const ProtobufCMessageDescriptor bandera__v1__notifications_response__descriptor
   "Bandera__V1__NotificationsResponse",
   "bandera.v1",
   sizeof(Bandera__V1__NotificationsResponse),
-  5,
+  6,
   bandera__v1__notifications_response__field_descriptors,
   bandera__v1__notifications_response__field_indices_by_name,
   1,  bandera__v1__notifications_response__number_ranges,
@@ -353,7 +366,7 @@ const ProtobufCMessageDescriptor bandera__v1__test_notification_request__descrip
   (ProtobufCMessageInit) bandera__v1__test_notification_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__test_notification_response__field_descriptors[1] =
+static const ProtobufCFieldDescriptor bandera__v1__test_notification_response__field_descriptors[2] =
 {
   {
     "delivery",
@@ -367,14 +380,27 @@ static const ProtobufCFieldDescriptor bandera__v1__test_notification_response__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__TestNotificationResponse, n_warnings),
+    offsetof(Bandera__V1__TestNotificationResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__test_notification_response__field_indices_by_name[] = {
   0,   /* field[0] = delivery */
+  1,   /* field[1] = warnings */
 };
 static const ProtobufCIntRange bandera__v1__test_notification_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor bandera__v1__test_notification_response__descriptor =
 {
@@ -384,7 +410,7 @@ const ProtobufCMessageDescriptor bandera__v1__test_notification_response__descri
   "Bandera__V1__TestNotificationResponse",
   "bandera.v1",
   sizeof(Bandera__V1__TestNotificationResponse),
-  1,
+  2,
   bandera__v1__test_notification_response__field_descriptors,
   bandera__v1__test_notification_response__field_indices_by_name,
   1,  bandera__v1__test_notification_response__number_ranges,

@@ -740,18 +740,20 @@ const ProtobufCEnumDescriptor bandera__flags__v1__notification_result__descripto
   bandera__flags__v1__notification_result__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue bandera__flags__v1__node_incident_kind__enum_values_by_number[4] =
+static const ProtobufCEnumValue bandera__flags__v1__node_incident_kind__enum_values_by_number[5] =
 {
   { "NODE_INCIDENT_KIND_UNSPECIFIED", "BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_UNSPECIFIED", 0 },
   { "NODE_INCIDENT_KIND_NODE_UNHEALTHY", "BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_NODE_UNHEALTHY", 1 },
   { "NODE_INCIDENT_KIND_CERTIFICATE_EXPIRING", "BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_CERTIFICATE_EXPIRING", 2 },
   { "NODE_INCIDENT_KIND_NO_LEADER", "BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_NO_LEADER", 3 },
+  { "NODE_INCIDENT_KIND_BACKUP_FAILING", "BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_BACKUP_FAILING", 4 },
 };
 static const ProtobufCIntRange bandera__flags__v1__node_incident_kind__value_ranges[] = {
-{0, 0},{0, 4}
+{0, 0},{0, 5}
 };
-static const ProtobufCEnumValueIndex bandera__flags__v1__node_incident_kind__enum_values_by_name[4] =
+static const ProtobufCEnumValueIndex bandera__flags__v1__node_incident_kind__enum_values_by_name[5] =
 {
+  { "NODE_INCIDENT_KIND_BACKUP_FAILING", 4 },
   { "NODE_INCIDENT_KIND_CERTIFICATE_EXPIRING", 2 },
   { "NODE_INCIDENT_KIND_NODE_UNHEALTHY", 1 },
   { "NODE_INCIDENT_KIND_NO_LEADER", 3 },
@@ -764,9 +766,9 @@ const ProtobufCEnumDescriptor bandera__flags__v1__node_incident_kind__descriptor
   "NodeIncidentKind",
   "Bandera__Flags__V1__NodeIncidentKind",
   "bandera.flags.v1",
-  4,
+  5,
   bandera__flags__v1__node_incident_kind__enum_values_by_number,
-  4,
+  5,
   bandera__flags__v1__node_incident_kind__enum_values_by_name,
   1,
   bandera__flags__v1__node_incident_kind__value_ranges,

@@ -73,10 +73,15 @@ struct  Bandera__V1__NotificationsResponse
    */
   size_t n_deliveries;
   Bandera__Flags__V1__NotificationDelivery **deliveries;
+  /*
+   * Probable mistakes in the configuration of the node that answers.
+   */
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define BANDERA__V1__NOTIFICATIONS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__notifications_response__descriptor) \
-    , 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
+    , 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
 
 
 /*
@@ -105,10 +110,15 @@ struct  Bandera__V1__TestNotificationResponse
    * As in the delivery log.
    */
   Bandera__Flags__V1__NotificationDelivery *delivery;
+  /*
+   * Probable mistakes in the configuration of the node that answers.
+   */
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define BANDERA__V1__TEST_NOTIFICATION_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__test_notification_response__descriptor) \
-    , NULL }
+    , NULL, 0,NULL }
 
 
 /* Bandera__V1__NotificationsRequest methods */
