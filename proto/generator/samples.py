@@ -54,7 +54,7 @@ class Samples:
         numbers = [int(text) for text in item.options.get("sample", "1").split()]
         number = numbers[turn % len(numbers)]
         if item.is_list:
-            packed = b"".join(map(varint, numbers))
+            packed = b"".join(map(FIXED64.get(item.kind, varint), numbers))
             return varint(item.number << 3 | 2) + varint(len(packed)) + packed
         if item.kind in FIXED64:
             return varint(item.number << 3 | 1) + FIXED64[item.kind](number)
