@@ -11,7 +11,7 @@ PHONE = {"viewport": {"width": 390, "height": 844}, "locale": "es-CO", "color_sc
 def start(tenant, key, **plan):
     """Starts an experiment on a new flag with three variations, and returns the path of its page."""
     variations = [{"name": name, "value": name} for name in ["off", "on", "short"]]
-    tenant.create_flag(key, variations=variations, rollout_percentage=0)
+    tenant.create_flag(key, variations=variations, on_variation="on", off_variation="off", rollout_percentage=0)
     plan = {"goal": {"event": "conversion"}} | plan
     return f"experiments/{tenant.operator.change('POST', f'{tenant.flags}/{key}/experiment', plan)['revision']}"
 
@@ -54,7 +54,7 @@ def test_an_experiment_from_its_plan_to_a_release(tenant, reader):
     ana.page.pdf(path=SHOTS / "experiment.pdf", prefer_css_page_size=True)
     expect(ana.main.get_by_text("p, Welch")).to_be_visible()
 
-    ana.main.get_by_role("link", name="Release on").click()
+    ana.main.get_by_role("link", name="Release “on”").click()
     ana.page.wait_for_selector("body.connected .guards")
     ana.press("Review and start")
     expect(ana.review).to_contain_text("at most 5 points above")
@@ -75,7 +75,7 @@ def test_a_winner_among_three_waits_for_approval(tenant, reader):
     ana = reader(tenant.name, tenant.member("ana", "release_manager")).open("flags/layout")
     ana.main.locator("#notices").get_by_role("link", name="experiment").click()
     ana.page.wait_for_selector("body.connected #verdict")
-    ana.press("short for everybody")
+    ana.press("“short” for everybody")
     ana.confirm()
     expect(luis.open("releases").main.locator("#proposals")).to_contain_text("entregar short")
     luis.press("Aprobar")

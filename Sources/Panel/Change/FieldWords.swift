@@ -40,6 +40,17 @@ struct FieldWords: PanelView {
         "variations": ("Variations", "Variaciones"), "watches": ("Subscribers", "Suscriptores"),
         "web_origins": ("Web origins", "Orígenes web"), "weights": ("Split", "Reparto"),
         "writes_per_second": ("Writes per second", "Escrituras por segundo"),
+
+        // Incidents, recoveries and pruning.
+        "cause": ("Cause", "Causa"), "certificate": ("Certificate", "Certificado"),
+        "kind": ("Kind", "Tipo"),
+        "node": ("Node", "Nodo"), "resolved": ("Resolved", "Resuelto"),
+        "started_at": ("Since", "Desde"),
+        "previous_id": ("Previous cluster", "Clúster anterior"),
+        "kept": ("Last revision kept", "Última revisión conservada"),
+        "resumed": ("First new revision", "Primera revisión nueva"),
+        "rows": ("Rows", "Filas"), "last_id": ("Last row", "Última fila"), "hash": ("Hash", "Hash"),
+        "before_ms": ("Before", "Antes de"),
     ]
 
     func label(_ name: String) -> String { Self.labels[name].map { self.say($0.0, $0.1) } ?? name }
@@ -81,6 +92,8 @@ struct FieldWords: PanelView {
         case (_, .bool(let isSet)): return [isSet ? self.say("yes", "sí") : "no"]
         case ("rollout_percentage", .number(let percent)):
             return [self.format.percent(percent / 100, digits: 3)]
+        case ("before_ms", .number(let time)):
+            return Int64(exactly: time).map { [Timestamp(milliseconds: $0).rfc3339] } ?? []
         case ("status", .string(let text)):
             return [FlagStatus(rawValue: text).map(words.name) ?? text]
         case ("logo", .string(let url)):

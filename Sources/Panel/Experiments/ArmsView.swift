@@ -12,8 +12,14 @@ struct ArmsView: PanelView {
     var html: HTML {
         guard let goal = self.experiment.plan.goal, self.arms.contains(where: { $0.units > 0 })
         else { return "" }
-        return
-            "<div class=\"crowds\">\(each: self.arms.enumerated(), { self.figure($0.element, at: $0.offset, goal) })</div>"
+        let legend = self.say(
+            "Each picture stands for 1,000 units. Green and red mark a reliable difference from the control group.",
+            "Cada imagen representa 1000 unidades. El verde y el rojo marcan una diferencia confiable frente al grupo de control."
+        )
+        return """
+            <div class="crowds">\(each: self.arms.enumerated(), { self.figure($0.element, at: $0.offset, goal) })</div>
+            \(if: goal.aggregation == .share && self.experiment.plan.bandit == nil, "<p class=\"after\">\(legend)</p>")
+            """
     }
 
     private func figure(_ arm: ArmResult, at index: Int, _ goal: FlagMetric) -> HTML {

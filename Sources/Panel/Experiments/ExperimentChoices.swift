@@ -53,8 +53,8 @@ struct ExperimentChoices: PanelView {
     private func choices(_ name: String) -> HTML {
         let label: HTML =
             name == self.experiment.control
-            ? "\(icon: .undo)\(self.say("Keep \(name)…", "Conservar \(name)…"))"
-            : "\(icon: .check)\(self.say("\(name) for everybody…", "\(name) para todos…"))"
+            ? "\(icon: .undo)\(self.say("Keep “\(name)”…", "Conservar «\(name)»…"))"
+            : "\(icon: .check)\(self.say("“\(name)” for everybody…", "«\(name)» para todos…"))"
         let offersRelease =
             name == self.experiment.result?.leader && self.experiment.result?.isComparable == true
             && self.canRelease(name)
@@ -67,14 +67,14 @@ struct ExperimentChoices: PanelView {
         self.experiment.plan.variations.dropFirst().contains { $0.variation == name }
             && self.store.flag(self.environment, self.experiment.flag)?.flag.offVariation
                 == self.experiment.control
-            && self.store.environment(self.environment)?.approvals == 0
+            && self.store.environment(self.environment)?.approvals ?? 0 == 0
     }
 
     private func release(_ name: String) -> HTML {
         let query = [("experiment", self.experiment.id.description), ("variation", name)]
         return """
             <li><a class="button" href="\(self.link(.releases, "new", query: query))"\(self.needs(.release))>\
-            \(icon: .steps)\(self.say("Release \(name)…", "Lanzar \(name)…"))</a>\
+            \(icon: .steps)\(self.say("Release “\(name)”…", "Lanzar «\(name)»…"))</a>\
             <small>\(self.say("step by step, with guardrails", "paso a paso, con guardrails"))</small></li>
             """
     }
@@ -108,8 +108,8 @@ struct ExperimentStopAction: PanelAction {
                 on: winner
             )
             effect = self.say(
-                "The audience gets \(winner) at once (\(advice)).",
-                "La audiencia recibe \(winner) de inmediato (\(advice))."
+                "The audience gets “\(winner)” at once (\(advice)).",
+                "La audiencia recibe «\(winner)» de inmediato (\(advice))."
             )
         }
         return PanelChange(

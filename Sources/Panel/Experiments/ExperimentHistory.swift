@@ -28,7 +28,8 @@ struct ExperimentHistory: PanelView {
     private func chart(_ name: String) -> HTML? {
         let chart = ConfidenceChart(self.experiment, variation: name, format: self.format)
         guard !chart.points.isEmpty else { return nil }
-        let label = name + self.say(" against ", " frente a ") + self.experiment.control
+        let control = self.experiment.control
+        let label = self.say("“\(name)” against “\(control)”", "«\(name)» frente a «\(control)»")
         let table = self.figures(
             label,
             [

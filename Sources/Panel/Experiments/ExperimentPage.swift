@@ -70,7 +70,14 @@ struct ExperimentPage: PanelPage {
                 answer: self.wording.name(check.answer)
             )
         }
-        return .checks(rows)
+        let hasPhases = self.experiment.phase != self.experiment.id
+        let since = self.format.moment(self.experiment.phaseStartedAt)
+        let scope = self.say(
+            "These checks cover the last step or period, since \(since).",
+            "Estas verificaciones cubren el último paso o periodo, desde el \(since)."
+        )
+        return
+            "\(HTML.checks(rows))\(if: hasPhases && !rows.isEmpty, "<p class=\"after\">\(scope)</p>")"
     }
 
     /// A section without contents is left out.

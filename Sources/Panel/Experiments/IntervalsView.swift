@@ -19,7 +19,12 @@ struct IntervalsView: PanelView {
         let rows = self.goalRows + (self.experiment.result?.guardrails.compactMap(self.row) ?? [])
         guard rows.contains(where: { $0.change != nil }) else { return "" }
         let scale = IntervalScale(rows.compactMap(\.change))
-        let labels = scale.ticks.map { tick -> HTML in
+        // Only four labels fit on a phone.
+        let zero = scale.ticks.firstIndex(of: 0) ?? 0
+        let shown = scale.ticks.indices.filter {
+            scale.ticks.count <= 4 || ($0 - zero).isMultiple(of: 2)
+        }
+        let labels = shown.map { scale.ticks[$0] }.map { tick -> HTML in
             "<text x=\"\(Self.x(tick, scale))\" y=\"13\" text-anchor=\"middle\">\(tick == 0 ? "0" : self.format.change(tick))</text>"
         }
         return """

@@ -49,7 +49,7 @@ struct SizingView: PanelView {
             },
             alpha: plan.significanceLevel
         )
-        let sentence = self.wording.sentence(sizing, of: goal)
+        let sentence = self.wording.sentence(sizing, of: goal).replacing(" %", with: "\u{A0}%")
         guard sizing.isFeasible else { throw InputError(sentence) }
         return (
             sizing.units, "<p>\(sentence)</p>\(if: !sizing.weeks.isEmpty, self.table(sizing.weeks))"

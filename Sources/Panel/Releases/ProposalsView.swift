@@ -62,8 +62,8 @@ struct ProposalsView: PanelView {
                 GuardrailsView(context: self.context).reportLink
             )
             return self.tell(
-                "<p class=\"diff\">Stop the experiment, and give \(winner) to the audience. \(report ?? "")</p>",
-                "<p class=\"diff\">Detener el experimento y entregar \(winner) a la audiencia. \(report ?? "")</p>"
+                "<p class=\"diff\">Stop the experiment, and give <b>\(winner)</b> to the audience. \(report ?? "")</p>",
+                "<p class=\"diff\">Detener el experimento y entregar <b>\(winner)</b> a la audiencia. \(report ?? "")</p>"
             )
         } else if let flag = proposal.flag {
             return view.lines(

@@ -39,7 +39,7 @@ struct RunningRelease: PanelView {
             \(self.say("Started by", "Iniciado por")) \(self.person(release.startedBy)), \(self.format.time(release.startedAt)).</p></header>
             <ol class="stairs">\(each: release.shares.enumerated(), { self.stair($0.offset, share: $0.element) })</ol>
             <div class="cols"><div><h3>\(self.say("This step waits for", "Este paso espera"))</h3><ul class="waits">\(self.waits)</ul></div>
-            <div><h3>\(self.say("Results of the flag so far", "Resultados del flag hasta ahora"))</h3><ul class="waits">\(self.results)</ul></div></div>
+            <div><h3>\(self.say("Usage of the flag so far", "Uso del flag hasta ahora"))</h3><ul class="waits">\(self.results)</ul></div></div>
             \(self.measurement.map(GuardrailsView(context: self.context).summary) ?? "")
             \(self.controls)</section>
             """
