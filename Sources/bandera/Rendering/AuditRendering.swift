@@ -18,7 +18,7 @@ enum AuditRendering {
         let after = self.value(row.after)
         if row.kind == ObjectHistoryRow.Kind.cluster.rawValue,
             let recovery = try? DocumentReader(opening: after, "a recovery"),
-            let kept = try? recovery.revision("kept")
+            let kept = try? recovery.revision("kept"), kept > .zero
         {
             return "kept revision \(kept), resumed at \(row.revision)"
         }
