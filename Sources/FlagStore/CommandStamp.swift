@@ -20,7 +20,7 @@ package struct CommandStamp: Hashable, Sendable {
     /// The command's log index.
     package let revision: Revision
     /// When the proposing node took the command in.
-    package let time: Timestamp
+    package var time: Timestamp
     /// Who asked.
     package let actor: String
     /// What who asked may do: as the node knew that took the command, and from the moment on at which it is

@@ -33,7 +33,7 @@ struct RecommendationTests {
         phase.add(arm: 1, 0, of: 20, first: 0)
         #expect(phase.result.recommendation == .multipleExposures)
         phase.add(arm: 0, 0, of: 300)
-        #expect(phase.result.recommendation == .brokenSplit)
+        #expect(phase.result.recommendation == .brokenSplit && phase.result.leader.isEmpty)
         #expect(phase.command()?.decision?.cause == .brokenSplit)
     }
 

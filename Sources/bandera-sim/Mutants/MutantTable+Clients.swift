@@ -113,13 +113,13 @@ extension MutantTable {
             "What is applied depends on the node that applies it.",
             .init(
                 "Replica/Replica+Apply.swift",
-                "time: Timestamp(milliseconds: command.time),",
+                "let applied = self.store.apply(request.command, stamp: write.stamp(at: revision))",
                 """
-                time: Timestamp(
-                    milliseconds: command.time
-                        + (Mutation.is(.appliesByOwnNode)
-                            ? Int64(self.configuration.local.id.rawValue) : 0)
-                ),
+                var stamp = write.stamp(at: revision)
+                if Mutation.is(.appliesByOwnNode) {
+                    stamp.time = stamp.time.advanced(by: Int64(self.configuration.local.id.rawValue))
+                }
+                let applied = self.store.apply(request.command, stamp: stamp)
                 """
             )
         ),
