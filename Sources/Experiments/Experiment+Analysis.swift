@@ -39,8 +39,10 @@ extension Experiment {
                 result.leader = result.goal.first { $0.chanceToWin ?? 0 > 0.95 }?.variation ?? ""
             }
         }
-        if result.quality.hasBrokenSplit || result.quality.hasManyMultipleExposures { result.leader = "" }
-result.recommendation = self.recommendation(result, data, now: now)
+        if result.quality.hasBrokenSplit || result.quality.hasManyMultipleExposures {
+            result.leader = ""
+        }
+        result.recommendation = self.recommendation(result, data, now: now)
         return result
     }
 

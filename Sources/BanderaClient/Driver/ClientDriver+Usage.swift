@@ -26,10 +26,8 @@ extension ClientDriver {
         guard let recorder = self.outputs.recorder, self.stopping == nil else { return }
         let delay = ClientLimits.observationInterval.wholeMilliseconds
         self.timers.observations = self.schedule(at: .now + delay) { driver in
-            let hasError = recorder.activity.hasError
-            if hasError { driver.outbox.addActivity(from: recorder.activity) }
             driver.outbox.add(recorder.observations.drain())
-            if hasError || driver.outbox.hasObservations { driver.reportUsage() }
+            if driver.outbox.hasObservations { driver.reportUsage() }
             driver.reportObservationsLater()
         }
     }

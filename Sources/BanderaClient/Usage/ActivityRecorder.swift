@@ -16,16 +16,12 @@ package final class ActivityRecorder: Sendable {
         var users: [UnitActivity] = []
         /// Where the events of the last user are.
         var positions: [Kind: Int] = [:]
-        var hasError = false
     }
 
     private let state = Mutex(State())
 
     /// Creates an empty recorder.
     package init() {}
-
-    /// Whether an error waits to be reported.
-    package var hasError: Bool { self.state.withLock { $0.hasError } }
 
     /// Adds events of the user that `values` are for.
     ///
@@ -59,7 +55,6 @@ package final class ActivityRecorder: Sendable {
             } else {
                 state.positions[kind] = state.users[user].events.count
                 state.users[user].events.append(event)
-                if event.name == BuiltInEvent.error.rawValue { state.hasError = true }
             }
             return true
         }

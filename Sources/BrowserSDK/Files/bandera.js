@@ -227,7 +227,6 @@ function createUsage() {
       if (!counts) return void (open.events = [...(open.events ?? []), event]);
       const row = open.rows.get(`${key} ${variant}`) ?? { key, variant, counts: {} };
       open.rows.set(`${key} ${variant}`, row);
-      if (usage.running && counts.errors && !row.counts.errors) setTimeout(tick, 1000);
       for (const name in counts) row.counts[name] = (row.counts[name] ?? 0) + counts[name];
       if (row.counts[Object.keys(counts)[0]] >= 1e6) open = undefined;
     },
