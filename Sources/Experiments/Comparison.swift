@@ -8,11 +8,15 @@ struct Comparison {
     static let unitsMin = 50
     /// Units with an event that the normal approximation needs.
     static let eventUnitsMin = 10
+    /// Standard errors beyond which a covariate is unbalanced (p < 0.001).
+    private static let imbalanceMax = 3.29
 
     let control: Sample
     let treatment: Sample
     /// Whether the data suffice for the normal approximation.
     let isReliable: Bool
+    /// Whether a covariate adjusts the difference.
+    let isAdjusted: Bool
     /// The variance per unit of both arms together.
     private let pooledVariance: Double
 
@@ -20,12 +24,16 @@ struct Comparison {
     init?(_ metric: FlagMetric, control: MetricSums, treatment: MetricSums) {
         let (first, second) = (Moments(control), Moments(treatment))
         let pooled = first + second
-        guard let controlSample = metric.sample(first, slope: pooled.slope),
-            let treatmentSample = metric.sample(second, slope: pooled.slope)
+        self.isAdjusted =
+            !metric.covariate.isEmpty && pooled.varianceY > 0
+            && Self.hasBalancedCovariate(control, treatment)
+        let slope = self.isAdjusted ? pooled.slope : 0
+        guard let controlSample = metric.sample(first, slope: slope),
+            let treatmentSample = metric.sample(second, slope: slope)
         else { return nil }
         self.control = controlSample
         self.treatment = treatmentSample
-        self.pooledVariance = metric.sample(pooled, slope: pooled.slope)?.variance ?? 0
+        self.pooledVariance = metric.sample(pooled, slope: slope)?.variance ?? 0
         let smaller = control.units < treatment.units ? control : treatment
         let expected =
             (control.nonzeroUnits + treatment.nonzeroUnits) * smaller.units
@@ -45,10 +53,27 @@ struct Comparison {
         guard let control, let treatment else { return nil }
         self.control = control
         self.treatment = treatment
+        self.isAdjusted = false
         self.pooledVariance = max(control.variance, treatment.variance)
         self.isReliable =
             min(control.count, treatment.count) >= Double(Self.unitsMin)
             && min(control.variance, treatment.variance) > 0
+    }
+
+    /// Whether the arms agree in the covariate's mean, and in the share of units that have it.
+    ///
+    /// Otherwise the variation affects its reporting, and an adjustment would create a difference.
+    private static func hasBalancedCovariate(_ a: MetricSums, _ b: MetricSums) -> Bool {
+        guard a.units > 0, b.units > 0 else { return false }
+        let (first, second) = (Moments(a), Moments(b))
+        func isChance(_ difference: Double, variance: Double) -> Bool {
+            let error = (variance * (1 / first.count + 1 / second.count)).squareRoot()
+            return abs(difference) <= Self.imbalanceMax * error
+        }
+        let share = Double(a.unitsWithY + b.unitsWithY) / (first.count + second.count)
+        let gap = Double(a.unitsWithY) / first.count - Double(b.unitsWithY) / second.count
+        return isChance(gap, variance: share * (1 - share))
+            && isChance(first.meanY - second.meanY, variance: (first + second).varianceY)
     }
 
     var difference: Estimate { self.treatment.difference(to: self.control) }
@@ -81,7 +106,7 @@ extension FlagMetric {
 
     /// The number of units that tell something about the metric.
     ///
-    /// The sums do not count the units with a denominator, so this is an estimate for means and rates.
+    /// For means and rates, it allows for denominators of different sizes.
     func measuredUnits(_ sums: MetricSums) -> Double {
         guard self.isRatio, self.per != BuiltInEvent.evaluation.rawValue else {
             return Double(sums.units)

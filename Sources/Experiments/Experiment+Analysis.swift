@@ -76,7 +76,17 @@ extension Experiment {
         guard isLongEnough else { return .keepMeasuring }
         if result.goal.dropFirst().allSatisfy({ $0.finding == .worse }) { return .keepControl }
         let isLargeEnough =
-            self.plan.plannedUnits > 0 && result.quality.units >= self.plan.plannedUnits
-        return isLargeEnough ? .inconclusive : .keepMeasuring
+            self.plan.plannedUnits > 0 && result.measuredUnits >= self.plan.plannedUnits
+        return isLargeEnough && result.uncomparedArms.isEmpty ? .inconclusive : .keepMeasuring
     }
+}
+
+extension ExperimentResult {
+    /// The units that count toward the planned size: for a mean, those with a value.
+    package var measuredUnits: UInt64 {
+        self.goal.reduce(self.quality.units) { $0 - min($0, $1.unitsWithoutValue) }
+    }
+
+    /// The variations that could not be compared with the control group.
+    var uncomparedArms: [ArmResult] { self.goal.dropFirst().filter { $0.finding == .unknown } }
 }

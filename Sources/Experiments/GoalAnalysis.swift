@@ -20,6 +20,10 @@ struct GoalAnalysis {
                 value: samples[arm]?.value,
                 variance: samples[arm]?.variance
             )
+            if self.goal.aggregation == .mean {
+                let sums = self.data.summary.sums(of: self.goal)[arm]
+                result.unitsWithoutValue = UInt64(sums.units - sums.unitsWithY)
+            }
             if arm > 0, let comparison = comparisons[arm], comparison.isReliable {
                 self.test(comparison, arm: arm, &result)
             }
@@ -45,6 +49,7 @@ struct GoalAnalysis {
             Double(self.plan.variations[0].weight) + Double(self.plan.variations[arm].weight)
         let planned = Double(self.plan.plannedUnits) * weight / Double(WeightedVariation.total)
         let test = SequentialTest(alpha: alpha, tunedFor: planned > 0 ? planned : nil)
+        result.adjusted = comparison.isAdjusted
         result.variance = comparison.treatment.variance
         result.difference = ResultInterval(difference.value, test.interval(difference))
         if let lift = comparison.lift {

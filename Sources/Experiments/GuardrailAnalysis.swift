@@ -57,14 +57,19 @@ struct GuardrailAnalysis {
             test: self.test
         )
         check.result.variation = self.plan.variations[arm].variation
-        if let threshold = guardrail.threshold {
+        if guardrail.threshold == nil, self.plan.variations[0].weight == 0 {
+            check.result.status = .notApplicable
+        } else if BuiltInEvent(rawValue: metric.event) == nil,
+            sums.allSatisfy({ $0.nonzeroUnits == 0 })
+        {
+            // The name may be misspelled, so the absence of events is no evidence.
+            check.result.unreported = true
+        } else if let threshold = guardrail.threshold {
             check.compare(with: threshold)
             if check.result.status != .breached, let start = self.signals.windowStart {
                 MetricWindow(metric: metric, start: start.sums(of: metric)[arm], end: sums[arm])
                     .check(threshold, &check.result)
             }
-        } else if self.plan.variations[0].weight == 0 {
-            check.result.status = .notApplicable
         } else {
             check.compareWithControl()
         }

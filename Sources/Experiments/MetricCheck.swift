@@ -119,8 +119,7 @@ struct MetricCheck {
         let share = Sample(count: units, proportion: Double(self.treatment.nonzeroUnits) / units)
             .wilsonInterval(criticalValue: self.test.oneSidedCriticalValue(count: units)).upper
         if self.metric.lowerIsBetter {
-            let countsEvents = ![.mean, .sum].contains(self.metric.aggregation)
-            if countsEvents, max(share, value) < limit { self.result.status = .passed }
+            if !self.metric.usesValues, max(share, value) < limit { self.result.status = .passed }
         } else if let typical = self.valueOfAffectedUnit, max(share * typical, value) < limit {
             self.result.status = .breached
         }

@@ -16,16 +16,16 @@ package struct ObservationIntake {
     private var assignments: [FlagKey: (evaluation: Evaluation, arm: Int?)] = [:]
     private lazy var flagsByMetric = self.findFlagsByMetric()
 
-    /// The report's observations, and those of its units.
+    /// The report's observations, those of its units, and the number of events that were rejected.
     package static func observations(
         in report: UsageReport,
         from caller: Caller,
         _ store: FlagStore,
         now: Timestamp
-    ) -> [Observations] {
+    ) -> (observations: [Observations], rejected: UInt64) {
         guard store.cluster.format >= FormatLevel.epochs,
             let view = store.view(of: report.environment)
-        else { return [] }
+        else { return ([], 0) }
         var intake = Self(store: store, environment: report.environment, caller: caller, now: now)
         for unit in report.units {
             intake.assignments.removeAll(keepingCapacity: true)
@@ -35,8 +35,11 @@ package struct ObservationIntake {
                 }
             }
         }
-        return intake.buffer.drain()
-            + report.observations.filter { view.compiledFlag($0.flag) != nil }
+        let ofUnits = intake.buffer.drain()
+        var all = ofUnits + report.observations.filter { view.compiledFlag($0.flag) != nil }
+        // A report may take several log entries. In the order of the hashes, each is a random sample.
+        for index in all.indices { all[index].rows.sort { $0.unit < $1.unit } }
+        return (all, ofUnits.reduce(0) { $0 &+ $1.dropped })
     }
 
     private init(store: FlagStore, environment: EnvironmentID, caller: Caller, now: Timestamp) {
@@ -78,9 +81,14 @@ package struct ObservationIntake {
         to flag: CompiledFlag,
         in view: EnvironmentView
     ) {
-        guard let phase = flag.phase, !self.precedesPhase(unit, of: flag.flag),
-            var observation = Observation(event.name, event.total, of: unit.context, in: phase)
-        else { return }
+        guard let phase = flag.phase, !self.precedesPhase(unit, of: flag.flag) else { return }
+        guard var observation = Observation(event.name, event.total, of: unit.context, in: phase)
+        else {
+            if event.isExposure, !phase.events.isEmpty, !phase.hasUnit(unit.context) {
+                self.buffer.drop(event.count, of: phase, in: self.environment)
+            }
+            return
+        }
         if event.isExposure || self.isPublic && !event.variant.isEmpty {
             let (evaluation, assigned) =
                 self.assignments[phase.flag] ?? flag.assign(unit.context, now: self.now, in: view)

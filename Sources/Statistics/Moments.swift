@@ -57,6 +57,9 @@ package struct Moments: Hashable, Sendable {
     /// The slope of the regression of `x` on `y`: CUPED's θ, if these are the moments of both groups.
     package var slope: Double { self.yy > 0 ? self.xy / self.yy : 0 }
 
+    /// The sample variance of `y`.
+    package var varianceY: Double { self.count > 1 ? self.yy / (self.count - 1) : 0 }
+
     /// The mean of `x`, adjusted by the covariate `y` (CUPED) unless `slope` is zero.
     package func mean(slope: Double = 0) -> Sample {
         Sample(

@@ -82,6 +82,13 @@ def test_a_page_cannot_choose_its_arm_or_report_a_batch(experiment):
     assert experiment.totals() == {"units": 1, "sum": 12.5, "dropped_events": 1}
 
 
+def test_exposures_without_a_unit_or_with_an_unknown_variant_are_dropped(experiment):
+    experiment.start()
+    units = [user("ana", FLAG), user("ben", FLAG, "typo"), user("eva", FLAG) | {"context": {}}]
+    assert experiment.server.post(experiment.observations, json={"units": units}).json() == {"dropped": 2}
+    assert experiment.totals() == {"units": 1, "dropped_events": 2}
+
+
 def test_a_batch_from_before_the_phase_is_ignored(experiment):
     experiment.start()
     experiment.server.change("POST", experiment.observations, {"start": "2020-01-01", "units": [user("ana", FLAG)]})

@@ -57,6 +57,8 @@ extension ArmResult: WireStruct {
             message.bayesian_case = BANDERA__FLAGS__V1__ARM_RESULT__BAYESIAN_CHANCE_TO_WIN
             message.chance_to_win = chanceToWin
         }
+        message.adjusted = self.adjusted ? 1 : 0
+        message.units_without_value = self.unitsWithoutValue
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ArmResult>) throws(WireError) {
@@ -77,7 +79,9 @@ extension ArmResult: WireStruct {
             welchPValue: raw.fixed_case == BANDERA__FLAGS__V1__ARM_RESULT__FIXED_WELCH_P_VALUE
                 ? try finite(raw.welch_p_value, "welch p value") : nil,
             chanceToWin: raw.bayesian_case == BANDERA__FLAGS__V1__ARM_RESULT__BAYESIAN_CHANCE_TO_WIN
-                ? try finite(raw.chance_to_win, "chance to win") : nil
+                ? try finite(raw.chance_to_win, "chance to win") : nil,
+            adjusted: raw.adjusted != 0,
+            unitsWithoutValue: raw.units_without_value
         )
     }
 }
@@ -105,6 +109,7 @@ extension GuardrailResult: WireStruct {
         message.recent_events = self.recentEvents
         message.breach_at_units = self.breachAtUnits
         message.problem = arena.bytes(self.problem)
+        message.unreported = self.unreported ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__GuardrailResult>) throws(WireError) {
@@ -123,7 +128,8 @@ extension GuardrailResult: WireStruct {
             bounds: try readMessageIfAny(raw.bounds),
             recentEvents: raw.recent_events,
             breachAtUnits: raw.breach_at_units,
-            problem: try raw.problem.text("problem")
+            problem: try raw.problem.text("problem"),
+            unreported: raw.unreported != 0
         )
     }
 }

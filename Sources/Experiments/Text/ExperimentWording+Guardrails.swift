@@ -83,6 +83,13 @@ extension ExperimentWording {
             return self.say("The query returned ", "La consulta devolvió ")
                 + self.value(value, of: nil) + "."
         }
+        if result.unreported, result.units > 0 {
+            return self.unreported(metric)
+                + self.say(
+                    " Check its name, and that the application tracks it.",
+                    " Verifica su nombre y que la aplicación lo registre."
+                )
+        }
         var text = self.measurement(result, metric)
         if let bounds = result.bounds {
             let isAbsolute = result.guardrail.threshold != nil

@@ -20,7 +20,12 @@ extension ExperimentWording {
             experiment.isRunning ? self.say(" You can decide now.", " Ya puedes decidir.") : ""
         let wait = experiment.isRunning ? self.say(" Keep measuring.", " Sigue midiendo.") : ""
         return switch result.recommendation {
-        case .noExposures: self.say("No exposures were reported.", "No se reportaron exposiciones.")
+        case .noExposures: self.say("No exposures were counted.", "No se contaron exposiciones.")
+        case .noOutcomes where experiment.plan.goal?.usesValues == true:
+            self.say(
+                "No outcomes other than 0 were reported.",
+                "No se reportaron resultados distintos de 0."
+            )
         case .noOutcomes: self.say("No outcomes were reported.", "No se reportaron resultados.")
         case .brokenSplit:
             self.say(
@@ -55,6 +60,11 @@ extension ExperimentWording {
                 "\"\(leader)\" is probably the best.",
                 "\"\(leader)\" es probablemente la mejor."
             )
+        case .keepMeasuring where experiment.lacksComparison:
+            self.say(
+                "The result is unknown: a comparison is not possible.",
+                "Se desconoce el resultado: no es posible comparar."
+            )
         case .keepMeasuring where experiment.isRunning:
             self.say("It is too early to decide.", "Es muy pronto para decidir.") + wait
         case .keepMeasuring:
@@ -69,17 +79,14 @@ extension ExperimentWording {
     package func reason(_ experiment: Experiment) -> String {
         guard let result = experiment.result else { return "" }
         switch result.recommendation {
-        case .noExposures:
-            return self.say(
-                "Check that the application evaluates the flag with an SDK that reports exposures.",
-                "Verifica que la aplicación evalúe el flag con un SDK que reporte exposiciones."
-            )
+        case .noExposures: return self.missingExposures(experiment.plan, result.quality)
         case .noOutcomes:
-            let (event, unit) = (experiment.plan.goal?.event ?? "", experiment.plan.unit)
-            return self.say(
-                "No exposed unit has the event \(event). Check that the application tracks it with the same \(unit).",
-                "Ninguna unidad expuesta tiene el evento \(event). Verifica que la aplicación lo registre con el mismo \(unit)."
-            )
+            let unit = experiment.plan.unit
+            return (experiment.plan.goal.map(self.unreported) ?? "")
+                + self.say(
+                    " Check that the application tracks it with the same \(unit).",
+                    " Verifica que la aplicación lo registre con el mismo \(unit)."
+                )
         case .brokenSplit: return self.brokenSplit(result.quality)
         case .multipleExposures:
             return self.overlap(result.quality)
@@ -100,7 +107,7 @@ extension ExperimentWording {
             )
         }
         if experiment.plan.bandit != nil { return self.bandit(experiment.plan, result) }
-        var sentences = [self.comparison(result, goal)]
+        var sentences = [self.comparison(result, goal)] + self.missingData(result, goal)
         let allAreWorse = result.goal.dropFirst().allSatisfy { $0.finding == .worse }
         if result.recommendation == .promising, !open.isEmpty {
             sentences += open.map(self.sentence)
@@ -153,8 +160,7 @@ extension ExperimentWording {
             self.difference($0, of: goal)
         }
         let adjusted =
-            goal.covariate.isEmpty
-            ? "" : self.say(" adjusted for ", " ajustada por ") + goal.covariate
+            arm.adjusted ? self.say(" adjusted for ", " ajustada por ") + goal.covariate : ""
         return self.say(
             "The goal, \(self.name(goal)), is \(values[0]) and \(values[1]). ",
             "El objetivo, \(self.name(goal)), es \(values[0]) y \(values[1]). "
@@ -163,7 +169,25 @@ extension ExperimentWording {
                 "The difference\(adjusted) is \(range[0]), very likely between \(range[1]) and \(range[2]).",
                 "La diferencia\(adjusted) es \(range[0]), muy probablemente entre \(range[1]) y \(range[2])."
             )
-            + (arm.finding == .undecided ? self.say(" It may be chance.", " Puede ser azar.") : "")
+            + (arm.finding == .undecided ? self.doubt(difference, arms: result.goal.count) : "")
+    }
+
+    /// Says that a difference may be chance, and why if its interval excludes zero.
+    private func doubt(_ difference: ResultInterval, arms: Int) -> String {
+        let text = self.say(" It may be chance", " Puede ser azar")
+        guard difference.lower > 0 || difference.upper < 0 else { return text + "." }
+        guard arms > 2 else {
+            return text
+                + self.say(
+                    ": the test uses a more cautious variance than the range.",
+                    ": la prueba usa una varianza más prudente que el rango."
+                )
+        }
+        return text
+            + self.say(
+                ": the test includes a correction for several variations, and the range does not.",
+                ": la prueba incluye una corrección por comparar varias variaciones, y el rango no."
+            )
     }
 
     private func bandit(_ plan: ExperimentPlan, _ result: ExperimentResult) -> String {

@@ -48,18 +48,19 @@ extension ExperimentWording {
             detail: self.overlap(quality),
             answer: quality.hasManyMultipleExposures ? .no : quality.units == 0 ? .unknown : .yes
         )
-        let room = TrustCheck(
+        let accepted = TrustCheck(
             question: self.say(
-                "Was there room for all events?",
-                "¿Hubo espacio para todos los eventos?"
+                "Were all events accepted?",
+                "¿Se aceptaron todos los eventos?"
             ),
             detail: self.say(
                 "Dropped events: \(lost[0]). Late events: \(lost[1]). Units without an exposure: \(lost[2]).",
                 "Eventos descartados: \(lost[0]). Eventos tardíos: \(lost[1]). Unidades sin exposición: \(lost[2])."
-            ),
+            ) + (quality.droppedEvents > 0 ? " " + self.dropCauses(experiment.plan) : ""),
             answer: quality.droppedEvents > 0 ? .no : .yes
         )
-        let checks = quality.arms.count { $0.share > 0 } > 1 ? [split, overlap, room] : [room]
+        let checks =
+            quality.arms.count { $0.share > 0 } > 1 ? [split, overlap, accepted] : [accepted]
         guard !experiment.isRelease, experiment.plan.bandit == nil else { return checks }
         let looks = TrustCheck(
             question: self.say(
@@ -72,7 +73,7 @@ extension ExperimentWording {
             ),
             answer: .yes
         )
-        return checks + [self.length(experiment, units: quality.units, now: now), looks]
+        return checks + [self.length(experiment, now: now), looks]
     }
 
     func brokenSplit(_ quality: DataQuality) -> String {
@@ -110,8 +111,12 @@ extension ExperimentWording {
             )
     }
 
-    private func length(_ experiment: Experiment, units: UInt64, now: Timestamp) -> TrustCheck {
+    private func length(_ experiment: Experiment, now: Timestamp) -> TrustCheck {
         let (plan, days) = (experiment.plan, experiment.days(at: now))
+        let units = experiment.result?.measuredUnits ?? 0
+        let counted =
+            self.units(units)
+            + (plan.goal?.aggregation == .mean ? self.say(" with a value", " con un valor") : "")
         let planned =
             (plan.daysMin > 0 ? [self.days(plan.daysMin)] : [])
             + (plan.plannedUnits > 0 ? [self.units(plan.plannedUnits)] : [])
@@ -126,7 +131,7 @@ extension ExperimentWording {
         let isEnough = isDecided || days >= plan.daysMin && units >= plan.plannedUnits
         return TrustCheck(
             question: self.say("Did it run long enough?", "¿Duró lo suficiente?"),
-            detail: "\(self.days(days)), \(self.units(units)). "
+            detail: "\(self.days(days)), \(counted). "
                 + (planned.isEmpty
                     ? self.say("No length was planned.", "No se planificó la duración.")
                     : "Plan: \(planned.joined(separator: ", "))." + early),

@@ -7,6 +7,8 @@ package struct MetricSums: Hashable, Sendable {
     package private(set) var units = 0
     /// Units whose `x` is not zero.
     package private(set) var nonzeroUnits = 0
+    /// Units whose `y` is not zero.
+    package private(set) var unitsWithY = 0
     package private(set) var x: Int128 = 0
     package private(set) var y: Int128 = 0
     package private(set) var xx: Int128 = 0
@@ -20,6 +22,7 @@ package struct MetricSums: Hashable, Sendable {
         self.units += sign
         guard value != (0, 0) else { return }
         if value.x != 0 { self.nonzeroUnits += sign }
+        if value.y != 0 { self.unitsWithY += sign }
         let (x, y) = (Int128(value.x * Int64(sign)), Int128(value.y * Int64(sign)))
         self.x += x
         self.y += y

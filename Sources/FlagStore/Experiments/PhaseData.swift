@@ -8,7 +8,7 @@ package struct PhaseData: Hashable, Sendable {
     package private(set) var summary: PhaseSummary
     /// Events that arrived after their phase had ended.
     package var lateEvents: UInt64 = 0
-    /// Events beyond a limit.
+    /// Events beyond a limit, and invalid exposures.
     package var droppedEvents: UInt64 = 0
     private var units: TreeDictionary<UInt64, UnitRecord> = [:]
     private let eventCount: Int

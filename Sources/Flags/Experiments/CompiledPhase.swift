@@ -33,6 +33,11 @@ package final class CompiledPhase: Sendable {
         return self.bucketing.unitText(context)
     }
 
+    /// Whether the context has the attribute that identifies a unit.
+    package func hasUnit(_ context: borrowing EvaluationContext) -> Bool {
+        self.bucketing.unitText(context) != nil
+    }
+
     /// The arm of a unit that an application has given this variation.
     package func arm(serving variation: String) -> Int? {
         guard let index = self.variations.firstIndex(of: variation) else { return nil }

@@ -68,6 +68,14 @@ package struct ArmResult: Hashable, Sendable {
     ///
     /// In a bandit: that it is the best.
     package var chanceToWin: Double?
+    /// Whether the comparison uses the covariate.
+    ///
+    /// It does not if the covariate is missing, constant or unbalanced.
+    package var adjusted: Bool
+    /// For a mean: the units without an event.
+    ///
+    /// They do not count toward the planned size.
+    package var unitsWithoutValue: UInt64
 
     package init(
         variation: String,
@@ -80,7 +88,9 @@ package struct ArmResult: Hashable, Sendable {
         pValue: Double? = nil,
         welch: ResultInterval? = nil,
         welchPValue: Double? = nil,
-        chanceToWin: Double? = nil
+        chanceToWin: Double? = nil,
+        adjusted: Bool = false,
+        unitsWithoutValue: UInt64 = 0
     ) {
         self.variation = variation
         self.units = units
@@ -93,6 +103,8 @@ package struct ArmResult: Hashable, Sendable {
         self.welch = welch
         self.welchPValue = welchPValue
         self.chanceToWin = chanceToWin
+        self.adjusted = adjusted
+        self.unitsWithoutValue = unitsWithoutValue
     }
 
     /// Compares bytes: texts that only look the same differ.
@@ -101,14 +113,15 @@ package struct ArmResult: Hashable, Sendable {
             && lhs.variance == rhs.variance && lhs.finding == rhs.finding
             && lhs.difference == rhs.difference && lhs.lift == rhs.lift && lhs.pValue == rhs.pValue
             && lhs.welch == rhs.welch && lhs.welchPValue == rhs.welchPValue
-            && lhs.chanceToWin == rhs.chanceToWin
+            && lhs.chanceToWin == rhs.chanceToWin && lhs.adjusted == rhs.adjusted
+            && lhs.unitsWithoutValue == rhs.unitsWithoutValue
     }
 }
 
 extension ArmResult: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 11 + self.variation.packedBytesMax + self.difference.packedBytesMax
+        fieldBytesMax * 13 + self.variation.packedBytesMax + self.difference.packedBytesMax
             + self.lift.packedBytesMax + self.welch.packedBytesMax
     }
 }
@@ -116,11 +129,11 @@ extension ArmResult: Packed {
 extension ArmResult: Documented {
     private static let names = [
         "variation", "units", "value", "variance", "finding", "difference", "lift", "p_value",
-        "welch", "welch_p_value", "chance_to_win",
+        "welch", "welch_p_value", "chance_to_win", "adjusted", "units_without_value",
     ]
 
     /// An object of `variation`, `units`, `value`, `variance`, `finding`, `difference`, `lift`,
-    /// `p_value`, `welch`, `welch_p_value`, `chance_to_win`.
+    /// `p_value`, `welch`, `welch_p_value`, `chance_to_win`, `adjusted`, `units_without_value`.
     package var document: Value {
         .document([
             "variation": .string(self.variation), "units": .whole(self.units),
@@ -133,6 +146,8 @@ extension ArmResult: Documented {
             "welch": self.welch.map(\.document) ?? .null,
             "welch_p_value": self.welchPValue.map { .number($0) } ?? .null,
             "chance_to_win": self.chanceToWin.map { .number($0) } ?? .null,
+            "adjusted": .ifTrue(self.adjusted),
+            "units_without_value": .wholeIfAny(self.unitsWithoutValue),
         ])
     }
 
@@ -154,7 +169,9 @@ extension ArmResult: Documented {
             pValue: try reader.numberIfAny("p_value"),
             welch: try reader.itemIfAny("welch"),
             welchPValue: try reader.numberIfAny("welch_p_value"),
-            chanceToWin: try reader.numberIfAny("chance_to_win")
+            chanceToWin: try reader.numberIfAny("chance_to_win"),
+            adjusted: try reader.bool("adjusted", default: false),
+            unitsWithoutValue: try reader.whole("units_without_value", default: 0)
         )
     }
 }
@@ -176,6 +193,9 @@ package struct GuardrailResult: Hashable, Sendable {
     package var breachAtUnits: UInt64
     /// Why the query has no result.
     package var problem: String
+    /// Whether it is unknown because no unit of any arm has its custom event, or all values are
+    /// 0.
+    package var unreported: Bool
 
     package init(
         guardrail: Guardrail,
@@ -188,7 +208,8 @@ package struct GuardrailResult: Hashable, Sendable {
         bounds: ResultInterval? = nil,
         recentEvents: UInt64 = 0,
         breachAtUnits: UInt64 = 0,
-        problem: String = ""
+        problem: String = "",
+        unreported: Bool = false
     ) {
         self.guardrail = guardrail
         self.status = status
@@ -201,6 +222,7 @@ package struct GuardrailResult: Hashable, Sendable {
         self.recentEvents = recentEvents
         self.breachAtUnits = breachAtUnits
         self.problem = problem
+        self.unreported = unreported
     }
 
     /// Compares bytes: texts that only look the same differ.
@@ -210,14 +232,14 @@ package struct GuardrailResult: Hashable, Sendable {
             && lhs.value == rhs.value && lhs.controlUnits == rhs.controlUnits
             && lhs.controlValue == rhs.controlValue && lhs.bounds == rhs.bounds
             && lhs.recentEvents == rhs.recentEvents && lhs.breachAtUnits == rhs.breachAtUnits
-            && lhs.problem.isSame(as: rhs.problem)
+            && lhs.problem.isSame(as: rhs.problem) && lhs.unreported == rhs.unreported
     }
 }
 
 extension GuardrailResult: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 11 + self.guardrail.packedBytesMax + self.variation.packedBytesMax
+        fieldBytesMax * 12 + self.guardrail.packedBytesMax + self.variation.packedBytesMax
             + self.bounds.packedBytesMax + self.problem.packedBytesMax
     }
 }
@@ -225,11 +247,11 @@ extension GuardrailResult: Packed {
 extension GuardrailResult: Documented {
     private static let names = [
         "guardrail", "status", "variation", "units", "value", "control_units", "control_value",
-        "bounds", "recent_events", "breach_at_units", "problem",
+        "bounds", "recent_events", "breach_at_units", "problem", "unreported",
     ]
 
     /// An object of `guardrail`, `status`, `variation`, `units`, `value`, `control_units`,
-    /// `control_value`, `bounds`, `recent_events`, `breach_at_units`, `problem`.
+    /// `control_value`, `bounds`, `recent_events`, `breach_at_units`, `problem`, `unreported`.
     package var document: Value {
         .document([
             "guardrail": self.guardrail.document, "status": .string(self.status.rawValue),
@@ -240,6 +262,7 @@ extension GuardrailResult: Documented {
             "bounds": self.bounds.map(\.document) ?? .null,
             "recent_events": .wholeIfAny(self.recentEvents),
             "breach_at_units": .wholeIfAny(self.breachAtUnits), "problem": .text(self.problem),
+            "unreported": .ifTrue(self.unreported),
         ])
     }
 
@@ -261,7 +284,8 @@ extension GuardrailResult: Documented {
             bounds: try reader.itemIfAny("bounds"),
             recentEvents: try reader.whole("recent_events", default: 0),
             breachAtUnits: try reader.whole("breach_at_units", default: 0),
-            problem: try reader.text("problem", default: "")
+            problem: try reader.text("problem", default: ""),
+            unreported: try reader.bool("unreported", default: false)
         )
     }
 }
@@ -337,7 +361,7 @@ package struct DataQuality: Hashable, Sendable {
     ///
     /// They are excluded.
     package var lateEvents: UInt64
-    /// Events beyond a limit.
+    /// Events beyond a limit, and exposures without the unit or with an invalid variant.
     package var droppedEvents: UInt64
 
     package init(

@@ -77,7 +77,7 @@ final class UsageCounter: Sendable {
             if report.client != 0, let answer = state.reports.answer(to: client, report.number) {
                 return answer
             }
-            var dropped: UInt64 = 0
+            var dropped = isPublic ? 0 : observed.rejected
             for (entry, variation) in entries {
                 guard let variation else {
                     state.aggregator.drop(entry.counts.total)
@@ -92,7 +92,7 @@ final class UsageCounter: Sendable {
             for sketch in sketches where !state.aggregator.add(sketch) {
                 dropped = dropped.addingCapped(1)
             }
-            for observations in observed {
+            for observations in observed.observations {
                 let lost = state.posting.observations.add(observations)
                 // A public token must not learn which events are measured.
                 if !isPublic { dropped = dropped.addingCapped(lost) }

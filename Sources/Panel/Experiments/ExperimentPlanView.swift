@@ -58,7 +58,7 @@ struct ExperimentPlanView: PanelView {
         if let end = experiment.stoppedAt.map(self.format.moment) {
             parts = [self.say("Ran from \(start) to \(end)", "Del \(start) al \(end)")]
         }
-        if let units = experiment.result?.quality.units, !experiment.isRelease,
+        if let units = experiment.result?.measuredUnits, !experiment.isRelease,
             self.plan.bandit == nil
         {
             let planned = self.format.whole(self.plan.plannedUnits)

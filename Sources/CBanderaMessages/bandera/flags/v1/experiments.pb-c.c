@@ -566,7 +566,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__interval__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__interval__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__arm_result__field_descriptors[11] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__arm_result__field_descriptors[13] =
 {
   {
     "variation",
@@ -700,14 +700,40 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__arm_result__field_desc
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "adjusted",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ArmResult, adjusted),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "units_without_value",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ArmResult, units_without_value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__arm_result__field_indices_by_name[] = {
+  11,   /* field[11] = adjusted */
   10,   /* field[10] = chance_to_win */
   5,   /* field[5] = difference */
   4,   /* field[4] = finding */
   6,   /* field[6] = lift */
   7,   /* field[7] = p_value */
   1,   /* field[1] = units */
+  12,   /* field[12] = units_without_value */
   2,   /* field[2] = value */
   3,   /* field[3] = variance */
   0,   /* field[0] = variation */
@@ -717,7 +743,7 @@ static const unsigned bandera__flags__v1__arm_result__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__flags__v1__arm_result__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__arm_result__descriptor =
 {
@@ -727,14 +753,14 @@ const ProtobufCMessageDescriptor bandera__flags__v1__arm_result__descriptor =
   "Bandera__Flags__V1__ArmResult",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ArmResult),
-  11,
+  13,
   bandera__flags__v1__arm_result__field_descriptors,
   bandera__flags__v1__arm_result__field_indices_by_name,
   1,  bandera__flags__v1__arm_result__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__arm_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__field_descriptors[11] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__field_descriptors[12] =
 {
   {
     "guardrail",
@@ -868,6 +894,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "unreported",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailResult, unreported),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__guardrail_result__field_indices_by_name[] = {
   7,   /* field[7] = bounds */
@@ -879,13 +917,14 @@ static const unsigned bandera__flags__v1__guardrail_result__field_indices_by_nam
   8,   /* field[8] = recent_events */
   1,   /* field[1] = status */
   3,   /* field[3] = units */
+  11,   /* field[11] = unreported */
   4,   /* field[4] = value */
   2,   /* field[2] = variation */
 };
 static const ProtobufCIntRange bandera__flags__v1__guardrail_result__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descriptor =
 {
@@ -895,7 +934,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descripto
   "Bandera__Flags__V1__GuardrailResult",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__GuardrailResult),
-  11,
+  12,
   bandera__flags__v1__guardrail_result__field_descriptors,
   bandera__flags__v1__guardrail_result__field_indices_by_name,
   1,  bandera__flags__v1__guardrail_result__number_ranges,

@@ -180,6 +180,14 @@ struct  Bandera__Flags__V1__ArmResult
    * The difference by Welch's test, valid for a single look.
    */
   Bandera__Flags__V1__Interval *welch;
+  /*
+   * Whether the comparison uses the covariate. It does not if the covariate is missing, constant or unbalanced.
+   */
+  protobuf_c_boolean adjusted;
+  /*
+   * For a mean: the units without an event. They do not count toward the planned size.
+   */
+  uint64_t units_without_value;
   Bandera__Flags__V1__ArmResult__MeasuredCase measured_case;
   union {
     double value;
@@ -203,7 +211,7 @@ struct  Bandera__Flags__V1__ArmResult
 };
 #define BANDERA__FLAGS__V1__ARM_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__arm_result__descriptor) \
-    , {0,NULL}, 0, BANDERA__FLAGS__V1__FINDING__FINDING_UNSPECIFIED, NULL, NULL, NULL, BANDERA__FLAGS__V1__ARM_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__SPREAD__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__SEQUENTIAL__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__FIXED__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__BAYESIAN__NOT_SET, {0} }
+    , {0,NULL}, 0, BANDERA__FLAGS__V1__FINDING__FINDING_UNSPECIFIED, NULL, NULL, NULL, 0, 0, BANDERA__FLAGS__V1__ARM_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__SPREAD__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__SEQUENTIAL__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__FIXED__NOT_SET, {0}, BANDERA__FLAGS__V1__ARM_RESULT__BAYESIAN__NOT_SET, {0} }
 
 
 typedef enum {
@@ -245,6 +253,10 @@ struct  Bandera__Flags__V1__GuardrailResult
    * Why the query has no result.
    */
   ProtobufCBinaryData problem;
+  /*
+   * Whether it is unknown because no unit of any arm has its custom event, or all values are 0.
+   */
+  protobuf_c_boolean unreported;
   Bandera__Flags__V1__GuardrailResult__MeasuredCase measured_case;
   union {
     double value;
@@ -256,7 +268,7 @@ struct  Bandera__Flags__V1__GuardrailResult
 };
 #define BANDERA__FLAGS__V1__GUARDRAIL_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__guardrail_result__descriptor) \
-    , NULL, BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNSPECIFIED, {0,NULL}, 0, 0, NULL, 0, 0, {0,NULL}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__COMPARED__NOT_SET, {0} }
+    , NULL, BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNSPECIFIED, {0,NULL}, 0, 0, NULL, 0, 0, {0,NULL}, 0, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__COMPARED__NOT_SET, {0} }
 
 
 /*
@@ -308,7 +320,7 @@ struct  Bandera__Flags__V1__DataQuality
    */
   uint64_t late_events;
   /*
-   * Events beyond a limit.
+   * Events beyond a limit, and exposures without the unit or with an invalid variant.
    */
   uint64_t dropped_events;
   Bandera__Flags__V1__DataQuality__TestedCase tested_case;
