@@ -47,6 +47,14 @@ import Testing
         #expect(removal.touches(self.row(#"{"owner":"C"}"#, #"{"owner":"A"}"#)))
     }
 
+    @Test("The end of an experiment decides the rollout, even if its number stays the same")
+    func winners() throws {
+        let stop = self.row(#"{"salt":"experiment-7"}"#, #"{"salt":"a"}"#)
+        let undo = try self.difference(#"{"rollout_percentage":100}"#, #"{"rollout_percentage":0}"#)
+        #expect(undo.touches(stop))
+        #expect(try !self.difference(#"{"name":"A"}"#, #"{"name":"B"}"#).touches(stop))
+    }
+
     @Test("An export says where it comes from, and reads back the same")
     func origins() throws {
         let origin = ExportOrigin(cluster: "demo", revision: Revision(42))

@@ -53,6 +53,9 @@ struct ExperimentWordingTests {
         #expect(self.wording.reason(clear).contains(#"30 % with "new" and 10 % with "old""#))
         #expect(self.wording.objection(to: "new", in: clear) == nil)
         #expect(self.wording.objection(to: "old", in: clear) != nil)
+        var second = clear
+        second.result?.leader = "newer"
+        #expect(self.wording.objection(to: "new", in: second) == nil)
         let early = self.experiment(units: [500, 500], converted: [50, 150], daysMin: 7)
         #expect(self.wording.reason(early).hasSuffix("at least 7 days."))
         #expect(self.wording.objection(to: "new", in: early) != nil)

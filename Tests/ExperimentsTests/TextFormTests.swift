@@ -42,6 +42,21 @@ struct TextFormTests {
         #expect(try Guardrail(text: "share(refund) max=2%").metric?.lowerIsBetter == true)
     }
 
+    @Test("A guardrail on a custom event states its direction")
+    func direction() throws {
+        #expect(try Guardrail(text: "share(crash) lower margin=1pp").metric?.lowerIsBetter == true)
+        #expect(try Guardrail(text: "share(signup) min=2%").metric?.lowerIsBetter == false)
+        #expect(try FlagMetric(guardrailText: "sum(x) higher").guardrailText == "sum(x) higher")
+        #expect(throws: FlagsError.self) { try FlagMetric(guardrailText: "sum(x)") }
+    }
+
+    @Test("Seconds and spaces are accepted")
+    func spellings() throws {
+        #expect(try Guardrail(text: "latency max=2s").text == "latency max=2000ms")
+        #expect(try Guardrail(text: "latency margin= 0.07 s").text == "latency margin=70ms")
+        #expect(try Guardrail(text: "error_rate max = 2 % warn").text == "error_rate max=2% warn")
+    }
+
     @Test("A query keeps its spaces, brackets and words")
     func query() throws {
         let query = #"sum(rate(log{level=") warn max=1"}[1m])) / 2"#
@@ -85,6 +100,8 @@ struct TextFormTests {
             "error_rate max=1% max=2%",
             "error_rate max=1% margin=1%", "error_rate pause warn", "latency max=10%",
             "latency margin=1pp",
+            "share(crash)", "share(crash) margin=1pp", "error_rate max=2s", "latency max=1e308s",
+            "latency max=1 5", "latency max=2m s",
             "latency max=nan", "latency max=1e999", "latency max=", "latency max=1,5",
             "p95(latency)",
             "promql(up)", "promql() max=1", "promql(up) max=1%", "error-rate", "errors", "Latency",

@@ -129,6 +129,11 @@ extension ExperimentWording {
         guard let result = experiment.result, !winner.isEmpty else { return nil }
         let hasLeader =
             !result.leader.isEmpty && [.ship, .keepMeasuring].contains(result.recommendation)
+        if hasLeader,
+            result.goal.contains(where: { $0.variation == winner && $0.finding == .better })
+        {
+            return nil
+        }
         if winner == (hasLeader ? result.leader : experiment.plan.variations.first?.variation) {
             return nil
         }

@@ -2,6 +2,7 @@ package import Flags
 
 extension FlagMetric {
     static let options = "lower|higher, cap=, covariate="
+    private static let directions = ["lower", "higher"]
     private static let named: [String: FlagMetric] = [
         "error_rate": .errorRate, "latency": .latency, "feedback": .feedback,
     ]
@@ -12,6 +13,27 @@ extension FlagMetric {
         try self.init(&form)
         try form.finish(options: Self.options)
         try self.validate()
+    }
+
+    /// Reads the metric of a guardrail: for a custom event, the text must state the direction.
+    package init(guardrailText text: String) throws(FlagsError) {
+        try self.init(text: text)
+        try self.requireDirection(in: TextForm(text))
+    }
+
+    /// What `init(guardrailText:)` reads.
+    package var guardrailText: String {
+        self.text + (self.isCustom && !self.lowerIsBetter ? " higher" : "")
+    }
+
+    /// A guardrail with a guessed direction could pass however bad the metric gets.
+    func requireDirection(in form: TextForm) throws(FlagsError) {
+        var form = form
+        guard self.isCustom, form.take(oneOf: Self.directions) == nil else { return }
+        throw FlagsError(
+            .invalidPlan,
+            "a guardrail on a custom event needs a direction: add the word lower if less is better, or higher if more is better"
+        )
     }
 
     /// Takes the options of a metric from `form`.
@@ -28,8 +50,8 @@ extension FlagMetric {
             try self.init(subject: form.subject, default: isKnown ? .share : nil)
         }
         self.lowerIsBetter =
-            form.take(oneOf: ["lower", "higher"]).map { $0 == "lower" }
-            ?? (self.isUsuallyHarmful || hasMaximum && BuiltInEvent(rawValue: self.event) == nil)
+            form.take(oneOf: Self.directions).map { $0 == "lower" }
+            ?? (self.isUsuallyHarmful || hasMaximum && self.isCustom)
         self.covariate = form.take(valueOf: "covariate") ?? ""
         // A number may follow a percentile.
         while self.cap == nil, let cap = form.take(valueOf: "cap") {
@@ -91,7 +113,7 @@ extension FlagMetric {
         let isDefault =
             self.aggregation == (self.quantile == nil ? .share : .mean)
             && Self.named[self.event] == nil
-            && (self.quantile != nil || BuiltInEvent(rawValue: self.event) != nil)
+            && (self.quantile != nil || !self.isCustom)
         let events = self.per.isEmpty ? self.event : "\(self.event)/\(self.per)"
         let inner = name ?? (isDefault ? self.event : "\(self.aggregation.rawValue)(\(events))")
         return self.quantile.map { "\(Self.percentile($0))(\(inner))" } ?? inner
@@ -105,6 +127,8 @@ extension FlagMetric {
     private static func level(_ percentile: String) -> Double? {
         percentile.first == "p" ? try? MetricAmount(text: percentile.dropFirst() + "%").number : nil
     }
+
+    private var isCustom: Bool { BuiltInEvent(rawValue: self.event) == nil }
 
     private var isUsuallyHarmful: Bool {
         [.error, .latency].contains(BuiltInEvent(rawValue: self.event))

@@ -32,7 +32,7 @@ extension Guardrail {
 
     /// What `init(text:)` reads.
     package var text: String {
-        var words = [self.metric?.text ?? "promql(\(self.query))"]
+        var words = [self.metric?.guardrailText ?? "promql(\(self.query))"]
         if let threshold = self.threshold {
             let name = self.metric?.lowerIsBetter == false ? "min=" : "max="
             words.append(name + MetricAmount(threshold, self.metric?.unit ?? .plain).text)
@@ -47,6 +47,7 @@ extension Guardrail {
     }
 
     private mutating func takeMetric(from form: inout TextForm) throws(FlagsError) {
+        let original = form
         let (maximum, minimum) = (form.take(valueOf: "max"), form.take(valueOf: "min"))
         let metric = try FlagMetric(&form, hasMaximum: maximum != nil)
         self.metric = metric
@@ -58,6 +59,8 @@ extension Guardrail {
         }
         if let limit = maximum ?? minimum {
             self.threshold = try MetricAmount(text: limit).value(of: metric)
+        } else {
+            try metric.requireDirection(in: original)
         }
         if let margin = form.take(valueOf: "margin") {
             let change = try MetricAmount(text: margin).change(of: metric)

@@ -12,6 +12,9 @@ package struct MetricAmount: Hashable, Sendable {
         fileprivate var exponent: Int { self == .percent || self == .points ? 2 : 0 }
     }
 
+    /// A unit that is converted to milliseconds when it is read.
+    static let seconds = "s"
+
     /// 0.02 for `2%` and for `2pp`.
     package let number: Double
     package let unit: Unit
@@ -24,16 +27,20 @@ package struct MetricAmount: Hashable, Sendable {
     /// Reads a finite decimal number and its unit.
     package init(text: String) throws(FlagsError) {
         let unit = Unit.allCases.first { text.hasSuffix($0.rawValue) } ?? .plain
-        let digits = TextForm.trimmed(text.dropLast(unit.rawValue.count))
+        let isSeconds = unit == .plain && text.hasSuffix(Self.seconds)
+        let digits = TextForm.trimmed(
+            text.dropLast((isSeconds ? Self.seconds : unit.rawValue).count)
+        )
+        let places = isSeconds ? 3 : -unit.exponent
         guard digits.allSatisfy("0123456789.+-e".contains), let number = Double(digits),
-            number.isFinite
+            number.isFinite, Self.shifted(number, by: places).isFinite
         else {
             throw FlagsError(
                 .invalidPlan,
                 "\"\(text)\" is not a number such as 12.5, 300ms, 2% or 0.5pp"
             )
         }
-        self.init(Self.shifted(number, by: -unit.exponent), unit)
+        self.init(Self.shifted(number, by: places), isSeconds ? .milliseconds : unit)
     }
 
     /// What `init(text:)` reads.

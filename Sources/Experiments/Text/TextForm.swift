@@ -6,7 +6,7 @@ struct TextForm {
 
     /// Such as `conversion` or `sum(order_value)`.
     let subject: String
-    private var words: [Substring]
+    private var words: [Substring] = []
 
     init(_ text: String) throws(FlagsError) {
         guard text.utf8.count <= Self.bytesMax else {
@@ -21,7 +21,21 @@ struct TextForm {
                 where: \.isWhitespace
             ) ?? text.endIndex
         self.subject = String(text[..<end])
-        self.words = text[end...].split(whereSeparator: \.isWhitespace)
+        for word in text[end...].split(whereSeparator: \.isWhitespace) {
+            if let last = self.words.last, Self.continues(last, with: word) {
+                self.words[self.words.count - 1] += word
+            } else {
+                self.words.append(word)
+            }
+        }
+    }
+
+    /// Whether both are parts of one option with spaces, such as `max = 2 %`.
+    private static func continues(_ option: Substring, with word: Substring) -> Bool {
+        let isUnit =
+            word == MetricAmount.seconds || MetricAmount.Unit(rawValue: String(word)) != nil
+        return option.last == "=" || word.first == "="
+            || isUnit && option.split(separator: "=").last.flatMap { Double($0) } != nil
     }
 
     /// Splits `name(argument)`.

@@ -6,7 +6,8 @@ extension FlagStore {
     func measurementWarnings(about command: Command) -> [String] {
         switch command {
         case .startRelease(let place, let key, let plan) where !plan.guardrails.isEmpty:
-            return self.exceptionWarnings(of: key, in: place) + Self.holdWarnings(about: plan)
+            guard let flag = self.flag(place, key)?.flag else { return [] }
+            return self.exceptionWarnings(of: key, in: place) + plan.guardrailWarnings(for: flag)
         case .tenancy(let command):
             guard case .startExperiment(let place, let key, let plan) = command.kind else {
                 return []
@@ -53,17 +54,6 @@ extension FlagStore {
 
     private static func unmeasured(_ key: FlagKey) -> String {
         "users that match a rule, target or override of flag \(key) are not measured"
-    }
-
-    private static func holdWarnings(about plan: ReleasePlan) -> [String] {
-        guard plan.guardrails.contains(where: { $0.metric == nil }),
-            let step = plan.steps.dropLast().firstIndex(where: {
-                $0.holdMilliseconds < 60_000 && $0.approvals == 0
-            })
-        else { return [] }
-        return [
-            "step \(step + 1) holds for less than a minute: it can end before Prometheus shows its effect"
-        ]
     }
 }
 

@@ -124,7 +124,7 @@ extension Guardrail {
         else { return }
         try require(
             limit > 0 && limit < 1,
-            "the limit of a share or an error rate must be between 0 and 1: 2 % is 0.02"
+            "the limit of a share or an error rate must be above 0% and below 100% (in JSON, between 0 and 1)"
         )
     }
 }

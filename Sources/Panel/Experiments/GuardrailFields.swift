@@ -21,8 +21,8 @@ struct GuardrailFields: PanelView {
             self.row
         )
         let hint = self.say(
-            "Optional. Your application must report the metric; add “lower” to your own if less is better. Against the control group, 10% is relative, 0.5pp is percentage points, and no limit means any reliable harm.",
-            "Opcional. Tu aplicación debe reportar la métrica; agrega «lower» a una propia si menos es mejor. Frente al grupo de control, 10% es relativo, 0.5pp son puntos porcentuales, y sin límite cuenta cualquier daño comprobado."
+            "Optional. Your application must report the metric; add “lower” to your own if less is better, or “higher” if more is. Against the control group, 10% is relative, 0.5pp is percentage points, and no limit means any reliable harm.",
+            "Opcional. Tu aplicación debe reportar la métrica; agrega «lower» a una propia si menos es mejor, o «higher» si más es mejor. Frente al grupo de control, 10% es relativo, 0.5pp son puntos porcentuales, y sin límite cuenta cualquier daño comprobado."
         )
         return """
             <fieldset class="guards"><legend class="field">Guardrails</legend><small>\(hint)</small>\(rows)</fieldset>
@@ -44,13 +44,13 @@ struct GuardrailFields: PanelView {
         )
         switch (Test(rawValue: row["test"]) ?? .margin, limit) {
         case (.margin, _):
-            let metric = try self.metric(subject)
+            let metric = try self.metric(subject, isGuardrail: true)
             let change = try limit?.change(of: metric)
             (guardrail.metric, guardrail.margin, guardrail.relative) = (
                 metric, change?.size, change?.isRelative ?? false
             )
         case (.threshold, let limit?):
-            let metric = try self.metric(subject)
+            let metric = try self.metric(subject, isGuardrail: true)
             (guardrail.metric, guardrail.threshold) = (metric, try limit.value(of: metric))
         case (.query, let limit?): (guardrail.query, guardrail.threshold) = (subject, limit.number)
         case (_, nil):
@@ -66,9 +66,9 @@ struct GuardrailFields: PanelView {
     }
 
     /// Reads a metric in the notation of the command line.
-    func metric(_ text: String) throws -> FlagMetric {
+    func metric(_ text: String, isGuardrail: Bool = false) throws -> FlagMetric {
         do {
-            return try FlagMetric(text: text)
+            return try isGuardrail ? FlagMetric(guardrailText: text) : FlagMetric(text: text)
         } catch {
             guard self.format.language != .english, MessageCatalogue.spanish(error.message) == nil
             else { throw error }
@@ -103,7 +103,7 @@ struct GuardrailFields: PanelView {
             ("warn", self.say("Only warn", "Solo avisar")),
         ]
         return """
-            \(HTML.field(self.say("Metric or query", "Métrica o consulta"), "guardrail", guardrail.metric?.text ?? guardrail.query, "list=\"metrics\" class=\"code\""))\
+            \(HTML.field(self.say("Metric or query", "Métrica o consulta"), "guardrail", guardrail.metric?.guardrailText ?? guardrail.query, "list=\"metrics\" class=\"code\""))\
             \(HTML.choice(self.say("Breached if", "Se incumple si"), "test", tests.map { ($0.rawValue, $1) }, chosen: test.rawValue))\
             \(HTML.field(self.say("Limit", "Límite"), "limit", limit?.text ?? "", "placeholder=\"10%, 0.5pp, 250ms\""))\
             \(HTML.choice(self.say("On a breach", "Si se incumple"), "breach", actions, chosen: guardrail.action.rawValue))\

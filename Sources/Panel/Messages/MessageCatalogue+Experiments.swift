@@ -56,8 +56,10 @@ extension MessageCatalogue {
             "un guardrail tiene un umbral o un margen, pero no ambos",
         "the threshold is too large": "el umbral es demasiado grande",
         "the margin must be a positive number": "el margen debe ser un número positivo",
-        "the limit of a share or an error rate must be between 0 and 1: 2 % is 0.02":
-            "el límite de una proporción o de una tasa de errores debe estar entre 0 y 1: 2 % es 0.02",
+        "the limit of a share or an error rate must be above 0% and below 100% (in JSON, between 0 and 1)":
+            "el límite de una proporción o de una tasa de errores debe ser mayor que 0% y menor que 100% (en JSON, entre 0 y 1)",
+        "a guardrail on a custom event needs a direction: add the word lower if less is better, or higher if more is better":
+            "un guardrail sobre un evento propio necesita una dirección: agrega la palabra lower si menos es mejor, o higher si más es mejor",
 
         "the event": "el evento",
         "a rate needs an event to divide by, and other metrics have none":

@@ -51,8 +51,10 @@ extension MessageCatalogue {
             "los usuarios que el flag {0} excluye reciben la variación de apagado del flag {1}, aunque coincidan con una regla, un target o un override",
         "the experiment of flag {0} uses flag {1} as its group or holdout: this change can move users into or out of it":
             "el experimento del flag {0} usa el flag {1} como grupo o holdout: este cambio puede agregarle o quitarle usuarios",
-        "step {0} holds for less than a minute: it can end before Prometheus shows its effect":
-            "el paso {0} dura menos de un minuto: puede terminar antes de que Prometheus muestre su efecto",
+        "step {0} holds for less than a minute: it can end before the guardrails see its effect":
+            "el paso {0} dura menos de un minuto: puede terminar antes de que los guardrails detecten su efecto",
+        "guardrail {0} is never checked: it needs a control group, and no step has a rollout between 0 % and 100 %; use a threshold, or add such a step":
+            "el guardrail {0} nunca se revisa: necesita un grupo de control y ningún paso tiene un rollout entre 0 % y 100 %; usa un umbral o agrega un paso así",
         "no Prometheus server is configured for organization {0}: guardrails with a query cannot pass until an operator adds one":
             "la organización {0} no tiene un servidor Prometheus: los guardrails con consulta no se cumplirán hasta que un operador configure uno",
         "the release begins with {0} %, and the flag has {1} % now: the other users lose it":

@@ -129,7 +129,12 @@ extension Difference {
     func touches(_ row: AuditRow) -> Bool {
         // What cannot be read may have changed anything.
         guard let other = try? Difference(row) else { return true }
-        let fields = Set(other.fields)
+        var fields = Set(other.fields)
+        // Only the start and the end of an experiment change the salt. A winner makes temporary
+        // values permanent without changing them, and an export does not contain those.
+        if fields.contains(Flag.Field.salt.rawValue[...]) {
+            fields.formUnion(Flag.experimentFields.map { $0.rawValue[...] })
+        }
         return self.fields.contains { $0.isEmpty || fields.contains($0) || fields.contains("") }
     }
 

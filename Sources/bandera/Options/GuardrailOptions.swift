@@ -8,7 +8,8 @@ struct GuardrailOptions: ParsableArguments {
         name: .customLong("guardrail"),
         help: ArgumentHelp(
             "A metric that must not get worse than in the control group, such as error_rate, "
-                + "latency, conversion or 'sum(order_value)'. Add a tolerance ('latency margin=10%' "
+                + "latency, conversion or 'share(crash) lower' (for your own events, say whether "
+                + "lower or higher is better). Add a tolerance ('latency margin=10%' "
                 + "is relative, 'error_rate margin=0.5pp' is in percentage points) or a threshold "
                 + "('error_rate max=2%', 'conversion min=5%', 'promql(QUERY) max=0.5'). A breach "
                 + "rolls the flag back, unless you add 'pause' or 'warn'. May be repeated.",

@@ -37,7 +37,12 @@ struct ExperimentRendering {
     }
 
     /// The report of one experiment, the conclusion first.
-    func document(_ experiment: Experiment, showsStatistics: Bool, now: Timestamp) -> Document {
+    func document(
+        _ experiment: Experiment,
+        showsStatistics: Bool,
+        warning: String? = nil,
+        now: Timestamp
+    ) -> Document {
         let (headline, reason) = (
             self.wording.headline(experiment), self.wording.reason(experiment)
         )
@@ -56,6 +61,7 @@ struct ExperimentRendering {
             self.paragraph(
                 "\(self.kind(experiment)) \(experiment.id), flag \(experiment.flag): \(self.state(experiment))"
             ),
+            warning.map { self.paragraph(self.say("Warning: ", "Advertencia: ") + $0) } ?? "",
             self.paragraph(headline) + (repeatsGuardrails ? "" : "\n" + self.paragraph(reason)),
             self.goalTables(experiment, showsStatistics: showsStatistics),
             self.guardrails(experiment),

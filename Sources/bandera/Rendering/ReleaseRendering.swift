@@ -64,8 +64,12 @@ enum ReleaseRendering {
         let rendering = ExperimentRendering()
         guard let measured else { return [rendering.rules(release.plan.guardrails)] }
         let isHeld = release.isUnfinished && measured.result?.recommendation != .ship
+        let isPaused = release.state == .paused
+        let wait =
+            isPaused
+            ? "paused until 'bandera release resume \(release.flag)'" : "waiting for the guardrails"
         return [
-            isHeld ? "waiting for the guardrails. \(rendering.wording.headline(measured))" : "",
+            isHeld || isPaused ? "\(wait). \(rendering.wording.headline(measured))" : "",
             rendering.guardrails(measured),
             "'bandera experiment show \(release.flag) --id \(release.id)' shows all decisions",
         ]

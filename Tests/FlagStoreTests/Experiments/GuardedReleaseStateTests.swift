@@ -53,6 +53,25 @@ import Testing
         #expect(log.apply(command).refusal == .stale && log.stored?.experiment.decisions.count == 1)
     }
 
+    @Test func stepsThatDefeatAGuardrailAreReported() {
+        func warnings(_ steps: [ReleaseStep], threshold: Double? = nil) -> String {
+            let plan = ReleasePlan(
+                steps: steps,
+                guardrails: [Guardrail(metric: .errorRate, threshold: threshold)]
+            )
+            return Log.withCheckout().store.warnings(
+                about: .startRelease(Log.production, Log.checkout, plan)
+            ).joined()
+        }
+        let all = ReleaseStep(rollout: .all)
+        var half = ReleaseStep(rollout: try? RolloutPercentage(percent: 50))
+        #expect(warnings([all, ReleaseStep()]).contains("guardrail 1 is never checked"))
+        #expect(warnings([all], threshold: 0.02).isEmpty)
+        #expect(warnings([half, all]).hasPrefix("step 1 holds for less than a minute"))
+        half.holdMilliseconds = 60_000
+        #expect(warnings([half, all]).isEmpty)
+    }
+
     @Test func resumingAfterABreachMeasuresAgain() {
         var log = self.started()
         for action in [ReleaseAction.pause, .resume] {

@@ -1,6 +1,7 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Flags
+internal import Markup
 
 extension AdministrationClient {
     /// An experiment or guarded release of a flag, with its result; without `id`, the newest.
@@ -25,5 +26,14 @@ extension AdministrationClient {
             )
         }
         return found
+    }
+
+    /// A warning if the flag of a running experiment is disabled or paused, and can be read.
+    func flagWarning(for experiment: Experiment, in language: Language = .english) async -> String?
+    {
+        guard experiment.isRunning, !experiment.isRelease,
+            let flag = try? await self.getFlag(experiment.flag, in: experiment.environment).flag
+        else { return nil }
+        return ExperimentWarnings.notServing(flag, in: language)
     }
 }

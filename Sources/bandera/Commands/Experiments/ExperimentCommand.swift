@@ -41,7 +41,7 @@ struct ExperimentCommand: AsyncParsableCommand {
 
         func run() async throws {
             let key = try self.flag.checked()
-            let rendering = ExperimentRendering(try self.language.checked())
+            let language = try self.language.checked()
             try await self.watch.show(
                 self.connection,
                 doing: Texts.cannot("show", "the experiment of flag \(key)")
@@ -51,9 +51,10 @@ struct ExperimentCommand: AsyncParsableCommand {
                     of: key,
                     in: try session.settings.requiredEnvironment()
                 )
-                return rendering.document(
+                return ExperimentRendering(language).document(
                     experiment,
                     showsStatistics: self.statistics,
+                    warning: await session.client.flagWarning(for: experiment, in: language),
                     now: SystemClock.now
                 )
             }

@@ -42,10 +42,11 @@ struct ExperimentStopCommand: AsyncParsableCommand {
         ) { session in
             let environment = try session.settings.requiredEnvironment()
             if let winner = self.winner {
-                Self.warn(
-                    about: winner,
-                    in: try await session.client.experiment(of: key, in: environment)
-                )
+                let experiment = try await session.client.experiment(of: key, in: environment)
+                Self.warn(about: winner, in: experiment)
+                if let warning = await session.client.flagWarning(for: experiment) {
+                    StandardStreams.warn(warning)
+                }
             }
             let command = TenancyCommand(
                 kind: .stopExperiment(environment, key, winner: self.winner ?? "")

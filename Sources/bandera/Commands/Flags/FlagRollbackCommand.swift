@@ -34,6 +34,7 @@ struct FlagRollbackCommand: AsyncParsableCommand {
         ) { session in
             let environment = try session.settings.requiredEnvironment()
             let then = try await session.client.getFlag(key, in: environment, asOf: revision).flag
+            if let warning = ExperimentWarnings.restoring(then) { StandardStreams.warn(warning) }
             let mutation = Mutation(
                 "rollback",
                 "flag",

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaReleases
+internal import FlagStore
 internal import Flags
 
 /// The command `bandera release preview`.
@@ -54,6 +55,7 @@ struct ReleasePreviewCommand: AsyncParsableCommand {
             steps: preview,
             guardrails: plan.guardrails
         )
+        for warning in plan.guardrailWarnings(for: flag) { StandardStreams.warn(warning) }
         session.answer(ReleaseRendering.document(answer))
     }
 }
