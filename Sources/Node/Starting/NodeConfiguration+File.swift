@@ -43,9 +43,9 @@ extension NodeConfiguration {
     }
 
     private static let names = [
-        "notifications", "prometheus",
         "cluster", "node", "data", "members", "tls", "tokens", "timing", "listen", "client_threads",
         "join", "priorities", "reads", "snapshots", "compaction", "drills", "web", "backup",
+        "notifications", "prometheus",
     ]
 
     private init(_ file: Value, in folder: String) throws {
