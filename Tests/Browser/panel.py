@@ -31,7 +31,7 @@ class Tenant(Organization):
         """Creates a member, and returns the secret of their token."""
         self.operator.change("PUT", f"{self.path}/members/{name}", {"role": role})
         token = {"id": new_name(), "role": role, "member": name}
-        return self.operator.change("POST", f"{self.path}/tokens", token)["secret"]
+        return self.create_token(token)
 
     def flag(self, key):
         answer = self.operator.get(f"{self.flags}/{key}", params={"linearizable": "true"}).json()

@@ -52,6 +52,7 @@ def test_emergency_rollback_while_the_leader_is_killed(tenant, reader):
     web = f"http://{NODES[doomed % 3]}"
     ana = reader(tenant.name, web=web).open("segments")
     subscriber = tenant.client().get(f"{web}{tenant.environment}/events", stream=True)
+    assert subscriber.status_code == 200, subscriber.text
     ana.press("Emergency rollback")
     ana.page.get_by_label("Type the key").fill("search")
     ana.page.get_by_label("Reason").fill("payments fail")

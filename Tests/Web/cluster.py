@@ -1,5 +1,6 @@
 """The cluster under test, and organizations that tests create in it."""
 
+import contextlib
 import json
 import os
 import secrets
@@ -80,8 +81,15 @@ class Organization:
     def client(self, role="server_sdk"):
         """Creates a token for the environment, and returns a client that sends it."""
         token = {"id": new_name(), "role": role, "environment": "production"}
+        return Client(self.create_token(token), token["id"])
+
+    def create_token(self, token):
+        """Returns the secret when every running node has applied the token. Until then, a node rejects it."""
         answer = self.operator.change("POST", f"{self.path}/tokens", token)
-        return Client(answer["secret"], token["id"])
+        for node in NODES:
+            with contextlib.suppress(requests.ConnectionError):
+                self.operator.get(f"http://{node}/api/v1/environments/acme/production/flags?at_least={answer['revision']}")
+        return answer["secret"]
 
     def revoke(self, client):
         self.operator.change("DELETE", f"{self.path}/tokens/{client.token_id}")
