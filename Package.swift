@@ -314,11 +314,12 @@ let package = Package(
         ),
         .target(name: "CMallocCount"),
         .target(name: "CHandshakes", dependencies: ["CBanderaOpenSSL"]),
+        .target(name: "CFanout", dependencies: ["CBanderaOpenSSL"]),
         .executableTarget(
             name: "bandera-bench",
             dependencies: [
-                "CHandshakes", "CMallocCount", "BanderaClient", "DrillRunner", "LocalCluster",
-                "Raft",
+                "CFanout", "CHandshakes", "CMallocCount", "BanderaClient", "DrillRunner",
+                "LocalCluster", "Raft",
                 "BanderaTLS",
                 "BanderaUsage", arguments,
                 histogram, nioCore, nioPosix,

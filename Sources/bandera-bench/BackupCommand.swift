@@ -16,7 +16,7 @@ struct BackupCommand: AsyncParsableCommand {
     @Option(help: "The size to which the record store is filled.")
     var megabytes = 1_024
 
-    @Option(help: "The bandera executable to start; otherwise BANDERA_BINARY, or the one beside.")
+    @Option(help: ClusterOptions.binaryHelp)
     var binary: String?
 
     func validate() throws {
@@ -61,7 +61,7 @@ struct BackupCommand: AsyncParsableCommand {
         ]
         let scratch = try ScratchFolder(under: node.folder)
         defer { scratch.remove() }
-        let (file, copy) = ("\(scratch.path)/flags.backup", "\(scratch.path)/copy")
+        let file = "\(scratch.path)/flags.backup"
         let configuration = "\(scratch.path)/node.json"
         let settings = """
             {"cluster": "\(cluster.access.cluster)", "node": 9, "data": "data",
@@ -70,27 +70,17 @@ struct BackupCommand: AsyncParsableCommand {
             """
         try Data(settings.utf8).write(to: URL(filePath: configuration))
         let bandera = try BanderaExecutable.locate(self.binary)
-        let steps: [(String, String, [String])] = [
-            ("backup", bandera, ["cluster", "backup", file] + connection + options),
-            ("verify", bandera, ["cluster", "verify-backup", file] + options),
-            (
-                "restore", bandera,
-                ["cluster", "restore", file, "--config", configuration] + options
-            ),
-            ("disk_copy", "/bin/dd", ["if=\(file)", "of=\(copy)", "bs=1M", "conv=fsync"]),
+        let steps = [
+            ("backup", ["cluster", "backup", file] + connection),
+            ("verify", ["cluster", "verify-backup", file]),
+            ("restore", ["cluster", "restore", file, "--config", configuration]),
         ]
         var report = Report()
-        for (name, program, arguments) in steps {
+        for (name, arguments) in steps {
             BenchProcess.progress(name)
-            let start = BenchProcess.nanoseconds()
-            let outcome = try await CommandOutcome.run(
-                program,
-                arguments: arguments,
-                limit: .seconds(3_600)
-            )
-            guard outcome.code == 0 else { throw BenchError("\(name) failed: \(outcome.error)") }
-            report.add("\(name)_seconds", Double(BenchProcess.nanoseconds() - start) / 1e9)
+            report.add("\(name)_seconds", try await Program.seconds(bandera, arguments + options))
         }
+        report.add("disk_copy_seconds", try await DiskCopy.seconds(of: file, under: scratch.path))
         return report
     }
 }

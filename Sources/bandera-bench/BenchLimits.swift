@@ -26,6 +26,8 @@ enum BenchLimits {
     /// Filling a cluster, and bringing one node up to date, may each take so long.
     static let fillSecondsMax: Int64 = 150
     static let catchUpSecondsMax: Int64 = 150
+    /// One run of another program.
+    static let programSecondsMax: Int64 = 3_600
     /// Without any progress for this long, a measurement fails.
     static let stallSeconds: Int64 = 30
     /// Writes of the failover measurement that one environment takes.

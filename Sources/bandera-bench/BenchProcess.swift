@@ -1,8 +1,12 @@
 internal import Glibc
+internal import NIOCore
 internal import NIOPosix
 
 /// The few things that the bench asks of the operating system.
 enum BenchProcess {
+    /// The thread of loads that take turns.
+    static let eventLoop: any EventLoop = MultiThreadedEventLoopGroup(numberOfThreads: 1).next()
+
     /// Ends the process without running anything more.
     static func exit(_ code: Int32) -> Never { _exit(code) }
 

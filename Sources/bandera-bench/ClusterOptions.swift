@@ -4,6 +4,9 @@ internal import LocalCluster
 
 /// Which cluster is measured.
 struct ClusterOptions: ParsableArguments {
+    static let binaryHelp: ArgumentHelp =
+        "The bandera executable to start; otherwise BANDERA_BINARY, or the one beside."
+
     @Option(help: "Measure a running cluster: client addresses, host:port[,…].")
     var endpoints: String?
 
@@ -19,7 +22,7 @@ struct ClusterOptions: ParsableArguments {
     @Option(help: "The name of that cluster.")
     var cluster: String?
 
-    @Option(help: "The bandera executable to start; otherwise BANDERA_BINARY, or the one beside.")
+    @Option(help: ClusterOptions.binaryHelp)
     var binary: String?
 
     func validate() throws {

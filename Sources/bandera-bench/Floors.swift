@@ -1,4 +1,5 @@
 internal import Glibc
+internal import LocalCluster
 
 /// A file that is appended to and synchronised as a log is: what the disk itself needs.
 ///
@@ -75,5 +76,15 @@ struct CommitFloor {
         report.add("floor_p50_ms", floor)
         report.add("commit_over_floor", (self.commit.milliseconds(50) ?? 0) / max(floor, 1e-6))
         return report
+    }
+}
+
+/// A copy of a file that ends with `fsync`: what the disk itself needs for a snapshot or a backup.
+enum DiskCopy {
+    static func seconds(of file: String, under folder: String) async throws -> Double {
+        let scratch = try ScratchFolder(under: folder)
+        defer { scratch.remove() }
+        let arguments = ["if=\(file)", "of=\(scratch.path)/copy", "bs=1M", "conv=fsync"]
+        return try await Program.seconds("/bin/dd", arguments)
     }
 }

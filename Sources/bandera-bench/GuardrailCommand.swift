@@ -11,7 +11,7 @@ struct GuardrailCommand: AsyncParsableCommand {
         abstract: "Measures the time from the first error to the rollback, and the cost of units."
     )
 
-    @Option(help: "The bandera executable to start; otherwise BANDERA_BINARY, or the one beside.")
+    @Option(help: ClusterOptions.binaryHelp)
     var binary: String?
 
     @Option(help: "Rollbacks with a healthy leader; as many follow with a killed one.")

@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import Flags
-internal import FoundationEssentials
 internal import LocalCluster
 
 /// Evaluations over HTTP, beside nginx with a file of the same size in the same run.
@@ -15,7 +14,7 @@ struct HTTPCommand: AsyncParsableCommand {
         discussion: "Needs the Debian packages wrk and nginx-light."
     )
 
-    @Option(help: "The bandera executable to start; otherwise BANDERA_BINARY, or the one beside.")
+    @Option(help: ClusterOptions.binaryHelp)
     var binary: String?
 
     @Option(help: "How long each load lasts, in seconds.")
@@ -39,10 +38,7 @@ struct HTTPCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        for program in [HTTPLoad.wrk, HTTPLoad.nginx]
-        where !FileManager.default.isExecutableFile(atPath: program) {
-            throw BenchError("\(program) is missing: apt install wrk nginx-light")
-        }
+        try Program.require(HTTPLoad.wrk, HTTPLoad.nginx, from: "wrk nginx-light")
         var configuration = LocalClusterConfiguration(
             cluster: "bench",
             regions: ["MX"],

@@ -6,7 +6,6 @@ struct HTTPLoad {
     static let wrk = "/usr/bin/wrk"
     static let nginx = "/usr/sbin/nginx"
     static let curl = "/usr/bin/curl"
-    private static let environment = ["PATH=/usr/bin:/bin"]
     private static let context =
         #"{"context":{"targetingKey":"user-1234","plan":"PREMIUM","role":"ADMIN","region":"MX"}}"#
 
@@ -24,7 +23,7 @@ struct HTTPLoad {
 
     /// How many bytes a server answers with.
     func size(of address: String) async throws -> Int {
-        let output = try await self.call(
+        let output = try await Program.output(
             Self.curl,
             [
                 "-sf", "-H", "Authorization: Bearer \(BenchToken.text)", "-d", Self.context,
@@ -60,23 +59,14 @@ struct HTTPLoad {
         try Data(settings.utf8).write(to: URL(filePath: "\(self.folder)/nginx.conf"))
         let body = Data(repeating: UInt8(ascii: "a"), count: bytes)
         try body.write(to: URL(filePath: "\(self.folder)/file.json"))
-        let server = try ChildProcess.spawn(
+        let server = try await ServerProcess(
             Self.nginx,
-            arguments: ["-c", "\(self.folder)/nginx.conf", "-e", "\(self.folder)/nginx.log"],
-            environment: Self.environment,
-            name: "nginx",
-            output: "\(self.folder)/nginx.log",
-            error: "\(self.folder)/nginx.log"
+            ["-c", "\(self.folder)/nginx.conf", "-e", "\(self.folder)/nginx.log"],
+            port: port,
+            log: "\(self.folder)/nginx.log"
         )
-        defer { server.signal(15) }
-        try await Patience.wait(.seconds(5), for: "nginx on port \(port)") {
-            LoopbackPorts.isTaken(port) ? () : nil
-        }
         return try await self.load("http://127.0.0.1:\(port)/file.json", []) {
-            guard let usage = ProcessUsage.read(pid: server.pid) else {
-                throw BenchError("nginx has ended")
-            }
-            return usage
+            try server.usage
         }
     }
 
@@ -86,7 +76,7 @@ struct HTTPLoad {
         _ usage: () throws -> ProcessUsage
     ) async throws -> Outcome {
         let before = try usage().processorMicroseconds
-        let output = try await self.call(
+        let output = try await Program.output(
             Self.wrk,
             ["-t1", "-c\(self.connections)", "-d\(self.seconds)s", "--latency"] + options + [
                 address
@@ -119,23 +109,5 @@ struct HTTPLoad {
             return Double(text.dropLast(unit.count)).map { $0 * factor }
         }
         return nil
-    }
-
-    private func call(_ program: String, _ arguments: [String]) async throws -> String {
-        let output = "\(self.folder)/output"
-        try? FileManager.default.removeItem(atPath: output)
-        let process = try ChildProcess.spawn(
-            program,
-            arguments: arguments,
-            environment: Self.environment,
-            name: program,
-            output: output,
-            error: "\(self.folder)/errors"
-        )
-        defer { process.signal(9) }
-        let exit = try await process.exit(within: .seconds(self.seconds + 20))
-        let text = try String(contentsOfFile: output, encoding: .utf8)
-        guard exit == .exited(0) else { throw BenchError("\(program) ended with \(exit): \(text)") }
-        return text
     }
 }

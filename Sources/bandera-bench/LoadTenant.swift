@@ -29,7 +29,7 @@ struct LoadTenant {
             for filler in 0..<BenchLimits.fillersMax {
                 group.addTask {
                     for number in stride(from: filler, to: flags, by: BenchLimits.fillersMax) {
-                        let key = FlagKey("load-\(number)")
+                        let key = Self.key(number)
                         let definition = Self.definition(key, value: "v\(number)")
                         do throws(BanderaError) {
                             _ = try await self.client.write(.createFlag(environment, definition))
@@ -42,6 +42,9 @@ struct LoadTenant {
             try await group.waitForAll()
         }
     }
+
+    /// The key of a flag that `fill` makes.
+    static func key(_ number: Int) -> FlagKey { FlagKey("load-\(number)") }
 
     private func put(_ command: Command) async throws {
         _ = try await self.client.write(command)

@@ -13,7 +13,7 @@ struct MetricsCommand: AsyncParsableCommand {
         discussion: "Needs curl. The watchers read server-sent events over HTTPS."
     )
 
-    @Option(help: "The bandera executable to start; otherwise BANDERA_BINARY, or the one beside.")
+    @Option(help: ClusterOptions.binaryHelp)
     var binary: String?
 
     @Option(help: "Watchers during the second measurement.")

@@ -6,7 +6,6 @@ internal import NIOCore
 struct PushPlan: Sendable {
     var environment: EnvironmentID
     var key: FlagKey
-    var changes: Int
     var intervalMilliseconds: Int64
     var acknowledgeMilliseconds: Int64
     /// Every subscriber acknowledges each change at once.
@@ -34,8 +33,11 @@ struct PushOutcome: Sendable {
     var messageBytes = 0
     /// Processor time of the node during the pushes; `nil` when it is not ours.
     var serverMicroseconds: UInt64?
-    /// Growth of the node's memory from no to all subscribers; `nil` when it is not ours.
-    var serverBytes: Int64?
+
+    /// The node's processor time for one delivery, in microseconds.
+    var cost: Double? {
+        self.serverMicroseconds.map { Double($0) / Double(max(1, self.deliveries.count)) }
+    }
 }
 
 /// Many subscribers of one flag and the one client that changes it, on one event loop.
@@ -63,10 +65,17 @@ struct PushLoad: Sendable {
         try await self.eventLoop.flatSubmit { core.value.subscribe(connections) }.get()
     }
 
-    /// Makes the changes one after the other.
-    func run() async throws -> PushOutcome {
+    /// Makes so many changes, one after the other.
+    func run(changes: Int) async throws -> PushOutcome {
         let core = self.core
-        return try await self.eventLoop.flatSubmit { core.value.run() }.get()
+        return try await self.eventLoop.flatSubmit { core.value.run(changes: changes) }.get()
+    }
+
+    /// Sends the acknowledgements that are still due, and gives the node time to read them.
+    func acknowledgeAll() async throws {
+        let core = self.core
+        try await self.eventLoop.submit { core.value.acknowledgeAll() }.get()
+        try await Task.sleep(for: .milliseconds(200))
     }
 
     /// Closes the connections.

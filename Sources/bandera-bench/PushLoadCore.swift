@@ -36,6 +36,8 @@ final class PushLoadCore {
     private var unready = 0
     /// The changes that were begun.
     private var begun = 0
+    /// The change that ends this run.
+    private var last = 0
     private var startedAt: UInt64 = 0
     private var undelivered = 0
     private var isWriting = false
@@ -70,7 +72,7 @@ final class PushLoadCore {
             subscriber.call = subscriber.connection.openStream(
                 ClientMethod.watch.rawValue,
                 body: body,
-                credit: UInt32(self.plan.changes) + 1_000,
+                credit: UInt32(BenchLimits.changesMax) + 1_000,
                 events: ClientCallEvents(
                     message: { (_, message) in self.received(message, by: subscriber) },
                     ended: { (_, status, _) in self.fail("a watch ended: \(status)") }
@@ -121,17 +123,19 @@ final class PushLoadCore {
 
     // MARK: - Pushing
 
-    func run() -> EventLoopFuture<PushOutcome> {
+    func run(changes: Int) -> EventLoopFuture<PushOutcome> {
         let promise = self.eventLoop.makePromise(of: PushOutcome.self)
         self.phase = .pushing(promise)
-        self.startAcknowledging()
+        self.outcome = PushOutcome()
+        self.last = self.begun + changes
+        if self.begun == 0 { self.startAcknowledging() }
         self.pushNext()
         return promise.futureResult
     }
 
     private func pushNext() {
         guard case .pushing(let promise) = self.phase else { return }
-        guard self.begun < self.plan.changes else {
+        guard self.begun < self.last else {
             self.phase = .idle
             return promise.succeed(self.outcome)
         }
@@ -205,6 +209,10 @@ final class PushLoadCore {
         self.timers.append(timer)
     }
 
+    func acknowledgeAll() {
+        if self.plan.acknowledgeMilliseconds > 0 { self.acknowledge(self.subscribers.count) }
+    }
+
     private func acknowledge(_ count: Int) {
         for _ in 0..<min(count, self.subscribers.count) {
             let subscriber = self.subscribers[self.nextToAcknowledge]
@@ -232,6 +240,8 @@ final class PushLoadCore {
     }
 
     private func checkProgress() {
+        // Between its turns, a load waits for as long as the others take.
+        if case .idle = self.phase { return }
         let progress = [self.unready, self.begun, self.undelivered]
         self.secondsWithoutProgress =
             progress == self.lastProgress ? self.secondsWithoutProgress + 1 : 0

@@ -1,11 +1,9 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
-internal import DrillRunner
 internal import Flags
 internal import LocalCluster
 internal import NIOCore
-internal import NIOPosix
 
 /// Changes pushed to many subscribers, each on its own TLS connection to one node.
 struct PushesCommand: AsyncParsableCommand {
@@ -16,33 +14,7 @@ struct PushesCommand: AsyncParsableCommand {
 
     @OptionGroup var options: ClusterOptions
 
-    @Option(help: "Subscribers, each with its own connection.")
-    var subscribers = 1_000
-
-    @Option(help: "Changes, one after the other.")
-    var changes = 50
-
-    @Option(help: "The least time from one change's last delivery to the next change.")
-    var intervalMs = 20
-
-    @Option(help: "How often each subscriber acknowledges what it has; 0 means never.")
-    var acknowledgeMs = 1_000
-
-    @ArgumentParser.Flag(
-        help: ArgumentHelp(
-            "Every subscriber acknowledges each change at once; ends with an emergency rollback, "
-                + "for which the node itself measures the time to the last acknowledgement."
-        )
-    )
-    var acknowledgeEach = false
-
-    @Option(help: "Flags that the environment has beside the one that changes.")
-    var flags = 0
-
-    @ArgumentParser.Flag(
-        help: "Subscribers show a bearer token instead of a certificate (own cluster only)."
-    )
-    var token = false
+    @OptionGroup var pushes: PushOptions
 
     @ArgumentParser.Flag(
         help:
@@ -50,125 +22,78 @@ struct PushesCommand: AsyncParsableCommand {
     )
     var http = false
 
-    @Option(help: "Which node they subscribe to.")
-    var node = Role.leader
+    @Option(help: "Another bandera executable: both are measured in turns, side by side.")
+    var against: String?
 
-    @Option(help: "The folder with floor.c and fanout.c, to measure the floor in the same run.")
+    @ArgumentParser.Flag(help: "Also measure the floor: a server in C that only encrypts and writes.")
+    var floor = false
+
+    /// The former way to ask for the floor, whose sources were in this folder.
+    @Option(help: .hidden)
     var peers: String?
 
-    enum Role: String, ExpressibleByArgument, CaseIterable {
-        case leader
-        case follower
-    }
-
     func validate() throws {
-        guard (1...BenchLimits.subscribersMax).contains(self.subscribers) else {
-            throw ValidationError("--subscribers must be from 1 to \(BenchLimits.subscribersMax)")
-        }
-        guard (1...BenchLimits.changesMax).contains(self.changes) else {
-            throw ValidationError("--changes must be from 1 to \(BenchLimits.changesMax)")
-        }
-        guard (0...60_000).contains(self.intervalMs), (0...60_000).contains(self.acknowledgeMs)
-        else { throw ValidationError("--interval-ms and --acknowledge-ms are at most 60000") }
-        guard (0...BenchLimits.flagsMax).contains(self.flags) else {
-            throw ValidationError("--flags must be from 0 to \(BenchLimits.flagsMax)")
-        }
-        if self.token || self.http, self.options.endpoints != nil {
+        guard self.options.endpoints == nil || !(self.pushes.token || self.http) else {
             throw ValidationError("--token and --http need a cluster that is started for them")
+        }
+        guard self.against == nil || (self.options.endpoints == nil && !self.http) else {
+            throw ValidationError("--against starts both clusters: leave out --endpoints and --http")
         }
     }
 
     func run() async throws {
-        var floor: FanoutFloor.Outcome?
-        if let peers = self.peers {
-            BenchProcess.progress("measuring the floor with \(self.subscribers) subscribers")
-            floor = try await FanoutFloor(folder: peers).measure(
-                subscribers: self.subscribers,
-                changes: self.changes,
-                intervalMs: self.intervalMs
-            )
+        if let against = self.against { return print(try await self.compare(with: against).json()) }
+        var floor: PushFigures?
+        if self.floor || self.peers != nil {
+            let broker = try await BrokerTurns(.floor, self.pushes, changes: self.pushes.changes)
+            try await broker.takeTurn()
+            floor = broker.figures
         }
-        var configuration = LocalClusterConfiguration(
-            cluster: "bench",
-            environment: (LoadTenant.organization, "pushes")
-        )
-        configuration.tokens = [
-            .init(
-                sha256: BenchToken.sha256,
-                identity: "spiffe://bench/sdk/\(LoadTenant.organization)/pushes"
-            )
-        ]
+        var configuration = PushTurns.configuration
         if self.http { configuration.web = .secured }
-        let outcome = try await self.options.withCluster(configuration) { cluster in
-            try await self.measure(cluster)
+        let report = try await self.options.withCluster(configuration) { cluster in
+            let turns = try await PushTurns(cluster, self.pushes, changes: self.pushes.changes)
+            let outcome = try await self.measure(turns, cluster)
+            return self.report(outcome, bytes: turns.figures.bytes, floor)
         }
-        print(self.report(outcome, floor).json())
+        print(report.json())
     }
 
-    private func measure(_ cluster: LocalCluster) async throws -> PushOutcome {
+    private func compare(with other: String) async throws -> Report {
+        let (configuration, changes) = (PushTurns.configuration, self.pushes.changesPerTurn)
+        return try await self.options.withCluster(configuration) { cluster in
+            let own = try await PushTurns(cluster, self.pushes, changes: changes)
+            return try await ClusterOptions.withCluster(of: other, configuration) { cluster in
+                let others = try await PushTurns(cluster, self.pushes, changes: changes)
+                try await Turns.alternate([own, others], count: PushOptions.turnCount)
+                var report = self.pushes.heading("pushes")
+                report.add("program", .object(own.figures.report))
+                report.add("against", .object(others.figures.report))
+                report.add("ratios", .object(own.figures.ratios(over: others.figures)))
+                return report
+            }
+        }
+    }
+
+    private func measure(_ turns: PushTurns, _ cluster: LocalCluster) async throws -> PushOutcome {
         let client = try cluster.access.client(timeout: .seconds(20))
         defer { client.shutdown() }
-        let tenant = LoadTenant(client: client)
-        try await tenant.prepare()
-        let environment = try await tenant.environment("pushes")
-        try await tenant.fill(environment, flags: self.flags)
-        let key = FlagKey("pushes-\(String(UInt64.random(in: .min ... .max), radix: 36))")
-        let created = try await client.write(
-            .createFlag(
-                environment,
-                LoadTenant.definition(key, value: LoadTenant.value(0, bytes: 32))
-            )
-        )
-
-        let leader = try await cluster.leader(within: LocalClusterLimits.electionTimeout)
-        let target =
-            self.node == .leader
-            ? leader : cluster.nodes.map(\.id).first { $0 != leader } ?? leader
-        if cluster.isOwned { try await cluster.caughtUp(target, to: created) }
-        let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-        let eventLoop = group.next()
-        let load = try await PushLoad.make(
-            PushPlan(
-                environment: environment,
-                key: key,
-                changes: self.changes,
-                intervalMilliseconds: Int64(self.intervalMs),
-                acknowledgeMilliseconds: self.acknowledgeEach ? 0 : Int64(self.acknowledgeMs),
-                acknowledgesEach: self.acknowledgeEach,
-                // One change before: a watch that lacks nothing is told nothing.
-                basis: self.flags > 0 ? Revision(created.rawValue - 1) : nil
-            ),
-            writer: LoadDialer(cluster.access, on: eventLoop).dial(
-                cluster.node(leader).client
-            ).get(),
-            on: eventLoop
-        )
-
-        let idle = try? cluster.usage(of: target)
-        try await self.subscribe(load, cluster, cluster.node(target).client, on: eventLoop)
-        let before = try? cluster.usage(of: target)
-        BenchProcess.progress("pushing \(self.changes) changes")
-        var outcome = try await load.run()
-        if let idle, let before {
-            let after = try cluster.usage(of: target)
-            outcome.serverMicroseconds = after.processorMicroseconds - before.processorMicroseconds
-            outcome.serverBytes = Int64(before.residentBytes) - Int64(idle.residentBytes)
+        BenchProcess.progress("pushing \(self.pushes.changes) changes")
+        var outcome = try await turns.push()
+        let (key, environment, node) = (turns.key, turns.environment, turns.node)
+        if self.pushes.acknowledgeEach {
+            outcome.emergency = try await self.emergency(key, in: environment, on: node, client)
         }
-        if self.acknowledgeEach {
-            outcome.emergency = try await self.emergency(key, in: environment, on: target, client)
-        }
-        load.close()
+        turns.close()
         if self.http {
             outcome.events = try await self.measureEvents(
                 cluster,
                 key,
                 in: environment,
-                from: target,
-                client,
-                on: eventLoop
+                from: node,
+                client
             )
         }
-        try await group.shutdownGracefully()
         return outcome
     }
 
@@ -178,39 +103,38 @@ struct PushesCommand: AsyncParsableCommand {
         _ key: FlagKey,
         in environment: EnvironmentID,
         from node: UInt64,
-        _ client: AdministrationClient,
-        on eventLoop: any EventLoop
+        _ client: AdministrationClient
     ) async throws -> EventOutcome {
         guard let certificates = cluster.certificates, let port = try cluster.node(node).webPort
         else {
             throw BenchError("the node serves no HTTP")
         }
         let idle = try cluster.usage(of: node)
-        BenchProcess.progress("\(self.subscribers) readers of events")
+        BenchProcess.progress("\(self.pushes.subscribers) readers of events")
         let load = try await EventLoad.make(
             port: port,
             authority: certificates.authorityPath,
             environment: environment,
-            readers: self.subscribers,
-            on: eventLoop
+            readers: self.pushes.subscribers,
+            on: BenchProcess.eventLoop
         )
         let before = try cluster.usage(of: node)
         var outcome = EventOutcome()
-        for number in 1...self.changes {
+        for number in 1...self.pushes.changes {
             var patch = FlagPatch()
             patch.variations = LoadTenant.variations(LoadTenant.value(UInt64(number), bytes: 32))
             let start = BenchProcess.nanoseconds()
             let delivered = load.next()
             _ = try await client.write(.updateFlag(environment, key, patch))
             outcome.lastReader.record(nanoseconds: try await delivered.get() - start)
-            try await Task.sleep(for: .milliseconds(self.intervalMs))
+            try await Task.sleep(for: .milliseconds(self.pushes.intervalMs))
         }
         let after = try cluster.usage(of: node)
         outcome.microsecondsPerDelivery =
             Double(after.processorMicroseconds - before.processorMicroseconds)
-            / Double(self.changes * self.subscribers)
+            / Double(self.pushes.changes * self.pushes.subscribers)
         outcome.bytesPerReader =
-            (Double(before.residentBytes) - Double(idle.residentBytes)) / Double(self.subscribers)
+            (Double(before.residentBytes) - Double(idle.residentBytes)) / Double(self.pushes.subscribers)
         load.close()
         return outcome
     }
@@ -232,54 +156,16 @@ struct PushesCommand: AsyncParsableCommand {
         }
     }
 
-    private func subscribe(
-        _ load: PushLoad,
-        _ cluster: LocalCluster,
-        _ endpoint: Endpoint,
-        on eventLoop: any EventLoop
-    ) async throws {
-        var access = cluster.access
-        if self.token, let certificates = cluster.certificates {
-            access.credentials = .token(
-                BenchToken.text,
-                authority: certificates.authorityPath
-            )
-        } else if let certificates = cluster.certificates {
-            access.credentials = certificates.credentials("sdk")
-        }
-        let dialer = try LoadDialer(access, on: eventLoop)
-        let start = BenchProcess.nanoseconds()
-        let connections = try await dialer.dial(endpoint, count: self.subscribers)
-        try await load.subscribe(connections)
-        let seconds = Double(BenchProcess.nanoseconds() - start) / 1e9
-        BenchProcess.progress("\(self.subscribers) subscribers after \(seconds) s")
-    }
-
-    private func report(_ outcome: PushOutcome, _ floor: FanoutFloor.Outcome?) -> Report {
-        var report = Report()
-        report.add("bench", "pushes")
-        var parameters = Report()
-        parameters.add("subscribers", self.subscribers)
-        parameters.add("changes", self.changes)
-        parameters.add("interval_ms", self.intervalMs)
-        parameters.add("acknowledge_ms", self.acknowledgeMs)
-        parameters.add("flags", self.flags)
-        parameters.add("identity", self.token ? "token" : "certificate")
-        parameters.add("node", self.node.rawValue)
-        parameters.add("message_bytes", outcome.messageBytes)
-        report.add("parameters", .object(parameters))
-        let last = outcome.lastSubscriber.milliseconds(50)
-        let cost = outcome.serverMicroseconds.map { microseconds in
-            Double(microseconds) / Double(max(1, outcome.deliveries.count))
-        }
-        let memory = outcome.serverBytes.map { Double($0) / Double(self.subscribers) }
+    private func report(_ outcome: PushOutcome, bytes: Double, _ floor: PushFigures?) -> Report {
+        var report = self.pushes.heading("pushes", messageBytes: outcome.messageBytes)
+        let (last, cost) = (outcome.lastSubscriber.milliseconds(50), outcome.cost)
         report.add("last_subscriber_ms_median", last)
         report.add("p50_ms", outcome.deliveries.milliseconds(50))
         report.add("p99_ms", outcome.deliveries.milliseconds(99))
         report.add("max_ms", outcome.deliveries.maxMilliseconds)
         report.add("write_p50_ms", outcome.writes.milliseconds(50))
         report.add("cpu_us_per_delivery", cost)
-        report.add("bytes_per_subscriber", memory, digits: 0)
+        report.add("bytes_per_subscriber", bytes, digits: 0)
         report.add("acknowledged_ms_median", outcome.acknowledged.milliseconds(50))
         report.add(
             "emergency_acknowledged_ms",
@@ -298,14 +184,10 @@ struct PushesCommand: AsyncParsableCommand {
             report.add("http_over_binary", median.flatMap { median in last.map { median / $0 } })
         }
         guard let floor else { return report }
-        var peer = Report()
-        peer.add("last_subscriber_ms_median", floor.lastMilliseconds)
-        peer.add("cpu_us_per_delivery", floor.microsecondsPerDelivery)
-        peer.add("bytes_per_subscriber", floor.bytesPerSubscriber, digits: 0)
-        report.add("floor", .object(peer))
-        report.add("last_subscriber_over_floor", last.map { $0 / floor.lastMilliseconds })
-        report.add("cpu_over_floor", cost.map { $0 / floor.microsecondsPerDelivery })
-        report.add("memory_over_floor", memory.map { $0 / floor.bytesPerSubscriber })
+        report.add("floor", .object(floor.report))
+        report.add("last_subscriber_over_floor", last.map { $0 / floor.milliseconds.median })
+        report.add("cpu_over_floor", cost.map { $0 / floor.costs.median })
+        report.add("memory_over_floor", bytes / floor.bytes)
         return report
     }
 }

@@ -29,7 +29,7 @@ struct ReadsCommand: AsyncParsableCommand {
     var seconds = 5
 
     @Option(help: "Which nodes are read from: leader, or any (round robin).")
-    var target = WritesCommand.Target.any
+    var target = WritePlan.Target.any
 
     @Option(help: "The size of the variation value that each write sets.")
     var valueBytes = 256

@@ -10,7 +10,7 @@ struct RecoveryCommand: AsyncParsableCommand {
         abstract: "Measures a recovery from quorum loss, from the decision to the first write."
     )
 
-    @Option(help: "The bandera executable to start; otherwise BANDERA_BINARY, or the one beside.")
+    @Option(help: ClusterOptions.binaryHelp)
     var binary: String?
 
     @Option(help: "Flags in the cluster.")

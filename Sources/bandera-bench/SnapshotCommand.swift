@@ -67,13 +67,8 @@ struct SnapshotCommand: AsyncParsableCommand {
             megabytes: self.megabytes,
             on: group.next()
         )
-        let steady = try await StoreFill.load(
-            cluster,
-            environment,
-            clients: Self.steadyClients,
-            valueBytes: 256,
-            on: group.next()
-        )
+        let steady = try await WritePlan(clients: Self.steadyClients)
+            .load(cluster, environment, on: group.next())
         BenchProcess.progress("\(self.writesPerSecond) writes per second, for \(self.seconds) s")
         let before = try await steady.steadily(perSecond: self.writesPerSecond) {
             try await Task.sleep(for: .seconds(self.seconds))
@@ -84,7 +79,15 @@ struct SnapshotCommand: AsyncParsableCommand {
         }
         steady.close()
         try await group.shutdownGracefully()
-        return self.report(fill, before.outcome, meanwhile.outcome, meanwhile.success)
+        var report = self.report(fill, before.outcome, meanwhile.outcome, meanwhile.success)
+        let node = cluster.nodes[0]
+        let copy = try await DiskCopy.seconds(
+            of: "\(node.dataFolder)/ledger.sqlite",
+            under: node.folder
+        )
+        report.add("disk_copy_seconds", copy)
+        report.add("caught_up_over_disk_copy", meanwhile.success.0 / copy)
+        return report
     }
 
     // MARK: - Steps

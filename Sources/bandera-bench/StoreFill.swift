@@ -1,5 +1,4 @@
 internal import BanderaClient
-internal import DrillRunner
 internal import Flags
 internal import LocalCluster
 internal import NIOCore
@@ -35,13 +34,8 @@ struct StoreFill {
     ) async throws -> StoreFill {
         let leader = try await cluster.leader(within: LocalClusterLimits.electionTimeout)
         let folder = try cluster.node(leader).dataFolder
-        let load = try await self.load(
-            cluster,
-            environment,
-            clients: Self.fillClients,
-            valueBytes: Self.fillValueBytes,
-            on: eventLoop
-        )
+        let load = try await WritePlan(clients: Self.fillClients, valueBytes: Self.fillValueBytes)
+            .load(cluster, environment, on: eventLoop)
         defer { load.close() }
         let goal = UInt64(megabytes) << 20
         let start = BenchProcess.nanoseconds()
@@ -60,26 +54,5 @@ struct StoreFill {
         fill.ledgerBytes = FolderSize.ledger(in: folder)
         fill.logBytes = FolderSize.log(in: folder)
         return fill
-    }
-
-    /// Clients that write to the leader.
-    static func load(
-        _ cluster: LocalCluster,
-        _ environment: EnvironmentID,
-        clients: Int,
-        valueBytes: Int,
-        on eventLoop: any EventLoop
-    ) async throws -> WriteLoad {
-        let leader = try await cluster.leader(within: LocalClusterLimits.electionTimeout)
-        let dialer = try LoadDialer(cluster.access, on: eventLoop)
-        let load = try await WriteLoad.make(
-            connections: dialer.dial(cluster.node(leader).client, count: min(8, clients)),
-            clients: clients,
-            environment: environment,
-            valueBytes: valueBytes,
-            on: eventLoop
-        )
-        try await load.prepare()
-        return load
     }
 }

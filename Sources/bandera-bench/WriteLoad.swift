@@ -22,6 +22,7 @@ struct WriteLoad: Sendable {
         clients: Int,
         environment: EnvironmentID,
         valueBytes: Int,
+        sharedFlags: Int = 0,
         on eventLoop: any EventLoop
     ) async throws -> WriteLoad {
         let core = try await eventLoop.submit {
@@ -30,6 +31,7 @@ struct WriteLoad: Sendable {
                 clients: clients,
                 environment: environment,
                 valueBytes: valueBytes,
+                sharedFlags: sharedFlags,
                 eventLoop: eventLoop
             )
             return NIOLoopBound(core, eventLoop: eventLoop)

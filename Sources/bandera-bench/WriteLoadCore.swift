@@ -25,6 +25,8 @@ final class WriteLoadCore {
 
     private let environment: EnvironmentID
     private let valueBytes: Int
+    /// The flags that all clients change in turn; empty when each has its own.
+    private let shared: [FlagKey]
     let eventLoop: any EventLoop
     let clients: [Client]
     var promise: EventLoopPromise<WriteOutcome>?
@@ -48,11 +50,13 @@ final class WriteLoadCore {
         clients: Int,
         environment: EnvironmentID,
         valueBytes: Int,
+        sharedFlags: Int,
         eventLoop: any EventLoop
     ) {
         precondition(!connections.isEmpty)
         self.environment = environment
         self.valueBytes = valueBytes
+        self.shared = (0..<sharedFlags).map(LoadTenant.key).shuffled()
         self.eventLoop = eventLoop
         let run = UInt64.random(in: .min ... .max)
         self.clients = (0..<clients).map { index in
@@ -68,6 +72,7 @@ final class WriteLoadCore {
         for client in self.clients {
             self.send(.openSession, of: client) { revision in
                 client.session = revision
+                guard self.shared.isEmpty else { return self.answered() }
                 client.sequence = 1
                 let definition = LoadTenant.definition(
                     client.key,
@@ -143,7 +148,9 @@ final class WriteLoadCore {
         patch.variations = LoadTenant.variations(
             LoadTenant.value(self.written, bytes: self.valueBytes)
         )
-        self.send(.updateFlag(self.environment, client.key, patch), of: client) { _ in
+        let key =
+            self.shared.isEmpty ? client.key : self.shared[Int(self.written) % self.shared.count]
+        self.send(.updateFlag(self.environment, key, patch), of: client) { _ in
             let time = BenchProcess.nanoseconds() - startedAt
             self.outcome.latencies.record(nanoseconds: time)
             self.acknowledged += 1

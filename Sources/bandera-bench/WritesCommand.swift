@@ -1,8 +1,6 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
-internal import BanderaTransport
-internal import DrillRunner
 internal import Flags
 internal import LocalCluster
 internal import NIOCore
@@ -33,7 +31,7 @@ struct WritesCommand: AsyncParsableCommand {
     var warmup: Int?
 
     @Option(help: "Which nodes take the writes: leader, or any (round robin).")
-    var target = Target.leader
+    var target = WritePlan.Target.leader
 
     @Option(help: "Another bandera executable: both are measured in turns, side by side.")
     var against: String?
@@ -41,14 +39,13 @@ struct WritesCommand: AsyncParsableCommand {
     @ArgumentParser.Flag(help: "Then prune the history, and report the disk use before and after.")
     var prune = false
 
-    enum Target: String, ExpressibleByArgument, CaseIterable {
-        case leader
-        case any
-    }
-
-    /// A connection takes about a thousand calls at once.
-    private var connectionCount: Int {
-        min(self.clients, max(self.connections ?? 8, (self.clients + 999) / 1_000))
+    var plan: WritePlan {
+        WritePlan(
+            clients: self.clients,
+            valueBytes: self.valueBytes,
+            connections: self.connections,
+            target: self.target
+        )
     }
     private var warmupCount: Int { self.warmup ?? min(5_000, self.total / 10) }
 
@@ -93,32 +90,24 @@ struct WritesCommand: AsyncParsableCommand {
         let environment = try await tenant.environment("writes")
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let floor = try await self.floor(cluster, environment, on: group.next())
-        let load = try await self.connect(
-            cluster,
-            environment,
-            clients: self.clients,
-            on: group.next()
-        )
         BenchProcess.progress(
-            "\(self.clients) clients over \(self.connectionCount) connections: preparing"
+            "\(self.clients) clients over \(self.plan.connectionCount) connections: preparing"
         )
-        try await load.prepare()
+        let load = try await self.plan.load(cluster, environment, on: group.next())
         try await load.run(writes: self.warmupCount)
         BenchProcess.progress("measuring \(self.total) writes")
         let leader = try await cluster.leader(within: LocalClusterLimits.electionTimeout)
         let logBefore = try await cluster.client(of: leader).status()
-        let before = self.processorMicroseconds(cluster)
+        let before = cluster.processorMicroseconds
         let outcome = try await load.run(writes: self.total)
-        let after = self.processorMicroseconds(cluster)
+        let after = cluster.processorMicroseconds
         let logAfter = try await cluster.client(of: leader).status()
         load.close()
         try await group.shutdownGracefully()
         var report = self.report(outcome)
         report.add(
             "server_cpu_us_per_write",
-            before.flatMap { before in
-                after.map { Double($0 &- before) / Double(self.total) }
-            }
+            cluster.isOwned ? Double(after &- before) / Double(self.total) : nil
         )
         // Counted by the leader itself, for its own log, in the measured run.
         let appends = logAfter.logAppends &- logBefore.logAppends
@@ -142,53 +131,14 @@ struct WritesCommand: AsyncParsableCommand {
         on eventLoop: any EventLoop
     ) async throws -> CommitFloor {
         BenchProcess.progress("one client, and the floor of what it does")
-        let load = try await self.connect(cluster, environment, clients: 1, on: eventLoop)
+        var plan = self.plan
+        plan.clients = 1
+        let load = try await plan.load(cluster, environment, on: eventLoop)
         defer { load.close() }
-        try await load.prepare()
         try await load.run(writes: 100)
         var floor = CommitFloor()
         try await floor.measure(load, folder: "/tmp", bytes: self.valueBytes)
         return floor
-    }
-
-    func connect(
-        _ cluster: LocalCluster,
-        _ environment: EnvironmentID,
-        clients: Int,
-        on eventLoop: any EventLoop
-    ) async throws -> WriteLoad {
-        let leader = try await cluster.leader(within: LocalClusterLimits.electionTimeout)
-        let endpoints =
-            switch self.target {
-            case .leader: cluster.nodes.filter { $0.id == leader }.map(\.client)
-            case .any: cluster.nodes.map(\.client)
-            }
-        guard !endpoints.isEmpty else {
-            throw BenchError(
-                "no endpoint is known to be that of node \(leader), which leads: "
-                    + "use --target any"
-            )
-        }
-        let dialer = try LoadDialer(cluster.access, on: eventLoop)
-        var connections: [TransportConnection] = []
-        for index in 0..<min(clients, self.connectionCount) {
-            let endpoint = endpoints[index % endpoints.count]
-            connections.append(try await dialer.dial(endpoint).get())
-        }
-        return try await WriteLoad.make(
-            connections: connections,
-            clients: clients,
-            environment: environment,
-            valueBytes: self.valueBytes,
-            on: eventLoop
-        )
-    }
-
-    func processorMicroseconds(_ cluster: LocalCluster) -> UInt64? {
-        guard cluster.isOwned else { return nil }
-        return cluster.nodes.reduce(0) { sum, node in
-            sum + ((try? cluster.usage(of: node.id))?.processorMicroseconds ?? 0)
-        }
     }
 
     private func report(_ outcome: WriteOutcome) -> Report {
@@ -210,7 +160,7 @@ struct WritesCommand: AsyncParsableCommand {
         parameters.add("clients", self.clients)
         parameters.add("total", self.total)
         parameters.add("value_bytes", self.valueBytes)
-        parameters.add("connections", self.connectionCount)
+        parameters.add("connections", self.plan.connectionCount)
         parameters.add("warmup", self.warmupCount)
         parameters.add("target", self.target.rawValue)
         report.add("parameters", .object(parameters))

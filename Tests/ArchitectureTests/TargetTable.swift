@@ -223,12 +223,14 @@ enum TargetTable {
         ),
         TargetRow(5, "CMallocCount", []),
         TargetRow(5, "CHandshakes", []),
+        TargetRow(5, "CFanout", []),
         TargetRow(
             5,
             "bandera-bench",
             system.union(nio).union(files).union(client).union([
                 "ArgumentParser", "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire",
-                "CHandshakes", "CMallocCount", "DrillRunner", "Histogram", "LocalCluster", "Raft",
+                "CFanout", "CHandshakes", "CMallocCount", "DrillRunner", "Histogram",
+                "LocalCluster", "Raft",
             ])
         ),
     ]

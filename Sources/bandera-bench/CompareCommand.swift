@@ -1,0 +1,109 @@
+internal import ArgumentParser
+
+/// Bandera beside other systems, in turns on this machine.
+struct CompareCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "compare",
+        abstract: "Measures Bandera and etcd or Redis in turns, and reports the ratios.",
+        subcommands: [Etcd.self, Redis.self]
+    )
+
+    struct Etcd: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Compares durable writes of 256 bytes to three nodes with TLS.",
+            discussion: "Needs the Debian packages \(Self.packages)."
+        )
+
+        private static let packages = "etcd-server etcd-client nghttp2-client"
+
+        @OptionGroup var options: TurnOptions
+
+        @Option(help: "Clients, each with one write in flight.")
+        var clients = 500
+
+        @Option(help: "Writes of each turn; otherwise 40 for each client, and at least 1000.")
+        var writes: Int?
+
+        private var writesPerTurn: Int { self.writes ?? max(1_000, 40 * self.clients) }
+
+        func validate() throws {
+            guard (1...BenchLimits.clientsMax).contains(self.clients) else {
+                throw ValidationError("--clients must be from 1 to \(BenchLimits.clientsMax)")
+            }
+            guard (self.clients...BenchLimits.writesMax).contains(self.writesPerTurn) else {
+                throw ValidationError("--writes must be from --clients to \(BenchLimits.writesMax)")
+            }
+        }
+
+        func run() async throws {
+            try Program.require(
+                EtcdTurns.etcd,
+                EtcdTurns.etcdctl,
+                EtcdTurns.h2load,
+                from: Self.packages
+            )
+            let plan = WritePlan(clients: self.clients)
+            try await ClusterOptions.withCluster(of: self.options.binary) { cluster in
+                let own = try await WriteTurns(cluster, plan, writesPerTurn: self.writesPerTurn)
+                let etcd = try await EtcdTurns(plan, writesPerTurn: self.writesPerTurn)
+                try await Turns.alternate([own, etcd], count: self.options.turns)
+                var report = Report()
+                report.add("bench", "compare etcd")
+                report.add("clients", self.clients)
+                report.add("writes_per_turn", self.writesPerTurn)
+                report.add("bandera", .object(own.figures.report))
+                report.add("etcd", .object(etcd.figures.report))
+                report.add("over_etcd", .object(own.figures.ratios(over: etcd.figures)))
+                print(report.json())
+            }
+        }
+    }
+
+    struct Redis: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Compares pushes over mutual TLS with Redis, and with a minimal server in C.",
+            discussion: """
+                Needs the Debian package redis-server, and three open files for each subscriber. \
+                Only Bandera's changes are replicated and durable before they are pushed.
+                """
+        )
+
+        @OptionGroup var pushes: PushOptions
+
+        @Option(help: ClusterOptions.binaryHelp)
+        var binary: String?
+
+        func run() async throws {
+            try Program.require(BrokerTurns.redis, from: "redis-server")
+            let changes = self.pushes.changesPerTurn
+            try await ClusterOptions.withCluster(of: self.binary, PushTurns.configuration) { cluster in
+                let redis = try await BrokerTurns(.redis, self.pushes, changes: changes)
+                let floor = try await BrokerTurns(.floor, self.pushes, changes: changes)
+                let own = try await PushTurns(cluster, self.pushes, changes: changes)
+                try await Turns.alternate([own, redis, floor], count: PushOptions.turnCount)
+                var report = self.pushes.heading("compare redis")
+                report.add("bandera", .object(own.figures.report))
+                for (name, other) in [("redis", redis.figures), ("floor", floor.figures)] {
+                    report.add(name, .object(other.report))
+                    report.add("over_\(name)", .object(own.figures.ratios(over: other)))
+                }
+                print(report.json())
+            }
+        }
+    }
+}
+
+/// The program that is measured in turns, and how often.
+struct TurnOptions: ParsableArguments {
+    @Option(help: ClusterOptions.binaryHelp)
+    var binary: String?
+
+    @Option(help: "Turns; of each figure the median is printed.")
+    var turns = 7
+
+    func validate() throws {
+        guard (1...BenchLimits.roundsMax).contains(self.turns) else {
+            throw ValidationError("--turns must be from 1 to \(BenchLimits.roundsMax)")
+        }
+    }
+}

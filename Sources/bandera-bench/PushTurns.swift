@@ -1,0 +1,115 @@
+internal import BanderaClient
+internal import DrillRunner
+internal import Flags
+internal import LocalCluster
+internal import NIOCore
+
+/// The subscribers of one node, and the changes that are pushed to them.
+final class PushTurns: Contestant {
+    private static let environmentName = "pushes"
+
+    let environment: EnvironmentID
+    let key = FlagKey("pushes-\(String(UInt64.random(in: .min ... .max), radix: 36))")
+    /// The node that has the subscribers.
+    let node: UInt64
+    private(set) var figures = PushFigures()
+    private let cluster: LocalCluster
+    private let load: PushLoad
+    private let changes: Int
+
+    /// A cluster that accepts the subscribers' certificate and token.
+    static var configuration: LocalClusterConfiguration {
+        let organization = LoadTenant.organization
+        var configuration = LocalClusterConfiguration(
+            cluster: "bench",
+            environment: (organization, Self.environmentName)
+        )
+        let identity = "spiffe://bench/sdk/\(organization)/\(Self.environmentName)"
+        configuration.tokens = [.init(sha256: BenchToken.sha256, identity: identity)]
+        return configuration
+    }
+
+    /// Creates the flag, and connects the subscribers.
+    init(_ cluster: LocalCluster, _ options: PushOptions, changes: Int) async throws {
+        let client = try cluster.access.client(timeout: .seconds(20))
+        defer { client.shutdown() }
+        let tenant = LoadTenant(client: client)
+        try await tenant.prepare()
+        self.cluster = cluster
+        self.changes = changes
+        self.environment = try await tenant.environment(Self.environmentName)
+        try await tenant.fill(self.environment, flags: options.flags)
+        let definition = LoadTenant.definition(self.key, value: LoadTenant.value(0, bytes: 32))
+        let created = try await client.write(.createFlag(self.environment, definition))
+
+        let leader = try await cluster.leader(within: LocalClusterLimits.electionTimeout)
+        let follower = cluster.nodes.map(\.id).first { $0 != leader }
+        self.node = options.node == .leader ? leader : follower ?? leader
+        if cluster.isOwned { try await cluster.caughtUp(self.node, to: created) }
+        let eventLoop = BenchProcess.eventLoop
+        self.load = try await PushLoad.make(
+            PushPlan(
+                environment: self.environment,
+                key: self.key,
+                intervalMilliseconds: Int64(options.intervalMs),
+                acknowledgeMilliseconds: options.acknowledgeEach ? 0 : Int64(options.acknowledgeMs),
+                acknowledgesEach: options.acknowledgeEach,
+                // One change before: a watch that lacks nothing is told nothing.
+                basis: options.flags > 0 ? Revision(created.rawValue - 1) : nil
+            ),
+            writer: LoadDialer(cluster.access, on: eventLoop).dial(cluster.node(leader).client).get(),
+            on: eventLoop
+        )
+        let idle = self.usage
+        try await self.subscribe(options)
+        if let idle, let busy = self.usage {
+            self.figures.bytes = busy.bytes(over: idle) / Double(options.subscribers)
+        }
+    }
+
+    deinit { self.close() }
+
+    func close() { self.load.close() }
+
+    /// Makes the changes of one turn.
+    func push() async throws -> PushOutcome {
+        let before = self.usage
+        var outcome = try await self.load.run(changes: self.changes)
+        if let before, let after = self.usage {
+            outcome.serverMicroseconds = after.processorMicroseconds - before.processorMicroseconds
+        }
+        return outcome
+    }
+
+    func takeTurn() async throws {
+        let outcome = try await self.push()
+        self.figures.milliseconds.append(outcome.lastSubscriber.milliseconds(50) ?? .nan)
+        self.figures.costs.append(outcome.cost ?? .nan)
+        // Late acknowledgements must not slow the next contestant down.
+        try await self.load.acknowledgeAll()
+    }
+
+    /// `nil` when another program started the node.
+    private var usage: ProcessUsage? { try? self.cluster.usage(of: self.node) }
+
+    private func subscribe(_ options: PushOptions) async throws {
+        var access = self.cluster.access
+        if let certificates = self.cluster.certificates {
+            access.credentials =
+                options.token
+                ? .token(BenchToken.text, authority: certificates.authorityPath)
+                : certificates.credentials("sdk")
+        }
+        BenchProcess.progress("connecting \(options.subscribers) subscribers")
+        let connections = try await LoadDialer(access, on: BenchProcess.eventLoop)
+            .dial(self.cluster.node(self.node).client, count: options.subscribers)
+        try await self.load.subscribe(connections)
+    }
+}
+
+extension ProcessUsage {
+    /// By how much the resident memory has grown since `earlier`.
+    func bytes(over earlier: ProcessUsage) -> Double {
+        Double(self.residentBytes) - Double(earlier.residentBytes)
+    }
+}

@@ -1,0 +1,80 @@
+/// One side of a comparison.
+protocol Contestant: AnyObject {
+    /// Does one portion of the load, and notes its figures.
+    func takeTurn() async throws
+}
+
+/// Compares programs on one machine. Its speed varies over time, so they take turns.
+enum Turns {
+    /// Gives each contestant `count` turns. The first place rotates, because a later one finds a busier disk.
+    static func alternate(_ contestants: [any Contestant], count: Int) async throws {
+        for turn in 0..<count {
+            BenchProcess.progress("turn \(turn + 1) of \(count)")
+            for place in contestants.indices {
+                try await contestants[(turn + place) % contestants.count].takeTurn()
+            }
+        }
+    }
+
+    /// The median of the ratios of each turn.
+    static func ratio(_ own: [Double], over others: [Double]) -> Double {
+        zip(own, others).map { $0 / $1 }.median
+    }
+}
+
+/// The figures of writes, turn by turn.
+struct WriteFigures {
+    private(set) var rates: [Double] = []
+    private(set) var milliseconds: [Double] = []
+    /// Processor time of all servers for one write, in microseconds.
+    private(set) var costs: [Double] = []
+
+    mutating func add(_ outcome: WriteOutcome, processorMicroseconds: UInt64) {
+        let writes = Double(outcome.latencies.count)
+        self.rates.append(writes / outcome.seconds)
+        self.milliseconds.append(outcome.latencies.milliseconds(50) ?? .nan)
+        self.costs.append(Double(processorMicroseconds) / writes)
+    }
+
+    var report: Report {
+        var report = Report()
+        report.add("writes_per_second", self.rates.median, digits: 1)
+        report.add("p50_ms", self.milliseconds.median)
+        report.add("server_cpu_us_per_write", self.costs.median)
+        return report
+    }
+
+    func ratios(over others: WriteFigures) -> Report {
+        var report = Report()
+        report.add("writes_per_second", Turns.ratio(self.rates, over: others.rates))
+        report.add("p50", Turns.ratio(self.milliseconds, over: others.milliseconds))
+        report.add("server_cpu_per_write", Turns.ratio(self.costs, over: others.costs))
+        return report
+    }
+}
+
+/// The figures of pushes, turn by turn.
+struct PushFigures {
+    /// From sending a change until the last subscriber has it.
+    var milliseconds: [Double] = []
+    /// Processor time of the server for one delivery, in microseconds.
+    var costs: [Double] = []
+    /// Growth of the server's memory for each subscriber.
+    var bytes = Double.nan
+
+    var report: Report {
+        var report = Report()
+        report.add("last_subscriber_ms_median", self.milliseconds.median)
+        report.add("cpu_us_per_delivery", self.costs.median)
+        report.add("bytes_per_subscriber", self.bytes, digits: 0)
+        return report
+    }
+
+    func ratios(over others: PushFigures) -> Report {
+        var report = Report()
+        report.add("last_subscriber", Turns.ratio(self.milliseconds, over: others.milliseconds))
+        report.add("cpu_per_delivery", Turns.ratio(self.costs, over: others.costs))
+        report.add("memory_per_subscriber", self.bytes / others.bytes)
+        return report
+    }
+}
