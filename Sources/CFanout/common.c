@@ -15,10 +15,13 @@ SSL_CTX *cfanout_context(const char *authority, const char *certificate, const c
     SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION);
     SSL_CTX_set_num_tickets(context, 0);
     SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);
+    // Otherwise each handshake builds and sends the chain up to the authority.
+    SSL_CTX_set_mode(context, SSL_MODE_NO_AUTO_CHAIN);
     // One system call for a record's header and body.
     SSL_CTX_set_read_ahead(context, 1);
     SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, NULL);
     if (SSL_CTX_set_ciphersuites(context, "TLS_AES_128_GCM_SHA256") == 1 &&
+        SSL_CTX_set1_groups_list(context, "X25519") == 1 &&
         SSL_CTX_use_certificate_chain_file(context, certificate) == 1 &&
         SSL_CTX_use_PrivateKey_file(context, key, SSL_FILETYPE_PEM) == 1 &&
         SSL_CTX_load_verify_locations(context, authority, NULL) == 1)

@@ -76,7 +76,8 @@ struct CompareCommand: ParsableCommand {
         func run() async throws {
             try Program.require(BrokerTurns.redis, from: "redis-server")
             let changes = self.pushes.changesPerTurn
-            try await ClusterOptions.withCluster(of: self.binary, PushTurns.configuration) { cluster in
+            try await ClusterOptions.withCluster(of: self.binary, PushTurns.configuration) {
+                cluster in
                 let redis = try await BrokerTurns(.redis, self.pushes, changes: changes)
                 let floor = try await BrokerTurns(.floor, self.pushes, changes: changes)
                 let own = try await PushTurns(cluster, self.pushes, changes: changes)

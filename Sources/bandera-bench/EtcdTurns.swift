@@ -83,11 +83,14 @@ final class EtcdTurns: Contestant {
                     "--endpoints", address, "--cacert", self.certificates.authorityPath,
                     "--write-out", "fields", "endpoint", "status",
                 ]
-                let lines = (try? await Program.output(Self.etcdctl, arguments))?.split(separator: "\n")
+                let lines = (try? await Program.output(Self.etcdctl, arguments))?.split(
+                    separator: "\n"
+                )
                 func field(_ name: String) -> Substring? {
                     lines?.first { $0.hasPrefix("\"\(name)\"") }?.split(separator: " ").last
                 }
-                if field("Leader") == field("MemberID"), let revision = Int(field("Revision") ?? "") {
+                if field("Leader") == field("MemberID"), let revision = Int(field("Revision") ?? "")
+                {
                     return (address, revision)
                 }
             }
@@ -119,7 +122,9 @@ final class EtcdTurns: Contestant {
         return outcome
     }
 
-    /// A `PutRequest` with its gRPC prefix. `valueBytes` MUST be from 128 to 16,383.
+    /// A `PutRequest` with its gRPC prefix.
+    ///
+    /// `valueBytes` MUST be from 128 to 16,383.
     private static func put(valueBytes: Int) -> [UInt8] {
         let key: [UInt8] = [0x0A, 5] + Array("bench".utf8)
         let value = [0x12, UInt8(valueBytes & 0x7F | 0x80), UInt8(valueBytes >> 7)]

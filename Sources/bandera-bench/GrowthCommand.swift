@@ -83,7 +83,10 @@ struct GrowthCommand: AsyncParsableCommand {
     private func pushes(to subscribers: Int) async throws -> Report {
         let options = try PushOptions.parse(["--subscribers", "\(subscribers)"])
         let changes = max(1, Self.deliveriesPerTurn / subscribers)
-        return try await ClusterOptions.withCluster(of: self.options.binary, PushTurns.configuration) {
+        return try await ClusterOptions.withCluster(
+            of: self.options.binary,
+            PushTurns.configuration
+        ) {
             let turns = try await PushTurns($0, options, changes: changes)
             try await Turns.alternate([turns], count: self.options.turns)
             return turns.figures.report

@@ -19,7 +19,9 @@ enum Program {
             limit: .seconds(BenchLimits.programSecondsMax)
         )
         guard outcome.code == 0 else {
-            throw BenchError("\(path) ended with \(outcome.exit): \(outcome.output)\(outcome.error)")
+            throw BenchError(
+                "\(path) ended with \(outcome.exit): \(outcome.output)\(outcome.error)"
+            )
         }
         return outcome.output
     }

@@ -57,7 +57,8 @@ final class PushTurns: Contestant {
                 // One change before: a watch that lacks nothing is told nothing.
                 basis: options.flags > 0 ? Revision(created.rawValue - 1) : nil
             ),
-            writer: LoadDialer(cluster.access, on: eventLoop).dial(cluster.node(leader).client).get(),
+            writer: LoadDialer(cluster.access, on: eventLoop).dial(cluster.node(leader).client)
+                .get(),
             on: eventLoop
         )
         let idle = self.usage

@@ -25,7 +25,9 @@ struct PushesCommand: AsyncParsableCommand {
     @Option(help: "Another bandera executable: both are measured in turns, side by side.")
     var against: String?
 
-    @ArgumentParser.Flag(help: "Also measure the floor: a server in C that only encrypts and writes.")
+    @ArgumentParser.Flag(
+        help: "Also measure the floor: a server in C that only encrypts and writes."
+    )
     var floor = false
 
     /// The former way to ask for the floor, whose sources were in this folder.
@@ -37,7 +39,9 @@ struct PushesCommand: AsyncParsableCommand {
             throw ValidationError("--token and --http need a cluster that is started for them")
         }
         guard self.against == nil || (self.options.endpoints == nil && !self.http) else {
-            throw ValidationError("--against starts both clusters: leave out --endpoints and --http")
+            throw ValidationError(
+                "--against starts both clusters: leave out --endpoints and --http"
+            )
         }
     }
 
@@ -134,7 +138,8 @@ struct PushesCommand: AsyncParsableCommand {
             Double(after.processorMicroseconds - before.processorMicroseconds)
             / Double(self.pushes.changes * self.pushes.subscribers)
         outcome.bytesPerReader =
-            (Double(before.residentBytes) - Double(idle.residentBytes)) / Double(self.pushes.subscribers)
+            (Double(before.residentBytes) - Double(idle.residentBytes))
+            / Double(self.pushes.subscribers)
         load.close()
         return outcome
     }

@@ -4,9 +4,13 @@ protocol Contestant: AnyObject {
     func takeTurn() async throws
 }
 
-/// Compares programs on one machine. Its speed varies over time, so they take turns.
+/// Compares programs on one machine.
+///
+/// Its speed varies over time, so they take turns.
 enum Turns {
-    /// Gives each contestant `count` turns. The first place rotates, because a later one finds a busier disk.
+    /// Gives each contestant `count` turns.
+    ///
+    /// The first place rotates, because a later one finds a busier disk.
     static func alternate(_ contestants: [any Contestant], count: Int) async throws {
         for turn in 0..<count {
             BenchProcess.progress("turn \(turn + 1) of \(count)")
