@@ -46,21 +46,32 @@ struct AttributeReference: ~Copyable, Sendable {
     }
 
     /// What it names in `context`; `nil` for what is missing, empty or null.
-    func value(in context: borrowing EvaluationContext) -> Value? {
+    @inline(__always) func value(in context: borrowing EvaluationContext) -> Value? {
         switch self.root {
         case .targetingKey: self.value(of: context.targetingKey)
         case .company: self.value(of: context.company)
         case .plan: self.value(of: context.plan)
         case .role: self.value(of: context.role)
         case .region: self.value(of: context.region)
-        case .attribute(let name): self.value(within: context.attribute(name))
+        case .attribute(let name): self.value(at: context.attributes.position(of: name), context)
         case .nothing: nil
         }
     }
 
-    private func value(of text: borrowing String) -> Value? {
-        text.isEmpty || !self.members.isEmpty ? nil : .string(copy text)
+    @inline(__always) private func value(of text: borrowing String) -> Value? {
+        text.isEmpty || self.isPath ? nil : .string(copy text)
     }
+
+    @inline(__always)
+    private func value(at position: Int?, _ context: borrowing EvaluationContext) -> Value? {
+        guard let position else { return nil }
+        let value = context.attributes[position].value
+        if self.isPath { return self.value(within: value) }
+        if case .null = value { return nil }
+        return value
+    }
+
+    private var isPath: Bool { !self.members.isEmpty }
 
     private func value(within attribute: Value?) -> Value? {
         var found = attribute
@@ -106,12 +117,26 @@ struct AttributeReference: ~Copyable, Sendable {
 extension [Value.Field] {
     /// The value of the field named `name`, the fields being sorted by name.
     package func value(named name: String) -> Value? {
+        self.position(of: name).map { self[$0].value }
+    }
+
+    /// Where the field named `name` is, the fields being sorted by name.
+    @inline(__always) func position(of name: String) -> Int? {
+        let fields = self.span
+        if fields.count <= FlagsLimits.membershipScanMax {
+            // Most contexts have a few attributes, and spell their names as the rules do.
+            for index in fields.indices where fields[index].name.isSame(as: name) { return index }
+        }
+        return self.search(name)
+    }
+
+    private func search(_ name: String) -> Int? {
         var low = 0
         var high = self.count
         while low < high {
             let middle = (low + high) / 2
             let candidate = self[middle].name
-            if candidate == name { return self[middle].value }
+            if candidate == name { return middle }
             if candidate < name { low = middle + 1 } else { high = middle }
         }
         return nil

@@ -25,7 +25,7 @@ struct Bounds<Quantity: Comparable & Sendable>: Sendable {
     var isEmpty: Bool { self.quantities.isEmpty }
 
     /// Whether `quantity` stands so to any of the bounds.
-    func admits(_ quantity: Quantity) -> Bool {
+    @inline(__always) func admits(_ quantity: Quantity) -> Bool {
         guard !self.quantities.isEmpty else { return false }
         return switch self.relation {
         case .equal: self.has(quantity)

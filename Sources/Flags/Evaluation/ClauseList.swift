@@ -1,8 +1,8 @@
 /// Clauses that must all be met.
-struct ClauseList: Sendable {
-    private let clauses: [CompiledClause]
+struct ClauseList: ~Copyable, Sendable {
+    private let clauses: FixedList<CompiledClause>
 
-    init(_ clauses: [Clause]) { self.clauses = clauses.map { CompiledClause($0) } }
+    init(_ clauses: [Clause]) { self.clauses = FixedList(clauses) { CompiledClause($0) } }
 
     /// The position of the first clause that `context` does not meet; `nil` when it meets all.
     func firstUnmet(
@@ -11,9 +11,8 @@ struct ClauseList: Sendable {
         depth: Int,
         _ effort: inout Effort
     ) -> Int? {
-        let clauses = self.clauses.span
-        for index in clauses.indices
-        where !clauses[index].isMet(context, in: scope, depth: depth, &effort) {
+        for index in self.clauses.indices
+        where !self.clauses[index].isMet(context, in: scope, depth: depth, &effort) {
             return index
         }
         return nil
@@ -28,9 +27,8 @@ struct ClauseList: Sendable {
         _ effort: inout Effort
     ) -> Verdict {
         var verdict = Verdict.holds
-        let clauses = self.clauses.span
-        for index in clauses.indices {
-            switch clauses[index].met(context, in: scope, depth: depth, &effort) {
+        for index in self.clauses.indices {
+            switch self.clauses[index].met(context, in: scope, depth: depth, &effort) {
             case .holds: break
             case .unknown: verdict = .unknown
             case .fails, .undecided: return .fails

@@ -1,8 +1,7 @@
 /// A clause made ready for asking.
 ///
-/// A class, since rules are passed by one after the other: a value would be copied out of its list
-/// each time, with everything that it holds.
-final class CompiledClause: Sendable {
+/// Never copied: it is read where it lies.
+struct CompiledClause: ~Copyable, Sendable {
     private let reference: AttributeReference
     private let test: ClauseTest
     private let isNegated: Bool
@@ -14,7 +13,7 @@ final class CompiledClause: Sendable {
     }
 
     /// Whether `context` meets it, at `depth` segments below the flag.
-    func isMet(
+    @inline(__always) func isMet(
         _ context: borrowing EvaluationContext,
         in scope: borrowing some EvaluationScope,
         depth: Int,
@@ -39,7 +38,8 @@ final class CompiledClause: Sendable {
         }
     }
 
-    private func verdict(
+    /// Inlined, because the compiler would copy the clause for a call.
+    @inline(__always) private func verdict(
         _ context: borrowing EvaluationContext,
         in scope: borrowing some EvaluationScope,
         depth: Int,
@@ -58,6 +58,10 @@ final class CompiledClause: Sendable {
         }
         if asksWhetherThere { return .holds }
         guard case .array(let elements) = value else { return self.verdict(on: value, &effort) }
+        return self.verdict(onAnyOf: elements, &effort)
+    }
+
+    private func verdict(onAnyOf elements: [Value], _ effort: inout Effort) -> Verdict {
         guard !elements.isEmpty else { return .fails }
         var verdict = Verdict.undecided
         for index in elements.indices {
@@ -68,7 +72,10 @@ final class CompiledClause: Sendable {
     }
 
     /// What it says of one value; of the wrong kind, it is undecided.
-    private func verdict(on value: borrowing Value, _ effort: inout Effort) -> Verdict {
+    @inline(__always) private func verdict(
+        on value: borrowing Value,
+        _ effort: inout Effort
+    ) -> Verdict {
         switch self.test {
         case .equals(let set):
             return set.verdict(on: value)

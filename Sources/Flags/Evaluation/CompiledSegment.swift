@@ -6,7 +6,7 @@ public final class CompiledSegment: Sendable {
     private let reference: AttributeReference
     private let included: UnitSet
     private let excluded: UnitSet
-    private let rules: [ClauseList]
+    private let rules: FixedList<ClauseList>
 
     /// Compiles `segment`, which has been validated.
     ///
@@ -17,7 +17,7 @@ public final class CompiledSegment: Sendable {
         self.reference = AttributeReference(definition.attribute)
         self.included = UnitSet(definition.included)
         self.excluded = UnitSet(definition.excluded)
-        self.rules = definition.rules.map { ClauseList($0) }
+        self.rules = FixedList(definition.rules) { ClauseList($0) }
     }
 
     /// Whether `context` is in it.
@@ -44,9 +44,8 @@ public final class CompiledSegment: Sendable {
             if self.included.contains(unit) { return .holds }
         }
         var verdict = Verdict.fails
-        let rules = self.rules
-        for index in rules.indices {
-            verdict.join(rules[index].verdict(context, in: scope, depth: depth, &effort))
+        for index in self.rules.indices {
+            verdict.join(self.rules[index].verdict(context, in: scope, depth: depth, &effort))
             if verdict == .holds { break }
         }
         return verdict

@@ -12,14 +12,13 @@ extension CompiledTargeting {
         _ effort: inout Effort,
         _ explainer: Explainer?
     ) -> Bool {
-        let requirements = self.requirements
-        for index in requirements.indices {
+        for index in self.requirements.indices {
             var given: Evaluation?
             if depth < FlagsLimits.prerequisiteDepthMax, effort.spend() {
-                given = scope.compiledFlag(requirements[index].flag)?
+                given = scope.compiledFlag(self.requirements[index].flag)?
                     .evaluate(context, now: now, in: scope, depth: depth + 1, &effort, nil)
             }
-            let isMet = requirements[index].isMet(by: given)
+            let isMet = self.requirements[index].isMet(by: given)
             explainer?.notePrerequisite(at: index, gave: given, isMet: isMet)
             guard isMet else { return false }
         }
@@ -42,12 +41,11 @@ extension CompiledTargeting {
         _ context: borrowing EvaluationContext,
         _ explainer: Explainer?
     ) -> Served? {
-        let listings = self.listings
-        for index in listings.indices {
-            let value = listings[index].reference.value(in: context)
-            let isListed = value.map { listings[index].units.contains($0) } ?? false
+        for index in self.listings.indices {
+            let value = self.listings[index].reference.value(in: context)
+            let isListed = value.map { self.listings[index].units.contains($0) } ?? false
             explainer?.noteTarget(at: index, value, isListed: isListed)
-            if isListed { return listings[index].served }
+            if isListed { return self.listings[index].served }
         }
         return nil
     }
@@ -59,14 +57,13 @@ extension CompiledTargeting {
         _ effort: inout Effort,
         _ explainer: Explainer?
     ) -> Evaluation? {
-        let branches = self.branches
-        for index in branches.indices {
-            let unmet = branches[index].clauses
+        for index in self.branches.indices {
+            let unmet = self.branches[index].clauses
                 .firstUnmet(context, in: scope, depth: 0, &effort)
             explainer?.noteRule(at: index, context, in: scope, unmet: unmet)
             guard unmet == nil else { continue }
-            explainer?.noteSplit(ofRule: index, branches[index].distribution, context)
-            return branches[index].distribution.evaluate(context, single: .targetingMatch)
+            explainer?.noteSplit(ofRule: index, self.branches[index].distribution, context)
+            return self.branches[index].distribution.evaluate(context, single: .targetingMatch)
         }
         return nil
     }

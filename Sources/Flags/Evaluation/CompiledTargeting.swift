@@ -1,9 +1,7 @@
 /// A flag's targeting made ready for evaluation: immutable and shared between the flag's revisions.
-///
-/// Its steps are classes, since a value is copied out of its list with everything that it holds.
 final class CompiledTargeting: Sendable {
     /// Another flag that must give one of some variations.
-    final class Requirement: Sendable {
+    struct Requirement: ~Copyable, Sendable {
         let flag: FlagKey
         let variations: TextSet
 
@@ -14,7 +12,7 @@ final class CompiledTargeting: Sendable {
     }
 
     /// Units that are given a variation one by one.
-    final class Listing: Sendable {
+    struct Listing: ~Copyable, Sendable {
         let reference: AttributeReference
         let units: UnitSet
         let served: Served
@@ -27,7 +25,7 @@ final class CompiledTargeting: Sendable {
     }
 
     /// Clauses and what those who meet them get.
-    final class Branch: Sendable {
+    struct Branch: ~Copyable, Sendable {
         let clauses: ClauseList
         let distribution: Distribution
 
@@ -37,10 +35,10 @@ final class CompiledTargeting: Sendable {
         }
     }
 
-    let requirements: [Requirement]
+    let requirements: FixedList<Requirement>
     let overrides: CompiledOverrides?
-    let listings: [Listing]
-    let branches: [Branch]
+    let listings: FixedList<Listing>
+    let branches: FixedList<Branch>
 
     /// `nil` when everybody passes it by.
     init?(_ flag: Flag) {
@@ -49,10 +47,10 @@ final class CompiledTargeting: Sendable {
             !targeting.prerequisites.isEmpty || !targeting.overrides.isEmpty
                 || !targeting.targets.isEmpty || !targeting.rules.isEmpty
         else { return nil }
-        self.requirements = targeting.prerequisites.map { Requirement($0) }
+        self.requirements = FixedList(targeting.prerequisites) { Requirement($0) }
         self.overrides = CompiledOverrides(flag)
-        self.listings = targeting.targets.map { Listing($0, of: flag) }
-        self.branches = targeting.rules.map { Branch($0, of: flag) }
+        self.listings = FixedList(targeting.targets) { Listing($0, of: flag) }
+        self.branches = FixedList(targeting.rules) { Branch($0, of: flag) }
     }
 
     /// Whether what is compiled for `flag` is the same as for `other`.

@@ -40,7 +40,8 @@ struct Fallthrough: ~Copyable, Sendable {
         self.outside = off
     }
 
-    func evaluate(
+    /// Inlined, because the compiler would copy all of it for a call.
+    @inline(__always) func evaluate(
         _ context: borrowing EvaluationContext,
         _ explainer: Explainer?
     ) -> Evaluation {

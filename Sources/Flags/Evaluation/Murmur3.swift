@@ -21,7 +21,7 @@ public struct Murmur3: Sendable {
 
     /// Continues with the UTF-8 bytes of `text`.
     public mutating func update(_ text: String) {
-        self.update(text.utf8.span)
+        text.withBytes { self.update($0) }
     }
 
     /// Continues with `bytes`.

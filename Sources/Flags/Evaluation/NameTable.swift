@@ -29,11 +29,11 @@ struct NameTable<Element: Sendable>: Sendable {
     /// The value named `name`; setting `nil` removes it.
     subscript(name: String) -> Element? {
         get {
-            guard let found = self.find(name, Murmur3.hash(name)) else { return nil }
+            guard let found = self.find(name, Self.hash(name)) else { return nil }
             return self.entries[found.position].element
         }
         set {
-            let hash = Murmur3.hash(name)
+            let hash = Self.hash(name)
             switch (self.find(name, hash), newValue) {
             case (let found?, let element?): self.entries[found.position].element = element
             case (let found?, nil): self.remove(found)
@@ -44,15 +44,17 @@ struct NameTable<Element: Sendable>: Sendable {
         }
     }
 
-    private func find(_ name: borrowing String, _ hash: UInt32) -> (slot: Int, position: Int)? {
+    @inline(__always) private func find(
+        _ name: String,
+        _ hash: UInt32
+    ) -> (slot: Int, position: Int)? {
         let slots = self.slots.span
         let entries = self.entries.span
-        let bytes = name.utf8.span
         var slot = Int(hash) & (slots.count - 1)
         while slots[slot] != 0 {
             let position = Self.position(slots[slot])
             if UInt32(truncatingIfNeeded: slots[slot] >> 32) == hash,
-                entries[position].name.utf8.span.hasSameBytes(as: bytes)
+                entries[position].name.isSame(as: name)
             {
                 return (slot, position)
             }
@@ -102,6 +104,27 @@ struct NameTable<Element: Sendable>: Sendable {
             slot = self.next(slot)
         }
         self.slots[gap] = 0
+    }
+
+    /// Takes eight bytes at a time; the last eight may overlap those before.
+    static func hash(_ name: String) -> UInt32 {
+        name.withBytes { bytes in
+            func mix(_ hash: UInt64, _ word: UInt64) -> UInt64 {
+                let (high, low) = (hash ^ word).multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
+                return high ^ low
+            }
+            var hash = UInt64(truncatingIfNeeded: bytes.count) &<< 56
+            var last: UInt64 = 0
+            if bytes.count < 8 {
+                for index in bytes.indices { last = last &<< 8 | UInt64(bytes[index]) }
+            } else {
+                for start in stride(from: 0, to: bytes.count - 8, by: 8) {
+                    hash = mix(hash, bytes.word(at: start))
+                }
+                last = bytes.word(at: bytes.count - 8)
+            }
+            return UInt32(truncatingIfNeeded: mix(mix(hash, last), 0))
+        }
     }
 
     private func home(_ hash: UInt32) -> Int { Int(hash) & (self.slots.count - 1) }

@@ -12,7 +12,11 @@ struct SemanticVersion: Comparable, Sendable {
 
     /// `nil` for anything but a version.
     init?(_ text: String) {
-        let bytes = text.utf8.span
+        guard let version = text.withBytes({ SemanticVersion(text, $0) }) else { return nil }
+        self = version
+    }
+
+    private init?(_ text: String, _ bytes: Span<UInt8>) {
         guard bytes.count <= FlagsLimits.versionBytesMax,
             let major = Self.numberEnd(bytes, 0), Self.has(bytes, major, "."),
             let minor = Self.numberEnd(bytes, major + 1), Self.has(bytes, minor, "."),
@@ -48,9 +52,12 @@ struct SemanticVersion: Comparable, Sendable {
     static func < (lhs: SemanticVersion, rhs: SemanticVersion) -> Bool { lhs.order(to: rhs) < 0 }
 
     /// Negative when it precedes `other`, positive when it succeeds it (SemVer 2.0, section 11).
-    private func order(to other: borrowing SemanticVersion) -> Int {
-        let own = self.text.utf8.span
-        let others = other.text.utf8.span
+    private func order(to other: SemanticVersion) -> Int {
+        self.text.withBytes { own in other.text.withBytes { self.order(own, to: other, $0) } }
+    }
+
+    private func order(_ own: Span<UInt8>, to other: SemanticVersion, _ others: Span<UInt8>) -> Int
+    {
         let parts = (
             Self.order(ofNumbers: own, self.major, others, other.major),
             Self.order(ofNumbers: own, self.minor, others, other.minor),

@@ -31,15 +31,18 @@ struct TextNeedles: Sendable {
 
     /// Whether any of them is there; unknown when the text is too long to be searched.
     func verdict(on text: borrowing String) -> Verdict {
-        let bytes = text.utf8.span
+        text.withBytes { self.verdict(on: $0) }
+    }
+
+    private func verdict(on bytes: Span<UInt8>) -> Verdict {
         guard self.place != .anywhere || bytes.count <= FlagsLimits.searchedBytesMax else {
             return .unknown
         }
         switch self.needles {
         case .exact(let texts):
             let needles = texts.span
-            for index in needles.indices where self.isThere(needles[index].utf8.span, bytes) {
-                return .holds
+            for index in needles.indices {
+                if needles[index].withBytes({ self.isThere($0, bytes) }) { return .holds }
             }
         case .folded(let texts):
             let needles = texts.span

@@ -31,7 +31,12 @@ struct TextSet: Sendable {
 
     var isEmpty: Bool { self.entries.isEmpty }
 
-    func contains(_ text: borrowing String) -> Bool { self.position(of: text) != nil }
+    @inline(__always) func contains(_ text: borrowing String) -> Bool {
+        guard self.slots.isEmpty, !self.ignoresCase else { return self.position(of: text) != nil }
+        let entries = self.entries.span
+        for index in entries.indices where entries[index].isSame(as: copy text) { return true }
+        return false
+    }
 
     /// The position of the first entry that is `text`.
     func position(of text: borrowing String) -> Int? {
@@ -52,10 +57,14 @@ struct TextSet: Sendable {
         return nil
     }
 
+    @inline(__always)
     private func isSame(_ entry: borrowing String, _ text: borrowing String) -> Bool {
+        self.ignoresCase ? Self.isSameFolded(entry, text) : entry.isSame(as: copy text)
+    }
+
+    private static func isSameFolded(_ entry: borrowing String, _ text: borrowing String) -> Bool {
         let own = entry.utf8.span
         let other = text.utf8.span
-        guard self.ignoresCase else { return own.hasSameBytes(as: other) }
         var ownIndex = 0
         var otherIndex = 0
         while ownIndex < own.count, otherIndex < other.count {
@@ -71,34 +80,37 @@ struct TextSet: Sendable {
         _ capacity: Int
     ) -> Int {
         var hash = Murmur3()
-        let bytes = text.utf8.span
         if ignoresCase {
+            let bytes = text.utf8.span
             var index = 0
             while index < bytes.count { hash.update(scalar: CaseFolding.next(in: bytes, &index)) }
         } else {
-            hash.update(bytes)
+            hash.update(copy text)
         }
         return Int(hash.finalized()) & (capacity - 1)
     }
 }
 
 extension Span<UInt8> {
+    /// The eight bytes from `index` on.
+    @inline(__always) func word(at index: Int) -> UInt64 {
+        // The load checks its bounds, and any bytes are a number.
+        unsafe self.bytes.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
+    }
+
     /// Whether the two have the same bytes.
-    func hasSameBytes(as other: borrowing Span<UInt8>) -> Bool {
+    @inline(__always) func hasSameBytes(as other: borrowing Span<UInt8>) -> Bool {
         let count = self.count
         guard count == other.count else { return false }
         // What was copied and left as it was lies in the same place.
         if self.isIdentical(to: other) { return true }
-        let own = unsafe self.bytes
-        let others = unsafe other.bytes
         var index = 0
-        while count - index >= 8 {
-            // Within bounds of both, which are equally long.
-            let word = unsafe own.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
-            let other = unsafe others.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
-            guard word == other else { return false }
+        while count - index > 8 {
+            guard self.word(at: index) == other.word(at: index) else { return false }
             index &+= 8
         }
+        // The last eight bytes may overlap those before.
+        if count >= 8 { return self.word(at: count - 8) == other.word(at: count - 8) }
         while index < count {
             guard self[index] == other[index] else { return false }
             index &+= 1

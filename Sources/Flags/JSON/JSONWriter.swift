@@ -26,7 +26,7 @@ public struct JSONWriter: Sendable {
     }
 
     /// Writes `text` as it is, with neither quotes nor a comma.
-    package mutating func verbatim(_ text: String) { self.append(text.utf8.span) }
+    package mutating func verbatim(_ text: String) { text.withBytes { self.append($0) } }
 
     /// Writes the bytes of a text as they are.
     package mutating func verbatim(_ bytes: [UInt8]) { self.bytes.append(contentsOf: bytes) }
@@ -153,9 +153,10 @@ public struct JSONWriter: Sendable {
         self.needsComma = true
     }
 
-    private mutating func quote(_ text: String) {
+    private mutating func quote(_ text: String) { text.withBytes { self.quote($0) } }
+
+    private mutating func quote(_ span: Span<UInt8>) {
         self.bytes.append(UInt8(ascii: "\""))
-        let span = text.utf8.span
         if unsafe Self.isPlain(span.bytes) {
             self.append(span)
         } else {

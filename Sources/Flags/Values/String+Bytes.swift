@@ -3,7 +3,32 @@
 extension String {
     /// Whether both have the same bytes.
     @inline(__always) public func isSame(as other: String) -> Bool {
-        self.utf8.span.hasSameBytes(as: other.utf8.span)
+        #if _pointerBitWidth(_64) && _endian(little) && !os(Android)
+        // A string is two words. One of up to 15 bytes can hold them itself, which a bit says, and then has
+        // only one form. The bits are only compared.
+        let own = unsafe unsafeBitCast(self, to: (UInt64, UInt64).self)
+        let others = unsafe unsafeBitCast(other, to: (UInt64, UInt64).self)
+        if own == others { return true }
+        if own.1 & others.1 & 1 << 61 != 0 { return false }
+        #endif
+        return self.utf8.count == other.utf8.count && self.matches(other)
+    }
+
+    /// Calls `body` with the UTF-8, which `utf8.span` gets by two calls into the runtime.
+    @inline(__always) func withBytes<Result>(_ body: (Span<UInt8>) -> Result) -> Result {
+        // The buffer is the string's own, and outlives the call.
+        unsafe self.utf8.withContiguousStorageIfAvailable { unsafe body($0.span) }
+            ?? body(Array(self.utf8).span)
+    }
+
+    private func matches(_ other: String) -> Bool {
+        let isSame = unsafe self.utf8.withContiguousStorageIfAvailable { own in
+            unsafe other.utf8.withContiguousStorageIfAvailable {
+                unsafe own.span.hasSameBytes(as: $0.span)
+            }
+        }
+        guard case let isSame?? = isSame else { return self.utf8.elementsEqual(other.utf8) }
+        return isSame
     }
 }
 

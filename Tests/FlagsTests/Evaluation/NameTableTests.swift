@@ -26,12 +26,12 @@ import Testing
 
     @Test("Names of the same hash are told apart, also when one of them goes")
     func collisions() throws {
-        // The two last blocks undo each other's difference only for some pairs: search for one.
+        // Among so many names, two have the same 32 bits.
         var seen: [UInt32: String] = [:]
         var pair: (String, String)?
         for number in 0..<400_000 where pair == nil {
             let name = "n\(number)"
-            let hash = Murmur3.hash(name)
+            let hash = NameTable<Int>.hash(name)
             pair = seen.updateValue(name, forKey: hash).map { ($0, name) }
         }
         let (first, second) = try #require(pair)
