@@ -36,6 +36,13 @@ extension DataQuality {
         self.multipleExposures >= 10 && self.multipleExposures > self.units / 100
     }
 
+    /// Whether the units in several arms, which no arm counts, are most of those that the split lacks.
+    var isSplitBrokenByOverlap: Bool {
+        let whole = self.arms.filter { $0.share > 0 }.map { Double($0.units) / $0.share }.max() ?? 0
+        return self.hasManyMultipleExposures
+            && 2 * Double(self.multipleExposures) >= whole - Double(self.units)
+    }
+
     /// The test of the split; `nil` while an arm is too small for it.
     var sampleRatio: SampleRatio? {
         let test = SampleRatio(

@@ -59,7 +59,9 @@ extension Experiment {
         if result.guardrails.contains(where: { $0.status == .breached && !$0.permitsProgress }) {
             return .guardrailBreached
         }
-        if result.quality.hasBrokenSplit { return .brokenSplit }
+        if result.quality.hasBrokenSplit, !result.quality.isSplitBrokenByOverlap {
+            return .brokenSplit
+        }
         if result.quality.hasManyMultipleExposures { return .multipleExposures }
         let isSafe = result.guardrails.allSatisfy(\.permitsProgress)
         if self.isRelease, isSafe { return .ship }

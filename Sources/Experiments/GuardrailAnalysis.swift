@@ -26,7 +26,7 @@ struct GuardrailAnalysis {
             let arms = self.plan.variations.indices.dropFirst().filter {
                 self.plan.variations[$0].weight > 0
             }
-            let results = arms.map { self.check(guardrail, metric, arm: $0) }
+            let results = arms.map { self.checkDespiteOutliers(guardrail, metric, arm: $0) }
             let worst = GuardrailResult.Status.allCases.last { status in
                 results.contains { $0.status == status }
             }
@@ -45,6 +45,20 @@ struct GuardrailAnalysis {
         case nil: break
         }
         return result
+    }
+
+    /// Checks the metric, and again with a cap if a unit exceeds that.
+    private func checkDespiteOutliers(
+        _ guardrail: Guardrail,
+        _ metric: FlagMetric,
+        arm: Int
+    ) -> GuardrailResult {
+        let result = self.check(guardrail, metric, arm: arm)
+        guard result.status != .breached, let capped = guardrail.cappedMetric,
+            self.summary.sums(of: capped) != self.summary.sums(of: metric)
+        else { return result }
+        let second = self.check(guardrail, capped, arm: arm)
+        return second.status == .breached ? second : result
     }
 
     private func check(_ guardrail: Guardrail, _ metric: FlagMetric, arm: Int) -> GuardrailResult {

@@ -34,6 +34,42 @@ struct GuardrailStatusTests {
         #expect(relative.with([0, 30], of: 2_000).status == .breached)
     }
 
+    @Test(arguments: [
+        Guardrail(metric: .errorRate, threshold: 0.02), Guardrail(metric: .errorRate),
+        Guardrail(metric: .latency, threshold: 300),
+    ])
+    func oneExtremeUserNeitherHidesNorCausesABreach(guardrail: Guardrail) {
+        let isLatency = guardrail.metric == .latency
+        func status(isHarmful: Bool) -> GuardrailResult.Status {
+            var step = self.step(guardrail)
+            step.add(arm: 0, isLatency ? 300 : 3, of: 300, value: 100)
+            step.add(
+                arm: 1,
+                isLatency ? 299 : isHarmful ? 150 : 3,
+                of: 299,
+                value: isHarmful ? 900 : 100
+            )
+            // A loop of retries, or a request that hung for five minutes.
+            var record = UnitRecord(arms: 1 << 1, totals: [EventTotal(count: 1)])
+            record.add(
+                EventTotal(count: isLatency ? 1 : 1_000, sum: 300_000 * EventTotal.scale),
+                to: 1
+            )
+            step.data.add(Observations.Row(unit: .max, record: record))
+            return step.status
+        }
+        #expect(status(isHarmful: true) == .breached)
+        #expect([.unknown, .undecided].contains(status(isHarmful: false)))
+    }
+
+    @Test func meansAndRatesTakeACap() throws {
+        var step = self.step(try Guardrail(text: "latency cap=200ms max=300ms"))
+        step.add(arm: 1, 100, of: 100, value: 900, times: 3)
+        #expect(step.result.guardrails[0].value == 200)
+        #expect(try FlagMetric(text: "error_rate cap=1").cap == 1)
+        #expect(throws: FlagsError.self) { try FlagMetric(text: "latency cap=p99") }
+    }
+
     @Test func thresholdUsesItsOwnVariance() {
         let step = self.step(Guardrail(metric: .conversion, threshold: 0.99))
         #expect(step.with([60, 60], of: 60).status == .undecided)

@@ -37,6 +37,13 @@ struct RecommendationTests {
         #expect(phase.command()?.decision?.cause == .brokenSplit)
     }
 
+    @Test func anOverlapThatBreaksTheSplitIsNamedAsTheCause() {
+        var phase = self.phase.with([30, 30], of: 300)
+        phase.add(arm: 1, 0, of: 100, first: 0)
+        #expect(phase.result.quality.hasBrokenSplit)
+        #expect(phase.result.recommendation == .multipleExposures)
+    }
+
     @Test func tiedQuantilesAreUnknown() {
         var phase = ObservedPhase(
             ExperimentPlan(goal: FlagMetric(event: "order", aggregation: .count, quantile: 0.5)),

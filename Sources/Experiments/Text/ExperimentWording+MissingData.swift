@@ -85,11 +85,6 @@ extension ExperimentWording {
     }
 }
 
-extension FlagMetric {
-    /// Whether it reads the values of events, and not only their number.
-    var usesValues: Bool { self.aggregation == .sum || self.aggregation == .mean }
-}
-
 extension Experiment {
     /// Whether a comparison is missing because of ties, or although the planned size is reached.
     var lacksComparison: Bool {

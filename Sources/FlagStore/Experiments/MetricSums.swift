@@ -62,9 +62,17 @@ package struct MetricReader: Hashable, Sendable {
         case .share: (total.count > 0 ? EventTotal.scale : 0, covariate)
         case .count: (min(Self.scaled(total.count), self.cap), covariate)
         case .sum: (min(Self.limited(total.sum), self.cap), covariate)
-        case .mean: (Self.limited(total.sum), Self.scaled(total.count))
-        case .rate: (Self.scaled(total.count), Self.scaled(second.count))
+        case .mean: self.ratio(Self.limited(total.sum), per: total.count)
+        case .rate: self.ratio(Self.scaled(total.count), per: second.count)
         }
+    }
+
+    /// The cap of a mean or a rate holds for each event of the denominator.
+    private func ratio(_ x: Int64, per events: UInt64) -> (x: Int64, y: Int64) {
+        let (most, isOver) = self.cap.multipliedReportingOverflow(
+            by: Int64(clamping: max(1, events))
+        )
+        return (isOver ? x : min(x, most), Self.scaled(events))
     }
 
     private static func limited(_ value: Int64) -> Int64 {
@@ -73,5 +81,20 @@ package struct MetricReader: Hashable, Sendable {
 
     private static func scaled(_ count: UInt64) -> Int64 {
         min(Int64(clamping: count), Self.limit / EventTotal.scale) * EventTotal.scale
+    }
+}
+
+extension Guardrail {
+    /// Its metric with a cap that only extreme units reach; `nil` if it has a cap, or none suggests itself.
+    ///
+    /// One extreme unit widens an interval by more than it moves the estimate, and would hide a breach.
+    package var cappedMetric: FlagMetric? {
+        guard var metric = self.metric, metric.lowerIsBetter, metric.cap == nil,
+            metric.aggregation != .share
+        else { return nil }
+        let cap = min(10 * (self.threshold ?? 0), ExperimentLimits.valueMax)
+        // Events are counted whole, so a lower cap would change every unit that has one.
+        metric.cap = metric.usesValues ? cap : max(1, cap)
+        return cap > 0 || metric.aggregation == .rate ? metric : nil
     }
 }

@@ -20,7 +20,8 @@ package struct PhaseSummary: Hashable, Sendable {
     package init(_ plan: ExperimentPlan) {
         let (events, arms) = (plan.events, plan.variations.count)
         self.armUnits = Array(repeating: 0, count: arms)
-        self.readers = plan.metrics.map { MetricReader($0, events: events) }
+        let metrics = plan.metrics + plan.guardrails.compactMap(\.cappedMetric)
+        self.readers = metrics.map { MetricReader($0, events: events) }
         self.sums = self.readers.map { _ in Array(repeating: MetricSums(), count: arms) }
     }
 

@@ -36,6 +36,9 @@ extension FlagMetric {
 
     /// Whether its denominator counts events, and not units.
     package var isRatio: Bool { self.aggregation == .mean || self.aggregation == .rate }
+
+    /// Whether it reads the values of events, and not only their number.
+    package var usesValues: Bool { self.aggregation == .sum || self.aggregation == .mean }
 }
 
 /// The events that belong to one flag.

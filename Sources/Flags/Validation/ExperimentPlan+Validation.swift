@@ -152,8 +152,12 @@ extension FlagMetric {
         )
         let isCapped = self.cap != nil || self.capQuantile != nil
         try require(
-            !isCapped || [.count, .sum].contains(self.aggregation) && self.quantile == nil,
-            "only counts and sums can have a cap"
+            !isCapped || self.aggregation != .share && self.quantile == nil,
+            "shares and quantiles cannot have a cap"
+        )
+        try require(
+            self.capQuantile == nil || !self.isRatio,
+            "the cap of a mean or a rate must be a number"
         )
         try require(
             (0.001...ExperimentLimits.valueMax).contains(self.cap ?? 1),

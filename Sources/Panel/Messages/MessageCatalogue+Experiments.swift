@@ -68,7 +68,10 @@ extension MessageCatalogue {
             "los promedios, las tasas y los cuantiles no admiten covariable",
         "a covariate must be a separate event with a value from before the experiment":
             "la covariable debe ser otro evento, con un valor anterior al experimento",
-        "only counts and sums can have a cap": "solo los conteos y las sumas admiten un tope",
+        "shares and quantiles cannot have a cap":
+            "las proporciones y los cuantiles no admiten un tope",
+        "the cap of a mean or a rate must be a number":
+            "el tope de una media o una tasa debe ser un número",
         "the cap must be a positive number": "el tope debe ser un número positivo",
         "a share has no quantiles": "una proporción no tiene cuantiles",
         "a quantile must be from 0.001 to 0.999": "un cuantil debe estar entre 0.001 y 0.999",
