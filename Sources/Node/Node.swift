@@ -132,7 +132,12 @@ package final class Node: Sendable {
             let settings = try NodeConfiguration.load(path: path)
             self.notifier.settings.withLock { $0 = settings.notifications }
             self.signals.servers.withLock { $0 = settings.prometheus }
-            self.logger.notice("notification channels reloaded")
+            self.logger.notice(
+                "notification channels reloaded",
+                metadata: [
+                    "note": "settings other than notifications and prometheus need a restart"
+                ]
+            )
         } catch {
             self.logger.error(
                 "notification channels not reloaded",

@@ -82,6 +82,7 @@ def test_a_restored_cluster_has_the_data_and_grows(tmp_path):
             last = cluster.http.change("POST", f"{environment}/flags", {"key": f"flag-{number}", "variations": variations})
         shell(back_up + verify)
         header = cluster.json("cluster verify-backup flags.backup --header-only")
+        assert "only the header" in cluster.run("cluster verify-backup flags.backup --header-only").stderr
         assert header["revision"] >= last["revision"] and header["encrypted"] and header["bytes"] > 1 << 20
         assert (tmp_path / "flags.backup").stat().st_mode & 0o777 == 0o600
         flags = shop.get(f"{environment}/rules").json()["flags"]

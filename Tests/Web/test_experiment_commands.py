@@ -72,6 +72,7 @@ def test_examples(shop, page):
 def test_a_winner_from_plan_to_history(shop):
     sized = f"{START} --baseline 10% --effect 5pp --units-per-day 300"
     assert re.search("higher is better.*from 10 % to 15 %.*POWER.*dry run", shop.text(f"{sized} --dry-run"))
+    assert "is a decrease" in shop.run(f"{START} --baseline 10% --effect=-5pp", status=2).stderr
     shop.run("experiment show shop", status=1)
     started = shop.json(sized)
     assert started["plan"]["planned_units"] == started["sizing"]["units"]

@@ -66,6 +66,8 @@ def test_archives_and_the_rest_form_one_chain(tmp_path):
             [found] = cluster.json(f"history verify --file {files} live.jsonl")["histories"]
             assert (found["rows"], found["head"]) == (stored["rows"], stored["head"])
         refused(cluster, f"history verify --file {first} {third} live.jsonl", "rows are missing")
+        refused(cluster, f"history verify --file live.jsonl {third}", "oldest first")
+        refused(cluster, "history prune --older-than 1s --all --archive no/folder --dry-run", "No such file")
         third.write_text(third.read_text().split("\n", 1)[1])
         refused(cluster, f"history verify --file {third} live.jsonl", "rows are missing")
         first.write_text(first.read_text().replace("operator/ana", "operator/eva"))

@@ -4,6 +4,16 @@ internal import Glibc
 struct ArchiveFolder {
     let path: String
 
+    /// Fails if the folder can be neither written nor created.
+    func check() throws(CommandFailure) {
+        guard unsafe access(self.path, W_OK | X_OK) != 0 else { return }
+        guard errno == ENOENT else { throw self.failure(Files.reason()) }
+        let parent =
+            (self.path.hasPrefix("/") ? "/" : "./")
+            + self.path.split(separator: "/").dropLast().joined(separator: "/")
+        guard unsafe access(parent, W_OK | X_OK) == 0 else { throw self.failure(Files.reason()) }
+    }
+
     /// Writes a file that only its owner can read, syncs it, and reads it back; returns its path.
     func store(_ bytes: [UInt8], as name: String) throws(CommandFailure) -> String {
         // Only the last folder is created: a missing parent may be a disk that is not mounted.

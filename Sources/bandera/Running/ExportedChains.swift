@@ -37,6 +37,14 @@ struct ExportedChains {
     /// The hashes of the rows of earlier files, by row ID.
     private var earlier: [UInt64: SHA256.Digest] = [:]
 
+    /// Whether a file begins before all rows that were checked of its organization.
+    func isOlder(_ rows: [ChainedRow]) -> Bool {
+        guard let row = rows.first?.link, let part = self.parts[row.organization] else {
+            return false
+        }
+        return row.id < part.first.link.id
+    }
+
     /// Checks the next file.
     ///
     /// It may begin with rows of earlier files: an interrupted run archives more than it deletes.

@@ -26,7 +26,13 @@ struct ClusterVerifyBackupCommand: ParsableCommand {
         let (format, passphrase) = (try self.output.format(), try self.passphrase.read())
         do {
             let reader = try BackupReader(path: self.file)
-            if !self.headerOnly { try reader.read(passphrase: passphrase) }
+            if self.headerOnly {
+                StandardStreams.warn(
+                    "only the header was read: the data may be damaged or incomplete"
+                )
+            } else {
+                try reader.read(passphrase: passphrase)
+            }
             StandardStreams.output(
                 BackupRendering.document(reader.header, file: self.file).rendered(format)
             )

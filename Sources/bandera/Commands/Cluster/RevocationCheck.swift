@@ -26,7 +26,9 @@ enum RevocationCheck {
                 if let node = nodes.first(where: { holder == "node/\($0.id)" }) {
                     try self.check(without: node, nodes)
                 } else {
-                    StandardStreams.warn("the cluster has no node \(parts[1]): check the ID")
+                    StandardStreams.warn(
+                        "the cluster has no node \(parts[1]): check the ID, unless the node was removed or lost"
+                    )
                 }
             case .sdk:
                 let environments = try await session.client.tenancy(organization: parts[1])

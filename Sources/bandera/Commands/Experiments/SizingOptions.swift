@@ -73,6 +73,12 @@ struct SizingOptions: ParsableArguments {
         let change = try MetricText.reading("--effect") { () throws(FlagsError) in
             try MetricAmount(text: effect).change(of: goal)
         }
+        guard change.size >= 0 || goal.lowerIsBetter else {
+            throw .usage(
+                "--effect \(effect) is a decrease, but higher is better for the goal \(goal.text)",
+                next: "give the improvement to detect, or add the word lower to --goal"
+            )
+        }
         let size = abs(change.isRelative ? change.size * value : change.size)
         var deviation: Double?
         if let text = self.deviation {

@@ -134,7 +134,16 @@ struct HistoryCommand: AsyncParsableCommand {
             ).output
             var chains = ExportedChains()
             for path in self.file {
-                chains.add(try HistoryExport.rows(try DeclarativeFile.bytes(path), path: path))
+                let rows = try HistoryExport.rows(try DeclarativeFile.bytes(path), path: path)
+                guard !chains.isOlder(rows) else {
+                    throw CommandFailure(
+                        .failed,
+                        "\(path) is older than a file before it",
+                        next:
+                            "list the files of each organization oldest first, and the export last"
+                    )
+                }
+                chains.add(rows)
             }
             let verdicts = chains.verdicts
             let document = AuditRendering.document(verdicts)

@@ -51,6 +51,8 @@ struct HistoryPruneCommand: AsyncParsableCommand {
             throw CommandFailure.usage("use only one of --all, --organization and --platform")
         }
         guard self.archive != "" else { throw CommandFailure.usage("--archive needs a folder") }
+        let archive = self.archive.map { ArchiveFolder(path: $0) }
+        try archive?.check()
         try await ClusterSession.run(self.connection, doing: Texts.cannot("prune", "history")) {
             session in
             // A wrong clock on this machine must not delete recent rows.
@@ -76,7 +78,6 @@ struct HistoryPruneCommand: AsyncParsableCommand {
             Self.warn(about: await session.notificationChannels(), jobs)
             if !self.why.trial.isDryRun {
                 try self.confirm(jobs, before: before, now: now)
-                let archive = self.archive.map { ArchiveFolder(path: $0) }
                 for index in jobs.indices {
                     try await jobs[index].run(archive: archive, reason: self.why.reason)
                 }
