@@ -11,6 +11,10 @@ let strict: [SwiftSetting] = [
 ]
 let memorySafe: [SwiftSetting] = strict + [.strictMemorySafety()]
 
+// A node frees most objects on another thread than the one that made them, which the C library's
+// allocator does slowly. Only programs link it: the SDK leaves that choice to applications.
+let allocator: [LinkerSetting] = [.linkedLibrary("jemalloc", .when(platforms: [.linux]))]
+
 let collections = Target.Dependency.product(
     name: "HashTreeCollections",
     package: "swift-collections"
@@ -310,7 +314,8 @@ let package = Package(
                 "TimeZones", "BanderaUsage", arguments, lifecycle, unixSignals, logging, yaml,
             ],
             resources: [.embedInCode("drills")],
-            swiftSettings: memorySafe
+            swiftSettings: memorySafe,
+            linkerSettings: allocator
         ),
         .target(name: "CMallocCount"),
         .target(name: "CHandshakes", dependencies: ["CBanderaOpenSSL"]),
