@@ -46,7 +46,7 @@ extension Arena {
     }
 
     /// Makes one message: `initialize` is its generated `…__init`, `fill` sets its fields.
-    package func message<Message>(
+    @inlinable package func message<Message>(
         _ initialize: (UnsafeMutablePointer<Message>?) -> Void,
         _ fill: (inout Message) -> Void
     ) -> UnsafeMutablePointer<Message> {
@@ -58,7 +58,7 @@ extension Arena {
     }
 
     /// Makes the messages of a repeated field, in one piece; `nil` when there are none.
-    package func messages<Source, Message>(
+    @inlinable package func messages<Source, Message>(
         _ sources: [Source],
         _ initialize: (UnsafeMutablePointer<Message>?) -> Void,
         _ fill: (Source, inout Message) -> Void

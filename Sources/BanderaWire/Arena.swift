@@ -7,21 +7,24 @@ package import CBanderaMessages
 /// Building a message to pack is not bounded: it is made of values that are already in memory.
 ///
 /// Not `Sendable`: an event loop or thread keeps one and reuses it for every message.
-package final class Arena {
+///
+/// No access to its properties overlaps another. The runtime's checks of that would cost more than an
+/// allocation does.
+@usableFromInline package final class Arena {
     private static let blockBytesMin = 4 << 10
     private static let alignment = 16
 
     /// The blocks in use; the last is the one that is being filled.
-    private var blocks: [UnsafeMutableRawBufferPointer] = []
+    @exclusivity(unchecked) private var blocks: [UnsafeMutableRawBufferPointer] = []
     /// How much of the last block is taken.
-    private var used = 0
-    private var isOpen = false
+    @exclusivity(unchecked) private var used = 0
+    @exclusivity(unchecked) private var isOpen = false
 
     /// How much more unpacking may take.
-    private var unpackBytesLeft = 0
+    @exclusivity(unchecked) private var unpackBytesLeft = 0
     /// Where the stack stood when unpacking began.
-    private var unpackStack: UInt = 0
-    private var unpackFailure: WireError?
+    @exclusivity(unchecked) private var unpackStack: UInt = 0
+    @exclusivity(unchecked) private var unpackFailure: WireError?
 
     package init() {}
 
@@ -45,7 +48,7 @@ package final class Arena {
     }
 
     /// Takes memory that lives until the current message is done.
-    func take(_ count: Int) -> UnsafeMutableRawPointer {
+    @usableFromInline func take(_ count: Int) -> UnsafeMutableRawPointer {
         let rounded = Self.rounded(count)
         if let block = self.blocks.last, block.count - self.used >= rounded,
             let base = block.baseAddress

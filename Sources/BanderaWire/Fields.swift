@@ -51,7 +51,7 @@ package func readStrings(
 }
 
 /// The messages of a repeated field, each converted.
-package func readMessages<Message, Element>(
+@inlinable package func readMessages<Message, Element>(
     _ count: Int,
     _ array: UnsafeMutablePointer<UnsafeMutablePointer<Message>?>?,
     max: Int,
@@ -63,15 +63,17 @@ package func readMessages<Message, Element>(
     var elements: [Element] = []
     elements.reserveCapacity(count)
     for index in 0..<count {
-        guard let message = array[index] else {
-            throw WireError(code: .malformed, message: "\(field) has a hole")
-        }
+        guard let message = array[index] else { throw hole(in: field) }
         elements.append(try convert(UnsafePointer(message)))
     }
     return elements
 }
 
-private func checkCount(_ count: Int, max: Int, _ field: String) throws(WireError) {
+@usableFromInline func hole(in field: String) -> WireError {
+    WireError(code: .malformed, message: "\(field) has a hole")
+}
+
+@usableFromInline func checkCount(_ count: Int, max: Int, _ field: String) throws(WireError) {
     guard count <= max else {
         throw WireError(
             code: .tooLarge,

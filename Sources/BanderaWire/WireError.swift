@@ -1,5 +1,5 @@
 /// Why received bytes were refused; equal when the codes are.
-package struct WireError: Error, Hashable, Sendable, CustomStringConvertible {
+@usableFromInline package struct WireError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The kind of refusal.
     package struct Code: Hashable, Sendable, CustomStringConvertible {
         private enum Kind: String {
@@ -45,9 +45,11 @@ package struct WireError: Error, Hashable, Sendable, CustomStringConvertible {
         self.message = message
     }
 
-    package var description: String { "\(self.code): \(self.message)" }
+    @usableFromInline package var description: String { "\(self.code): \(self.message)" }
 
-    package static func == (lhs: WireError, rhs: WireError) -> Bool { lhs.code == rhs.code }
+    @usableFromInline package static func == (lhs: WireError, rhs: WireError) -> Bool {
+        lhs.code == rhs.code
+    }
 
-    package func hash(into hasher: inout Hasher) { hasher.combine(self.code) }
+    @usableFromInline package func hash(into hasher: inout Hasher) { hasher.combine(self.code) }
 }

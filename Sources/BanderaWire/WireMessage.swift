@@ -79,14 +79,9 @@ extension WireMessage {
         _ bytes: [UInt8],
         using arena: Arena = Arena()
     ) throws(WireError) -> Self {
-        let result = bytes.withUnsafeBytes { (bytes) -> Result<Self, WireError> in
-            do throws(WireError) {
-                return .success(try Self.decode(bytes, using: arena))
-            } catch {
-                return .failure(error)
-            }
+        try bytes.withUnsafeBufferPointer { (bytes) throws(WireError) in
+            try Self.decode(UnsafeRawBufferPointer(bytes), using: arena)
         }
-        return try result.get()
     }
 }
 

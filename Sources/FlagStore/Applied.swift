@@ -24,7 +24,7 @@ package enum Outcome: Hashable, Sendable {
     /// It holds, at this revision.
     case done(Revision)
     /// It changed nothing, but that its organization has one write less for the current second.
-    case refused(Refusal)
+    indirect case refused(Refusal)
 }
 
 extension Outcome {
@@ -93,7 +93,9 @@ package struct Refusal: Error, Hashable, Sendable {
 }
 
 /// One thing that a command changed: the state after it.
-package enum Effect: Hashable, Sendable {
+///
+/// Indirect, because effects are copied several times on their way to the record store.
+package indirect enum Effect: Hashable, Sendable {
     /// What the nodes have agreed on about the cluster itself, as it is now.
     case cluster(ClusterState)
     case organization(Organization)

@@ -17,11 +17,12 @@ struct Equality {
             || self.format == FormatLevel.first && item.document.looksLike(other.document)
     }
 
-    /// The same, by the fields that differ: flags change all the time, and seldom in more than one.
+    /// The same without whole documents: flags change all the time, and seldom in more than one field.
     func holds(_ flag: Flag, _ other: Flag) -> Bool {
-        let changes = flag.changes(since: other)
-        guard !changes.isEmpty, self.format == FormatLevel.first else { return changes.isEmpty }
-        return changes.inOrder.allSatisfy { flag.value(of: $0).looksLike(other.value(of: $0)) }
+        guard self.format == FormatLevel.first else { return flag == other }
+        return flag.changes(since: other).inOrder.allSatisfy {
+            flag.value(of: $0).looksLike(other.value(of: $0))
+        }
     }
 }
 

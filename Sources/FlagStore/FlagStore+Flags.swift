@@ -60,9 +60,7 @@ extension FlagStore {
         with patch: FlagPatch,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
-        if patch.prerequisites != nil || patch.rules != nil || patch.variations != nil {
-            try self.checkReferences(patch, of: key, in: environment)
-        }
+        try self.checkReferences(patch, of: key, in: environment)
         let time = self.time
         let tenants = self.tenants
         let equality = self.equality

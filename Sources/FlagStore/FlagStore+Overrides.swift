@@ -93,7 +93,8 @@ extension Flag {
         _ authority: Authority,
         in environment: EnvironmentID
     ) throws(Refusal) {
-        guard self.variations != before.variations || self.offVariation != before.offVariation
+        guard !before.targeting.overrides.isEmpty,
+            self.variations != before.variations || self.offVariation != before.offVariation
         else {
             return
         }

@@ -26,11 +26,13 @@ extension FlagStore {
         of key: FlagKey,
         in environment: EnvironmentID
     ) throws(Refusal) {
-        let targeting = Targeting(
-            prerequisites: patch.prerequisites ?? [],
-            rules: patch.rules ?? []
-        )
-        try self.checkReferences(targeting, of: key, in: environment)
+        if patch.prerequisites != nil || patch.rules != nil {
+            let targeting = Targeting(
+                prerequisites: patch.prerequisites ?? [],
+                rules: patch.rules ?? []
+            )
+            try self.checkReferences(targeting, of: key, in: environment)
+        }
         if let variations = patch.variations {
             try self.checkVariations(variations, of: key, in: environment)
         }

@@ -7,6 +7,10 @@ extension FlagStore {
     private static let sampleMax = 2_000
     /// Names of one kind that one change is warned of.
     static let warningsMax = 10
+    /// The fields of a flag that can name plans, roles, companies and regions.
+    private static let audienceFields: FieldSet<Flag.Field> = [
+        .plans, .roles, .companies, .regions, .rules,
+    ]
 
     /// Effects of a change that its author may not expect.
     package func warnings(about command: Command) -> [String] {
@@ -26,6 +30,7 @@ extension FlagStore {
                 place, [definition.audience, definition.targeting.rules.audience]
             )
         case .updateFlag(let place, _, let patch):
+            guard !patch.fields.isDisjoint(with: Self.audienceFields) else { return [] }
             let audience = Audience(
                 plans: patch.plans ?? [],
                 roles: patch.roles ?? [],

@@ -19,7 +19,7 @@ package final class Ledger: Sendable {
     package let path: String
     let log: LogLength
     /// Makes the hashes of the history.
-    let hash: HashFunction
+    package let hash: HashFunction
     /// The disk error after which the files are left alone.
     let failure = Mutex<LedgerError?>(nil)
     /// Recent results of slow reads, for callers that repeat them.

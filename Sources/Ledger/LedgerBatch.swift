@@ -111,43 +111,31 @@ struct LedgerBatch {
 
     /// Each row names the revision that it replaces: the rows that nobody names are the last ones.
     private mutating func chooseFlags() {
-        let ids = self.history.map(\.id)
-        var isReplaced = [Bool](repeating: false, count: ids.count)
-        for index in self.history.indices {
-            guard case .flag(let row, let id) = self.history[index] else {
-                isReplaced[index] = true
-                continue
+        let places = self.history.indices.compactMap { FlagPlace(self.history[$0], at: $0) }
+        var isReplaced = places.map { $0.isRemoval || self.gone.contains($0.id) }
+        for place in places {
+            if let replaced = self.replaced(by: place, among: places) {
+                isReplaced[replaced] = true
             }
-            if row.action == .remove || self.gone.contains(id) { isReplaced[index] = true }
-            guard let before = row.before, let replaced = self.row(before.revision, of: row, ids)
-            else { continue }
-            isReplaced[replaced] = true
         }
-        for index in isReplaced.indices where !isReplaced[index] { self.flags.append(index) }
+        self.flags = places.indices.filter { !isReplaced[$0] }.map { places[$0].index }
     }
 
-    /// The place of the row with which the flag of `row` came to `revision`; `nil` when it is not in
-    /// the batch.
-    private func row(_ revision: Revision, of row: HistoryRow, _ ids: [UInt64]) -> Int? {
-        let first = HistoryHeads.id(revision, 0)
-        guard let oldest = ids.first, first + HistoryHeads.rowsPerRevisionMax > oldest else {
-            return nil
+    /// Which of `places` is the previous row of the same flag; `nil` when it is not in the batch.
+    private func replaced(by place: FlagPlace, among places: [FlagPlace]) -> Int? {
+        guard let previous = place.previous else { return nil }
+        var first = 0
+        var end = places.count
+        while first < end {
+            let middle = (first + end) / 2
+            if places[middle].revision < previous { first = middle + 1 } else { end = middle }
         }
-        var low = 0
-        var high = ids.count
-        while low < high {
-            let middle = (low + high) / 2
-            if ids[middle] < first { low = middle + 1 } else { high = middle }
+        while end < places.count, places[end].revision == previous { end += 1 }
+        // The flag has a row at its revision. Nearly always, no other flag has one.
+        guard end - first > 1 else { return first < end ? first : nil }
+        return (first..<end).first {
+            self.history[places[$0].index].isOfSameFlag(as: self.history[place.index])
         }
-        while low < ids.count, ids[low] < first + HistoryHeads.rowsPerRevisionMax {
-            if case .flag(let candidate, _) = self.history[low],
-                candidate.after.key == row.after.key, candidate.environment == row.environment
-            {
-                return low
-            }
-            low += 1
-        }
-        return nil
     }
 
     /// How many rows of usage are in it.
@@ -194,9 +182,28 @@ extension LedgerBatch.History {
         }
     }
 
-    var id: UInt64 {
-        switch self {
-        case .flag(_, let id), .object(_, let id): id
-        }
+    fileprivate func isOfSameFlag(as other: Self) -> Bool {
+        guard case .flag(let row, _) = self, case .flag(let other, _) = other else { return false }
+        return row.after.key == other.after.key && row.environment == other.environment
+    }
+}
+
+/// The numbers of a flag's row, which are cheaper to compare and to copy than the row.
+private struct FlagPlace {
+    /// Where the row is in the batch's history.
+    let index: Int
+    let id: UInt64
+    let revision: Revision
+    /// The flag's revision before the row; `nil` for a new flag.
+    let previous: Revision?
+    let isRemoval: Bool
+
+    init?(_ row: LedgerBatch.History, at index: Int) {
+        guard case .flag(let row, let id) = row else { return nil }
+        self.index = index
+        self.id = id
+        self.revision = row.revision
+        self.previous = row.before?.revision
+        self.isRemoval = row.action == .remove
     }
 }

@@ -83,18 +83,21 @@ struct Outboxes: Sendable {
     mutating func drain() -> [PeerSend] {
         var sends: [PeerSend] = []
         for index in self.boxes.indices where self.boxes[index].openBytes > 0 {
-            let box = self.boxes[index]
+            var box = Outbox(peer: self.boxes[index].peer)
+            swap(&box, &self.boxes[index])
             for batch in box.closed { sends.append(self.send(batch, to: box.peer)) }
             sends.append(self.send(box.open, to: box.peer))
-            self.boxes[index] = Outbox(peer: box.peer)
         }
-        self.boxes.removeAll { !self.peers.contains($0.peer) }
+        // By index: a predicate would be given a copy of each box, in every turn.
+        for index in self.boxes.indices.reversed()
+        where !self.peers.contains(self.boxes[index].peer) {
+            self.boxes.remove(at: index)
+        }
         return sends
     }
 
     /// A batch of its own, in this node's name.
-    func send(_ batch: PeerBatch, to peer: NodeID) -> PeerSend {
-        var batch = batch
+    func send(_ batch: consuming PeerBatch, to peer: NodeID) -> PeerSend {
         batch.diskID = self.diskID
         batch.clusterID = self.clusterID
         batch.start = self.start

@@ -6,7 +6,8 @@ typealias SimulatedTime = UInt64
 
 /// What can happen in a simulated world.
 ///
-/// Events of one node's process carry the life they were planned in: a later life ignores them.
+/// Events of one node's process carry the life they were planned in: a later life ignores them. Large
+/// cases are indirect, because the queue moves every event several times.
 enum SimulatedEvent {
     /// A packed batch reaches a process.
     case deliver(Parcel)
@@ -19,13 +20,13 @@ enum SimulatedEvent {
     /// The log has been read.
     case fetched(node: Int, life: Int, FetchRequest)
     /// The record store of a node's life has caught up.
-    case recorded(node: Int, life: Int, RecordedState)
+    indirect case recorded(node: Int, life: Int, RecordedState)
     /// A replica asked to be ticked.
     case wake(node: Int, life: Int)
     case peerConnected(node: Int, life: Int, peer: Int)
     case peerDisconnected(node: Int, life: Int, peer: Int)
     /// A client's request reaches a process.
-    case request(node: Int, life: Int, ClientRequest)
+    indirect case request(node: Int, life: Int, ClientRequest)
     case client(Int, attempt: Int)
     case setup
     case watcherReconnects(Int)
@@ -40,13 +41,13 @@ enum SimulatedEvent {
     /// A consistent copy of the record store is there.
     case snapshotCopied(node: Int, life: Int)
     case snapshotRead(node: Int, life: Int, SnapshotRead)
-    case snapshotStep(node: Int, life: Int, SnapshotStep)
+    indirect case snapshotStep(node: Int, life: Int, SnapshotStep)
     /// The log takes the place of a snapshot.
-    case installMarker(node: Int, life: Int, SnapshotPosition)
+    indirect case installMarker(node: Int, life: Int, SnapshotPosition)
     /// The record store does.
-    case installSwap(node: Int, life: Int, SnapshotPosition)
+    indirect case installSwap(node: Int, life: Int, SnapshotPosition)
     case recordsAreDurable(node: Int, life: Int)
-    case compact(node: Int, life: Int, Compaction)
+    indirect case compact(node: Int, life: Int, Compaction)
     case operatorActs
     case releasersAct
     case restart(node: Int)

@@ -95,15 +95,14 @@ extension SimulatedWorld {
         _ body: (inout WatchHub<WatchEvent>, inout SimulatedSink) -> Void
     ) {
         defer { self.planHubTurn(index) }
-        guard var hub = self.nodes[index].hub else { return }
-        self.nodes[index].hub = nil
+        guard var hub = self.nodes[index].hub.take() else { return }
         var sink = SimulatedSink(arena: self.arena)
         for watcher in self.watchers where watcher.node == index {
             guard let slot = watcher.slot else { continue }
             sink.watchers.append((slot, watcher.number, watcher.credit))
         }
         body(&hub, &sink)
-        self.nodes[index].hub = hub
+        self.nodes[index].hub = consume hub
         for (number, event) in sink.delivered {
             self.counts.watchEvents += 1
             self.watchers[number].credit -= 1

@@ -1,19 +1,52 @@
+import BanderaChecksum
 import Flags
 import FoundationEssentials
 import Ledger
+import LocalCluster
+import Raft
 import Synchronization
 import Testing
 
 @testable import Node
 
 struct LedgerRecorderTests {
+    private static let identity = LedgerIdentity(cluster: "test", node: 1)
+
+    /// The default function gives the same hashes, several times more slowly.
+    @Test func aSnapshotKeepsTheHashFunction() throws {
+        let folder = try ScratchFolder(under: "/tmp")
+        defer { folder.remove() }
+        let files = LedgerFolder(folder.path, identity: Self.identity)
+        let ledger = try files.open { _ in .zero }
+        let copy = try ledger.copy(to: files.outgoingPath(1))
+        let label = SnapshotLabel(
+            index: copy.revision,
+            term: 1,
+            checksum: copy.checksum,
+            bytes: copy.bytes
+        )
+        let incoming = try files.begin(label, context: [])
+        let bytes = Array(try Data(contentsOf: URL(filePath: files.outgoingPath(1))))
+        try incoming.append(bytes.span, at: 0)
+        try files.finish(incoming)
+
+        let recorder = LedgerRecorder(ledger: ledger, folder: files, recorded: .zero) { _ in }
+        defer { recorder.close() }
+        let snapshot = SnapshotPosition(
+            position: LogPosition(term: Term(1), index: .zero),
+            membership: Membership(index: .zero, configuration: .none)
+        )
+        recorder.perform([.install(snapshot)])
+        #expect(recorder.ledger !== ledger)
+        let hash = recorder.ledger.hash(bytes.span)
+        #expect(hash == .zero)
+    }
+
     /// The records come in lots, and the next one may be a quarter of a second away.
     @Test func whoeverWaitsForARecordHasItFetched() throws {
-        let folder = FileManager.default.temporaryDirectory
-            .appending(path: "bandera-recorder-\(UInt64.random(in: 0...UInt64.max))")
-        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: false)
-        defer { try? FileManager.default.removeItem(at: folder) }
-        let files = LedgerFolder(folder.path, identity: LedgerIdentity(cluster: "test", node: 1))
+        let folder = try ScratchFolder(under: "/tmp")
+        defer { folder.remove() }
+        let files = LedgerFolder(folder.path, identity: Self.identity)
         let wanted = Mutex<[Revision]>([])
         let recorder = LedgerRecorder(
             ledger: try files.open(),

@@ -7,6 +7,13 @@ from names import c_type, camel, constant, lowered, words
 from properties import CASE, NOTHING, TYPE, Contract, Property
 
 
+def assignment(one: Property) -> str:
+    """Sets a property of a new value, unless it is absent: setting nil would cost as much as a value."""
+    if not one.type.endswith("?"):
+        return f"self.{one.name} = {one.read}"
+    return f"if let value: {one.type[:-1]} = ({one.read}) {{ self.{one.name} = value }}"
+
+
 class Wire:
     """Writes BanderaClientProtocol's side of the messages."""
 
@@ -33,7 +40,7 @@ class Wire:
             lines.append("let raw = message.pointee")
             if message.options.get("assigned"):
                 lines.append("self.init()")
-                lines += [f"self.{one.name} = {one.read}" for one in properties]
+                lines += [assignment(one) for one in properties]
             else:
                 reads = ", ".join(f"{one.name}: {one.read}" for one in properties)
                 lines.append(f"self.init({reads})")

@@ -342,130 +342,189 @@ extension FlagPatch: WireStruct {
     init(_ message: UnsafePointer<Bandera__Flags__V1__FlagPatch>) throws(WireError) {
         let raw = message.pointee
         self.init()
-        self.name =
-            raw.set_name_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_NAME_NAME
-            ? try raw.name.text("name") : nil
-        self.description =
-            raw.set_description_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_DESCRIPTION_DESCRIPTION
-            ? try raw.description.text("description") : nil
-        self.enabled =
-            raw.set_enabled_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_ENABLED_ENABLED
-            ? raw.enabled != 0 : nil
-        self.status =
-            raw.set_status_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_STATUS_STATUS
-            ? try FlagStatus(raw.status) : nil
-        self.rollout =
-            raw.set_rollout_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_ROLLOUT_ROLLOUT
-            ? try RolloutPercentage(received: raw.rollout) : nil
-        self.plans =
-            raw.plans == nil
-            ? nil
-            : try readIdentifiers(
-                raw.plans.pointee.n_items,
-                raw.plans.pointee.items,
-                max: 4096,
-                "plans"
-            )
-        self.roles =
-            raw.roles == nil
-            ? nil
-            : try readIdentifiers(
-                raw.roles.pointee.n_items,
-                raw.roles.pointee.items,
-                max: 4096,
-                "roles"
-            )
-        self.companies =
-            raw.companies == nil
-            ? nil
-            : try readIdentifiers(
-                raw.companies.pointee.n_items,
-                raw.companies.pointee.items,
-                max: 4096,
-                "companies"
-            )
-        self.regions =
-            raw.regions == nil
-            ? nil
-            : try readIdentifiers(
-                raw.regions.pointee.n_items,
-                raw.regions.pointee.items,
-                max: 4096,
-                "regions"
-            )
-        self.start = try readMessageIfAny(raw.start)
-        self.end = try readMessageIfAny(raw.end)
-        self.variations =
-            raw.variations == nil
-            ? nil
-            : try readMessages(
-                raw.variations.pointee.n_items,
-                raw.variations.pointee.items,
-                max: ListMax.variation,
-                "variations"
-            )
-        self.onVariation =
-            raw.set_on_variation_case
+        if let value: String =
+            (raw.set_name_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_NAME_NAME
+                ? try raw.name.text("name") : nil)
+        {
+            self.name = value
+        }
+        if let value: String =
+            (raw.set_description_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_DESCRIPTION_DESCRIPTION
+                ? try raw.description.text("description") : nil)
+        {
+            self.description = value
+        }
+        if let value: Bool =
+            (raw.set_enabled_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_ENABLED_ENABLED
+                ? raw.enabled != 0 : nil)
+        {
+            self.enabled = value
+        }
+        if let value: FlagStatus =
+            (raw.set_status_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_STATUS_STATUS
+                ? try FlagStatus(raw.status) : nil)
+        {
+            self.status = value
+        }
+        if let value: RolloutPercentage =
+            (raw.set_rollout_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_ROLLOUT_ROLLOUT
+                ? try RolloutPercentage(received: raw.rollout) : nil)
+        {
+            self.rollout = value
+        }
+        if let value: [String] =
+            (raw.plans == nil
+                ? nil
+                : try readIdentifiers(
+                    raw.plans.pointee.n_items,
+                    raw.plans.pointee.items,
+                    max: 4096,
+                    "plans"
+                ))
+        {
+            self.plans = value
+        }
+        if let value: [String] =
+            (raw.roles == nil
+                ? nil
+                : try readIdentifiers(
+                    raw.roles.pointee.n_items,
+                    raw.roles.pointee.items,
+                    max: 4096,
+                    "roles"
+                ))
+        {
+            self.roles = value
+        }
+        if let value: [String] =
+            (raw.companies == nil
+                ? nil
+                : try readIdentifiers(
+                    raw.companies.pointee.n_items,
+                    raw.companies.pointee.items,
+                    max: 4096,
+                    "companies"
+                ))
+        {
+            self.companies = value
+        }
+        if let value: [String] =
+            (raw.regions == nil
+                ? nil
+                : try readIdentifiers(
+                    raw.regions.pointee.n_items,
+                    raw.regions.pointee.items,
+                    max: 4096,
+                    "regions"
+                ))
+        {
+            self.regions = value
+        }
+        if let value: FlagPatch.Bound = (try readMessageIfAny(raw.start)) { self.start = value }
+        if let value: FlagPatch.Bound = (try readMessageIfAny(raw.end)) { self.end = value }
+        if let value: [Variation] =
+            (raw.variations == nil
+                ? nil
+                : try readMessages(
+                    raw.variations.pointee.n_items,
+                    raw.variations.pointee.items,
+                    max: ListMax.variation,
+                    "variations"
+                ))
+        {
+            self.variations = value
+        }
+        if let value: String =
+            (raw.set_on_variation_case
                 == BANDERA__FLAGS__V1__FLAG_PATCH__SET_ON_VARIATION_ON_VARIATION
-            ? try raw.on_variation.identifier("on variation") : nil
-        self.offVariation =
-            raw.set_off_variation_case
+                ? try raw.on_variation.identifier("on variation") : nil)
+        {
+            self.onVariation = value
+        }
+        if let value: String =
+            (raw.set_off_variation_case
                 == BANDERA__FLAGS__V1__FLAG_PATCH__SET_OFF_VARIATION_OFF_VARIATION
-            ? try raw.off_variation.identifier("off variation") : nil
+                ? try raw.off_variation.identifier("off variation") : nil)
+        {
+            self.offVariation = value
+        }
         self.reason = try raw.reason.text("reason")
-        self.tags =
-            raw.tags == nil
-            ? nil
-            : try readIdentifiers(
-                raw.tags.pointee.n_items,
-                raw.tags.pointee.items,
-                max: 1024,
-                "tags"
-            )
-        self.owner =
-            raw.set_owner_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_OWNER_OWNER
-            ? try raw.owner.identifier("owner") : nil
-        self.schema = try readMessageIfAny(raw.schema)
-        self.prerequisites =
-            raw.prerequisites == nil
-            ? nil
-            : try readMessages(
-                raw.prerequisites.pointee.n_items,
-                raw.prerequisites.pointee.items,
-                max: ListMax.prerequisite,
-                "prerequisites"
-            )
-        self.targets =
-            raw.targets == nil
-            ? nil
-            : try readMessages(
-                raw.targets.pointee.n_items,
-                raw.targets.pointee.items,
-                max: ListMax.target,
-                "targets"
-            )
-        self.rules =
-            raw.rules == nil
-            ? nil
-            : try readMessages(
-                raw.rules.pointee.n_items,
-                raw.rules.pointee.items,
-                max: ListMax.rule,
-                "rules"
-            )
-        self.weights =
-            raw.weights == nil
-            ? nil
-            : try readMessages(
-                raw.weights.pointee.n_items,
-                raw.weights.pointee.items,
-                max: ListMax.weightedVariation,
-                "weights"
-            )
-        self.temporaryUntil = try readMessageIfAny(raw.temporary_until)
-        self.clientSide =
-            raw.set_client_side_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE_CLIENT_SIDE
-            ? raw.client_side != 0 : nil
+        if let value: [String] =
+            (raw.tags == nil
+                ? nil
+                : try readIdentifiers(
+                    raw.tags.pointee.n_items,
+                    raw.tags.pointee.items,
+                    max: 1024,
+                    "tags"
+                ))
+        {
+            self.tags = value
+        }
+        if let value: String =
+            (raw.set_owner_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_OWNER_OWNER
+                ? try raw.owner.identifier("owner") : nil)
+        {
+            self.owner = value
+        }
+        if let value: Value = (try readMessageIfAny(raw.schema)) { self.schema = value }
+        if let value: [Prerequisite] =
+            (raw.prerequisites == nil
+                ? nil
+                : try readMessages(
+                    raw.prerequisites.pointee.n_items,
+                    raw.prerequisites.pointee.items,
+                    max: ListMax.prerequisite,
+                    "prerequisites"
+                ))
+        {
+            self.prerequisites = value
+        }
+        if let value: [Target] =
+            (raw.targets == nil
+                ? nil
+                : try readMessages(
+                    raw.targets.pointee.n_items,
+                    raw.targets.pointee.items,
+                    max: ListMax.target,
+                    "targets"
+                ))
+        {
+            self.targets = value
+        }
+        if let value: [Rule] =
+            (raw.rules == nil
+                ? nil
+                : try readMessages(
+                    raw.rules.pointee.n_items,
+                    raw.rules.pointee.items,
+                    max: ListMax.rule,
+                    "rules"
+                ))
+        {
+            self.rules = value
+        }
+        if let value: [WeightedVariation] =
+            (raw.weights == nil
+                ? nil
+                : try readMessages(
+                    raw.weights.pointee.n_items,
+                    raw.weights.pointee.items,
+                    max: ListMax.weightedVariation,
+                    "weights"
+                ))
+        {
+            self.weights = value
+        }
+        if let value: FlagPatch.Bound = (try readMessageIfAny(raw.temporary_until)) {
+            self.temporaryUntil = value
+        }
+        if let value: Bool =
+            (raw.set_client_side_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE_CLIENT_SIDE
+                ? raw.client_side != 0 : nil)
+        {
+            self.clientSide = value
+        }
     }
 }
 

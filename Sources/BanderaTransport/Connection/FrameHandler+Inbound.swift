@@ -90,13 +90,8 @@ extension FrameHandler {
 extension WireMessage {
     /// Unpacks the readable bytes of a buffer.
     static func decode(_ buffer: ByteBuffer, using arena: Arena) throws(WireError) -> Self {
-        let result = unsafe buffer.withUnsafeReadableBytes { bytes -> Result<Self, WireError> in
-            do throws(WireError) {
-                return .success(try unsafe Self.decode(bytes, using: arena))
-            } catch {
-                return .failure(error)
-            }
+        try unsafe buffer.withUnsafeReadableBytes { (bytes) throws(WireError) in
+            try unsafe Self.decode(bytes, using: arena)
         }
-        return try result.get()
     }
 }

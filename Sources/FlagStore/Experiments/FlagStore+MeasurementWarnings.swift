@@ -14,8 +14,8 @@ extension FlagStore {
             }
             return self.exceptionWarnings(of: key, in: place, gates: [plan.group, plan.holdout])
         case .updateFlag(let place, let key, let patch):
-            guard self.flag(place, key)?.flag.phase != nil,
-                patch.rules?.isEmpty == false || patch.targets?.isEmpty == false
+            guard patch.rules?.isEmpty == false || patch.targets?.isEmpty == false,
+                self.flag(place, key)?.flag.phase != nil
             else { return [] }
             return [Self.unmeasured(key)]
         case .setOverride(let place, let key, _):

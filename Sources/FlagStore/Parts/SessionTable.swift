@@ -80,12 +80,8 @@ struct SessionTable: Sendable {
     mutating func use(_ session: Session, in slot: Slot) {
         self.sessions[slot.index] = session
         guard slot != self.order.newest else { return }
-        self.order.remove(slot, &self.links)
-        self.order.append(slot, &self.links)
-        // Most have one session, or use one at a time.
-        guard let own = self.actorOrders[session.actor], slot != own.newest else { return }
-        self.actorOrders[session.actor]?.remove(slot, &self.actorLinks)
-        self.actorOrders[session.actor]?.append(slot, &self.actorLinks)
+        self.order.renew(slot, &self.links)
+        self.actorOrders[session.actor]?.renew(slot, &self.actorLinks)
     }
 
     mutating func remove(_ id: Revision) {
@@ -133,6 +129,13 @@ private struct SessionOrder: Sendable {
         }
         self.newest = slot
         self.count += 1
+    }
+
+    /// Makes a slot that is in it the newest.
+    mutating func renew(_ slot: SessionTable.Slot, _ links: inout ChunkedArray<SessionLink>) {
+        guard slot != self.newest else { return }
+        self.remove(slot, &links)
+        self.append(slot, &links)
     }
 
     /// Joins the neighbours of a slot that is in it.

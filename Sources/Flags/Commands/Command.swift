@@ -1,6 +1,8 @@
 /// A mutation that a client asks for: packed once by the client, opaque through forward, log and
 /// replication, unpacked and judged when it is applied.
-public enum Command: Hashable, Sendable {
+///
+/// Indirect, because a command is passed on many times, and some cases are large.
+public indirect enum Command: Hashable, Sendable {
     /// Opens a client session; the answer's revision is the session's id (dissertation §6.3).
     case openSession
     case putOrganization(Organization)

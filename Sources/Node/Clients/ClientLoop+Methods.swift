@@ -20,18 +20,19 @@ extension ClientLoop {
         read: (Caller) throws(Status) -> (asked: MethodCall, packed: [UInt8]),
         watch: (WatchRequest) throws(Status) -> Void
     ) {
-        let format = self.store.cluster.format
+        let store = self.store
+        let format = store.cluster.format
         var known: Caller?
         var organization = ""
         var name = name
         self.metrics.count { $0.requests += 1 }
         do throws(Status) {
-            let caller = try self.caller(of: call)
+            let caller = try self.caller(of: call, in: store)
             known = caller
             let (asked, body) = try read(caller)
             name = type(of: asked.request).method.rawValue
             organization = asked.namedOrganization
-            try self.surroundings.access.check(caller, makes: asked, in: self.store)
+            try self.surroundings.access.check(caller, makes: asked, in: store)
             try caller.checkContext(of: asked)
             if !call.isRepeated, let read = caller.read(by: asked, at: format) {
                 self.surroundings.usage.read(read)
@@ -43,7 +44,7 @@ extension ClientLoop {
             switch asked {
             case .watch(let request): try watch(request)
             case .evaluate(let request)
-            where self.isElsewhere(request) && !request.isHidden(from: caller, in: self.store):
+            where self.isElsewhere(request) && !request.isHidden(from: caller, in: store):
                 self.route(request, call)
             // Found by their type, these would cost more.
             case .write(let request): self.answer(request, call, caller, packed: body)
@@ -74,11 +75,11 @@ extension ClientLoop {
 
     /// Who makes a call, as the replicated state and the clock are now.
     func caller(of call: any ServiceCall) throws(Status) -> Caller {
-        try self.surroundings.access.caller(
-            with: call.credentials,
-            in: self.store,
-            now: self.now
-        )
+        try self.caller(of: call, in: self.store)
+    }
+
+    private func caller(of call: any ServiceCall, in store: FlagStore) throws(Status) -> Caller {
+        try self.surroundings.access.caller(with: call.credentials, in: store, now: self.now)
     }
 
     /// How the state machine's refusal is told to who asked.

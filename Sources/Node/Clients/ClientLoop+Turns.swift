@@ -5,7 +5,7 @@ internal import Replica
 extension ClientLoop {
     /// Lets the hub send what waits, a part at a time.
     func scheduleTurn() {
-        guard self.hub.hasWork, !self.isTurnScheduled else { return }
+        guard self.hasHubWork, !self.isTurnScheduled else { return }
         self.isTurnScheduled = true
         let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
         // In the turn after next: the answers of this one are flushed at the end of the next one.
@@ -19,12 +19,14 @@ extension ClientLoop {
         self.scheduleTurn()
     }
 
+    private var hasHubWork: Bool { inPlace(&self.hub) { $0.hasWork } }
+
     private func takeTurn() {
         self.isTurnScheduled = false
         self.hub.now = self.now
         self.hub.takeTurn(to: &self.sink)
         self.acknowledgeDelivered()
-        guard self.hub.hasWork else { return }
+        guard self.hasHubWork else { return }
         self.isTurnScheduled = true
         self.afterCalls { $0.takeTurn() }
     }

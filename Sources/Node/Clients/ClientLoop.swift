@@ -56,6 +56,8 @@ final class ClientLoop: TransportService {
     private var pendingCalls: [CallID: PendingCall] = [:]
     var hub: WatchHub<WatchFrame>
     var sink = WatchConnections()
+    /// Memory for packing and unpacking one message at a time.
+    let arena = Arena()
     let metrics: ClientMetrics
     var commitTimes = CommitTimes()
     private var tasks: [RepeatedTask] = []
@@ -237,7 +239,8 @@ final class ClientLoop: TransportService {
 
     /// Asks to be woken for publications exactly while somebody here waits for them.
     func updateWatching() {
-        let isWatching = self.hub.count > 0 || !self.followed.isEmpty || !self.panelJobs.isEmpty
+        let watches = inPlace(&self.hub) { $0.count }
+        let isWatching = watches > 0 || !self.followed.isEmpty || !self.panelJobs.isEmpty
         guard isWatching != self.isWatching else { return }
         self.isWatching = isWatching
         self.port?.setWatching(isWatching)

@@ -20,7 +20,7 @@ extension ConsensusLoop {
         self.isTurnScheduled = false
         guard let surroundings = self.surroundings else { return }
         let now = self.now
-        if now >= self.replica.nextDeadline {
+        if now >= self.nextDeadline {
             self.replica.tick(now, wallTime: self.time.wallTime)
         }
         let turn = self.replica.turn(now)
@@ -83,11 +83,12 @@ extension ConsensusLoop {
                 committedAt: committedAt
             )
         }
+        let leader = self.replica.raft.leader
         let replies = turn.replies + self.refusals
         self.refusals.removeAll(keepingCapacity: true)
         for reply in replies where clients.indices.contains(reply.call.loop) {
             deliveries[reply.call.loop].replies.append(reply)
-            deliveries[reply.call.loop].leader = self.replica.raft.leader
+            deliveries[reply.call.loop].leader = leader
         }
         if !self.views.isEmpty {
             let nodes = self.replica.nodes(now)
@@ -137,8 +138,10 @@ extension ConsensusLoop {
         if let wanted = self.recordsWanted, wanted <= through { self.recordsWanted = nil }
     }
 
+    private var nextDeadline: Tick { inPlace(&self.replica) { $0.nextDeadline } }
+
     private func armTimer(_ now: Tick) {
-        let due = self.replica.nextDeadline
+        let due = self.nextDeadline
         // A timer that fires early costs one idle turn; setting it anew each turn costs more.
         guard self.timer == nil || due < self.timerDue else { return }
         self.timer?.cancel()

@@ -1,3 +1,4 @@
+internal import BanderaChecksum
 internal import FlagStore
 internal import Flags
 internal import Ledger
@@ -53,7 +54,7 @@ final class LedgerRecorder: @unchecked Sendable {
             switch job {
             case .record(let applied, let revision):
                 self.backlogThrough = revision
-                self.backlog.append(contentsOf: applied)
+                if self.backlog.isEmpty { self.backlog = applied } else { self.backlog += applied }
             case .read(let read):
                 self.reads.append(read)
             case .hold(let hold):
@@ -116,7 +117,7 @@ final class LedgerRecorder: @unchecked Sendable {
             self.fail(error)
             return false
         }
-        self.backlog.removeFirst(count)
+        self.backlog = Array(self.backlog[count...])
         self.recorded = revision
         self.report(.recorded(revision))
         return true
@@ -153,7 +154,7 @@ final class LedgerRecorder: @unchecked Sendable {
                 index: Revision(position.index.rawValue),
                 term: position.term.rawValue
             )
-            let ledger = try self.folder.open()
+            let ledger = try self.folder.open(hash: self.ledger.hash)
             let store = FlagStore(restoring: try ledger.load())
             self.current.withLock { $0 = ledger }
             self.backlog = []

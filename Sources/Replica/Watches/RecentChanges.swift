@@ -21,10 +21,7 @@ struct RecentChanges: Sendable {
     /// Changes MUST arrive in ascending order of revision.
     mutating func append(_ change: Change) {
         if let last = self.last {
-            precondition(
-                last.revision < change.revision,
-                "change \(change.revision) arrived after \(last.revision)"
-            )
+            precondition(last < change.revision, "change \(change.revision) arrived after \(last)")
         }
         guard self.ring.count == self.capacity else {
             self.ring.append(change)
@@ -92,9 +89,9 @@ struct RecentChanges: Sendable {
         }
     }
 
-    private var last: Change? {
+    private var last: Revision? {
         guard !self.ring.isEmpty else { return nil }
-        return self.ring[(self.start + self.ring.count - 1) % self.ring.count]
+        return self.ring[(self.start + self.ring.count - 1) % self.ring.count].revision
     }
 }
 

@@ -16,17 +16,22 @@ extension WatchHub {
             "publication \(self.store.applied) is older than \(before.applied)"
         )
         if publication.isReplaced { self.startAgain() }
-        guard let first = publication.changes.first else { return }
+        guard let first = publication.changes.first, let last = publication.changes.last else {
+            return
+        }
+        let isOneEnvironment = publication.changes.allSatisfy {
+            $0.environment == first.environment
+        }
+        if isOneEnvironment { self.lastChanged[first.environment] = last.revision }
         for change in publication.changes {
             self.recent.append(change)
-            self.lastChanged[change.environment] = change.revision
+            if !isOneEnvironment { self.lastChanged[change.environment] = change.revision }
             if change.isUrgent { self.begin(measuring: change) }
         }
         // Every watch catches up by itself.
         if publication.isReplaced { return }
-        if publication.changes.allSatisfy({ $0.environment == first.environment }) {
-            self.fanOut(publication.changes, of: first.environment, before)
-            return
+        if isOneEnvironment {
+            return self.fanOut(publication.changes, of: first.environment, before)
         }
         // The order of environments does not matter to any watcher; sorting keeps runs equal.
         for environment in Set(publication.changes.lazy.map(\.environment)).sorted() {
