@@ -28,6 +28,8 @@ package enum ClientLimits {
     package static let watchCreditPortion: UInt32 = 64
     /// Revisions received before an acknowledgement is sent without waiting for its timer.
     package static let acknowledgementBatchMax = 64
+    /// The least time between two acknowledgements that nobody waits for.
+    package static let acknowledgementIntervalMilliseconds: Int64 = 1_000
     /// Bytes of a last-known-good file that are read back.
     package static let lastKnownGoodBytesMax = 256 << 20
     /// By how many milliseconds this machine's clock may differ from the cluster's time and still be

@@ -196,7 +196,10 @@ import WireTestKit
         )
         let context = chance.context()
         try expectSurvives(WatchRequest(environment: environment, context: context), seed: seed)
-        try expectSurvives(WatchAcknowledgement(revision: Revision(9)), seed: seed)
+        try expectSurvives(
+            WatchAcknowledgement(revision: Revision(9), delayMilliseconds: 980),
+            seed: seed
+        )
     }
 
     @Test func anEnvironmentAsLargeAsAllowedFitsIntoOneMessage() throws {

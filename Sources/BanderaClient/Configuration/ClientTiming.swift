@@ -20,7 +20,9 @@ public struct ClientTiming: Hashable, Sendable {
     public var homeStableFor = Duration.seconds(5)
     /// Without a connection for this long, evaluations are marked `STALE`.
     public var staleAfter = Duration.seconds(15)
-    /// How long an acknowledgement may wait for more revisions to share its message.
+    /// How long an acknowledgement waits for more revisions to share its message.
+    ///
+    /// Rollbacks are acknowledged at once, and other changes of rules at most once a second.
     public var acknowledgementDelay = Duration.milliseconds(20)
     /// How long after a change the last-known-good file is written; later changes share the write.
     public var saveDelay = Duration.seconds(1)

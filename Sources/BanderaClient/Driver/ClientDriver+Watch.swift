@@ -38,6 +38,7 @@ extension ClientDriver {
         } catch {
             return self.giveUp(connection, "cannot read an event of the watch: \(error.message)")
         }
+        self.acknowledgements.received(event.event)
         let outcome = self.receiver.received(event)
         switch outcome {
         case .nothing:
@@ -106,9 +107,9 @@ extension ClientDriver {
             self.timers.acknowledgement = self.schedule(at: moment) { driver in
                 driver.acknowledge(driver.acknowledgements.tick(.now))
             }
-        case .acknowledge(let revision):
+        case .acknowledge(let acknowledgement):
             // Without credit the acknowledgement is dropped: the next one says more anyway.
-            self.watch?.call?.send(WatchAcknowledgement(revision: revision).encode())
+            self.watch?.call?.send(acknowledgement.encode())
         }
     }
 }

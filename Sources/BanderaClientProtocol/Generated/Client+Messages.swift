@@ -1885,9 +1885,14 @@ extension WatchRequest: WireMessage {
 package struct WatchAcknowledgement: Hashable, Sendable {
     /// The last that was processed.
     package var revision: Revision
+    /// How long ago the client processed the oldest change that it now acknowledges.
+    ///
+    /// The node subtracts this time from the push latency.
+    package var delayMilliseconds: UInt32
 
-    package init(revision: Revision) {
+    package init(revision: Revision, delayMilliseconds: UInt32 = 0) {
         self.revision = revision
+        self.delayMilliseconds = delayMilliseconds
     }
 }
 
@@ -1898,11 +1903,12 @@ extension WatchAcknowledgement: WireStruct {
 
     func fill(_ message: inout Bandera__V1__WatchAcknowledgement, in arena: Arena) {
         message.revision = self.revision.rawValue
+        message.delay_ms = self.delayMilliseconds
     }
 
     init(_ message: UnsafePointer<Bandera__V1__WatchAcknowledgement>) throws(WireError) {
         let raw = message.pointee
-        self.init(revision: Revision(raw.revision))
+        self.init(revision: Revision(raw.revision), delayMilliseconds: raw.delay_ms)
     }
 }
 

@@ -114,12 +114,13 @@ extension ClientLoop {
     func acknowledged(_ watch: WatchConnections.Watch, _ message: ByteBuffer) {
         do throws(WireError) {
             let acknowledgement = try unsafe message.withReading { bytes throws(WireError) in
-                unsafe try WatchAcknowledgement.decode(bytes)
+                unsafe try WatchAcknowledgement.decode(bytes, using: self.arena)
             }
-            if self.hub.hasDeliveries { self.hub.now = self.now }
+            if inPlace(&self.hub, { $0.hasDeliveries }) { self.hub.now = self.now }
             self.hub.acknowledge(watch.slot, revision: acknowledgement.revision)
             if let committed = watch.pushes?.advance(to: acknowledgement.revision) {
-                self.metrics.pushes.record(since: committed)
+                let delay = UInt64(acknowledgement.delayMilliseconds) * 1_000_000
+                self.metrics.pushes.record(since: committed + delay)
             }
             (watch.client as? ServerCall)?.grantCredit(1)
         } catch {

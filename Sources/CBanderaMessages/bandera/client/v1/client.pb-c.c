@@ -10338,7 +10338,7 @@ const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__watch_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__watch_acknowledgement__field_descriptors[1] =
+static const ProtobufCFieldDescriptor bandera__v1__watch_acknowledgement__field_descriptors[2] =
 {
   {
     "revision",
@@ -10352,14 +10352,27 @@ static const ProtobufCFieldDescriptor bandera__v1__watch_acknowledgement__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "delay_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WatchAcknowledgement, delay_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__watch_acknowledgement__field_indices_by_name[] = {
+  1,   /* field[1] = delay_ms */
   0,   /* field[0] = revision */
 };
 static const ProtobufCIntRange bandera__v1__watch_acknowledgement__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor bandera__v1__watch_acknowledgement__descriptor =
 {
@@ -10369,7 +10382,7 @@ const ProtobufCMessageDescriptor bandera__v1__watch_acknowledgement__descriptor 
   "Bandera__V1__WatchAcknowledgement",
   "bandera.v1",
   sizeof(Bandera__V1__WatchAcknowledgement),
-  1,
+  2,
   bandera__v1__watch_acknowledgement__field_descriptors,
   bandera__v1__watch_acknowledgement__field_indices_by_name,
   1,  bandera__v1__watch_acknowledgement__number_ranges,

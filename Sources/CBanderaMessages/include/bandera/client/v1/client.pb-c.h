@@ -1512,10 +1512,15 @@ struct  Bandera__V1__WatchAcknowledgement
    * The last that was processed.
    */
   uint64_t revision;
+  /*
+   * How long ago the client processed the oldest change that it now acknowledges. The node subtracts
+   * this time from the push latency.
+   */
+  uint32_t delay_ms;
 };
 #define BANDERA__V1__WATCH_ACKNOWLEDGEMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__watch_acknowledgement__descriptor) \
-    , 0 }
+    , 0, 0 }
 
 
 typedef enum {
