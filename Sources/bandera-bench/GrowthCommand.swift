@@ -9,9 +9,9 @@ struct GrowthCommand: AsyncParsableCommand {
         commandName: "growth",
         abstract: "Measures the cost of a push or a write at several sizes.",
         discussion: """
-            subscribers: pushes to so many subscribers. flags: 500 clients change so many flags in \
-            turn. history: 500 clients write after so many rows of history; 10 million rows need \
-            12 GB of disk space.
+            Each size takes turns with the smallest one. subscribers: pushes to so many \
+            subscribers. flags: 500 clients change so many flags in turn. history: 500 clients \
+            write after so many rows of history; 10 million rows need 12 GB of disk space.
             """
     )
 
@@ -51,8 +51,10 @@ struct GrowthCommand: AsyncParsableCommand {
 
     func validate() throws {
         let range = self.dimension.range
-        guard self.sizes.allSatisfy(range.contains) else {
-            throw ValidationError("sizes must be from \(range.lowerBound) to \(range.upperBound)")
+        guard self.sizes.allSatisfy(range.contains), Set(self.sizes).count != 1 else {
+            throw ValidationError(
+                "give two or more sizes from \(range.lowerBound) to \(range.upperBound)"
+            )
         }
     }
 
@@ -60,44 +62,77 @@ struct GrowthCommand: AsyncParsableCommand {
         let sizes = Set(self.sizes.isEmpty ? self.dimension.sizes : self.sizes).sorted()
         var report = Report()
         report.add("bench", "growth \(self.dimension.rawValue)")
-        switch self.dimension {
-        case .subscribers:
-            for size in sizes { report.add("\(size)", .object(try await self.pushes(to: size))) }
-        case .flags:
-            for size in sizes {
-                try await ClusterOptions.withCluster(of: self.options.binary) { cluster in
-                    report.add("\(size)", .object(try await self.writes(cluster, flags: size)))
+        report.add("smallest", sizes[0])
+        try await self.withCluster { smallest in
+            if self.dimension == .history {
+                // One history grows from size to size, because writing it takes long.
+                try await self.withCluster { larger in
+                    for size in sizes.dropFirst() {
+                        let part = try await self.compare(larger, size, with: smallest, sizes[0])
+                        report.add("\(size)", .object(part))
+                    }
                 }
+                return
             }
-        case .history:
-            try await ClusterOptions.withCluster(of: self.options.binary) { cluster in
-                for size in sizes {
-                    try await self.fill(cluster, rows: size)
-                    report.add("\(size)", .object(try await self.writes(cluster, flags: 0)))
+            for size in sizes.dropFirst() {
+                let part = try await self.withCluster {
+                    try await self.compare($0, size, with: smallest, sizes[0])
                 }
+                report.add("\(size)", .object(part))
             }
         }
         print(report.json())
     }
 
-    private func pushes(to subscribers: Int) async throws -> Report {
-        let options = try PushOptions.parse(["--subscribers", "\(subscribers)"])
-        let changes = max(1, Self.deliveriesPerTurn / subscribers)
-        return try await ClusterOptions.withCluster(
-            of: self.options.binary,
-            PushTurns.configuration
-        ) {
-            let turns = try await PushTurns($0, options, changes: changes)
-            try await Turns.alternate([turns], count: self.options.turns)
-            return turns.figures.report
-        }
+    private func withCluster<Success>(
+        _ body: (LocalCluster) async throws -> Success
+    ) async throws -> Success {
+        try await ClusterOptions.withCluster(of: self.options.binary, PushTurns.configuration, body)
     }
 
-    private func writes(_ cluster: LocalCluster, flags: Int) async throws -> Report {
-        let plan = WritePlan(clients: Self.clients, sharedFlags: flags)
-        let turns = try await WriteTurns(cluster, plan, writesPerTurn: Self.writesPerTurn)
-        try await Turns.alternate([turns], count: self.options.turns)
-        return turns.figures.report
+    private func compare(
+        _ cluster: LocalCluster,
+        _ size: Int,
+        with reference: LocalCluster,
+        _ smallest: Int
+    ) async throws -> Report {
+        var report: Report
+        if self.dimension == .subscribers {
+            let own = try await self.pushes(cluster, to: size)
+            let other = try await self.pushes(reference, to: smallest)
+            try await Turns.alternate([own, other], count: self.options.turns)
+            report = own.figures.report
+            report.add(
+                "cpu_over_smallest",
+                Turns.ratio(own.figures.costs, over: other.figures.costs)
+            )
+        } else {
+            let own = try await self.writes(cluster, size)
+            let other = try await self.writes(reference, smallest)
+            try await Turns.alternate([own, other], count: self.options.turns)
+            report = own.figures.report
+            report.add(
+                "cpu_over_smallest",
+                Turns.ratio(own.figures.costs, over: other.figures.costs)
+            )
+        }
+        return report
+    }
+
+    private func pushes(_ cluster: LocalCluster, to subscribers: Int) async throws -> PushTurns {
+        // Without acknowledgements: they come by time, so slower rounds would have more of them.
+        let options = try PushOptions.parse(["--subscribers=\(subscribers)", "--acknowledge-ms=0"])
+        let changes = max(1, Self.deliveriesPerTurn / subscribers)
+        return try await PushTurns(cluster, options, changes: changes)
+    }
+
+    private func writes(_ cluster: LocalCluster, _ size: Int) async throws -> WriteTurns {
+        if self.dimension == .history { try await self.fill(cluster, rows: size) }
+        let plan = WritePlan(
+            clients: Self.clients,
+            sharedFlags: self.dimension == .flags ? size : 0
+        )
+        return try await WriteTurns(cluster, plan, writesPerTurn: Self.writesPerTurn)
     }
 
     /// Writes small values until the cluster has reached the revision `rows`: each write adds one row.
