@@ -140,7 +140,7 @@ struct GrowthCommand: AsyncParsableCommand {
         let applied = await cluster.status(from: 1)?.nodes.map(\.applied).max() ?? 0
         guard rows > applied else { return }
         BenchProcess.progress("writing \(rows) rows of history")
-        let plan = WritePlan(clients: 2_000, valueBytes: 16)
+        let plan = WritePlan(clients: Self.clients, valueBytes: 16)
         _ = try await WriteTurns(cluster, plan, writesPerTurn: rows - Int(applied))
     }
 }
