@@ -137,9 +137,7 @@ struct PushesCommand: AsyncParsableCommand {
         outcome.microsecondsPerDelivery =
             Double(after.processorMicroseconds - before.processorMicroseconds)
             / Double(self.pushes.changes * self.pushes.subscribers)
-        outcome.bytesPerReader =
-            (Double(before.residentBytes) - Double(idle.residentBytes))
-            / Double(self.pushes.subscribers)
+        outcome.bytesPerReader = before.bytes(over: idle) / Double(self.pushes.subscribers)
         load.close()
         return outcome
     }
