@@ -28,11 +28,14 @@ extension Replica {
     /// A new leader first applies everything of its predecessors, so that it does not repeat what
     /// they have seen to.
     mutating func performDuties(_ now: Tick) {
-        guard let clusterTime = self.duties.dueAt else { return }
+        let dueAt = self.duties.dueAt
         self.duties.dueAt = nil
+        guard self.raft.role == .leader else { return }
+        // The level does not wait for the next look: until it is raised, nodes refuse newer commands.
+        let raise = self.formatCommand()
         let applied = self.raft.applied
-        guard self.raft.role == .leader, !self.isLedgerBehind,
-            self.raft.term(at: applied) == self.raft.term
+        guard let clusterTime = raise == nil ? dueAt : self.clock.time(at: now),
+            !self.isLedgerBehind, self.raft.term(at: applied) == self.raft.term
         else { return }
         if let proposed = self.duties.proposed, proposed.term == self.raft.term,
             proposed.through > applied
@@ -42,8 +45,7 @@ extension Replica {
         // The replicated time never goes back, whatever the clocks do.
         let time = max(clusterTime, self.store.time)
         let commands =
-            self.formatCommand().map { [$0] }
-            ?? self.store.due(now: time, limit: ReplicaLimits.dutiesMax)
+            raise.map { [$0] } ?? self.store.due(now: time, limit: ReplicaLimits.dutiesMax)
         guard !commands.isEmpty else { return }
         let payloads = commands.map { self.dutyPayload($0, time: time) }
         guard case .appended(let first, let term) = self.raft.propose(payloads, now: now) else {

@@ -41,6 +41,7 @@ extension Replica {
                 self.takeReady(into: &turn, now: now)
                 self.followLeadership()
                 self.handOverWaiting(now)
+                self.performDuties(now)
             }
             self.followMembership()
             self.finishJob(now)

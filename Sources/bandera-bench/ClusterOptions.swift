@@ -54,13 +54,7 @@ struct ClusterOptions: ParsableArguments {
         var configuration = configuration
         configuration.executable = binary
         BenchProcess.progress("starting \(configuration.regions.count) node processes")
-        return try await withLocalCluster(configuration) { cluster in
-            // The leader raises the format level a moment after its election. Release 0.1.0 never does.
-            _ = try? await Patience.wait(.seconds(2), for: "a raised format level") {
-                await cluster.status(from: 1)?.format ?? 0 > 1 ? () : nil
-            }
-            return try await body(cluster)
-        }
+        return try await withLocalCluster(configuration, body)
     }
 
     private var access: ClusterAccess? {

@@ -4,8 +4,6 @@ enum ProgramLimits {
     static let releaseWait = Duration.seconds(3_600)
     static let releaseWaitMax = Duration.seconds(30 * 86_400)
     static let releaseWaitInterval = Duration.milliseconds(500)
-    static let formatLevelWait = Duration.seconds(2)
-    static let formatLevelInterval = Duration.milliseconds(100)
     /// Bytes of a file that is applied or compared.
     static let fileBytesMax = 64 << 20
     /// Bytes of history after which `history prune --archive` starts a new file.

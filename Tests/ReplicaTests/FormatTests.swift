@@ -29,6 +29,15 @@ struct FormatTests {
         Self.expectSameState(cluster)
     }
 
+    @Test(arguments: [1, 3] as [UInt64])
+    func aNewClusterHasTheNewestLevelAsSoonAsItHasALeader(voters: UInt64) {
+        let cluster = TestCluster(voters: voters)
+        #expect(cluster.run(20_000) { cluster.leader != nil })
+        // The first tick reads the clock; a single voter leads before it.
+        cluster.run(10)
+        #expect(Self.formats(of: cluster).allSatisfy { $0 == FormatLevel.newest })
+    }
+
     @Test func aMemberThatIsDownIsWaitedFor() {
         let cluster = TestCluster(voters: 3, formats: [NodeID(3): FormatLevel.first])
         cluster.lead(1)

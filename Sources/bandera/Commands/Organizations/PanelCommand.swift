@@ -30,7 +30,7 @@ struct PanelCommand: AsyncParsableCommand {
         }
         let doing = Texts.cannot("create", "a sign-in link")
         try await ClusterSession.run(self.connection, doing: doing) { session in
-            let answer = try await Self.link(from: session)
+            let answer = try await session.client.call(SignInLinkRequest())
             let origin = self.url ?? answer.origin
             guard !origin.isEmpty else {
                 throw CommandFailure.usage(
@@ -44,22 +44,6 @@ struct PanelCommand: AsyncParsableCommand {
                 "expires_at": .moment(answer.expiresAt),
             ])
             session.answer(Document(text: link) { $0.value(json) })
-        }
-    }
-
-    /// Asks for the link.
-    ///
-    /// This is the first command after an installation, and a new cluster raises its format level
-    /// only a moment after its first election.
-    private static func link(from session: ClusterSession) async throws -> SignInLinkResponse {
-        let deadline = ContinuousClock.now + ProgramLimits.formatLevelWait
-        while true {
-            do {
-                return try await session.client.call(SignInLinkRequest())
-            } catch {
-                guard error.reason == "FORMAT_LEVEL", deadline > .now else { throw error }
-                try await Task.sleep(for: ProgramLimits.formatLevelInterval)
-            }
         }
     }
 }
