@@ -46,7 +46,7 @@ struct AttributeReference: ~Copyable, Sendable {
     }
 
     /// What it names in `context`; `nil` for what is missing, empty or null.
-    @inline(__always) func value(in context: borrowing EvaluationContext) -> Value? {
+    @inline(always) func value(in context: borrowing EvaluationContext) -> Value? {
         switch self.root {
         case .targetingKey: self.value(of: context.targetingKey)
         case .company: self.value(of: context.company)
@@ -58,11 +58,11 @@ struct AttributeReference: ~Copyable, Sendable {
         }
     }
 
-    @inline(__always) private func value(of text: borrowing String) -> Value? {
+    @inline(always) private func value(of text: borrowing String) -> Value? {
         text.isEmpty || self.isPath ? nil : .string(copy text)
     }
 
-    @inline(__always)
+    @inline(always)
     private func value(at position: Int?, _ context: borrowing EvaluationContext) -> Value? {
         guard let position else { return nil }
         let value = context.attributes[position].value
@@ -121,7 +121,7 @@ extension [Value.Field] {
     }
 
     /// Where the field named `name` is, the fields being sorted by name.
-    @inline(__always) func position(of name: String) -> Int? {
+    @inline(always) func position(of name: String) -> Int? {
         let fields = self.span
         if fields.count <= FlagsLimits.membershipScanMax {
             // Most contexts have a few attributes, and spell their names as the rules do.

@@ -7,6 +7,13 @@ struct Bounds<Quantity: Comparable & Sendable>: Sendable {
         case lessOrEqual
         case greater
         case greaterOrEqual
+
+        /// - Parameter order: negative for a bound below the quantity, positive for one above it.
+        @inline(always) fileprivate func holds(_ order: Int) -> Bool {
+            if order < 0 { return self == .greater || self == .greaterOrEqual }
+            if order > 0 { return self == .less || self == .lessOrEqual }
+            return self != .less && self != .greater
+        }
     }
 
     private let relation: Relation
@@ -25,24 +32,23 @@ struct Bounds<Quantity: Comparable & Sendable>: Sendable {
     var isEmpty: Bool { self.quantities.isEmpty }
 
     /// Whether `quantity` stands so to any of the bounds.
-    @inline(__always) func admits(_ quantity: Quantity) -> Bool {
-        guard !self.quantities.isEmpty else { return false }
-        return switch self.relation {
-        case .equal: self.has(quantity)
-        case .less: quantity < self.quantities[0]
-        case .lessOrEqual: quantity <= self.quantities[0]
-        case .greater: quantity > self.quantities[0]
-        case .greaterOrEqual: quantity >= self.quantities[0]
-        }
+    @inline(always) func admits(_ quantity: Quantity) -> Bool {
+        self.admits { $0 < quantity ? -1 : $0 == quantity ? 0 : 1 }
     }
 
-    private func has(_ quantity: Quantity) -> Bool {
+    /// The same for a quantity that is not at hand as a value.
+    ///
+    /// - Parameter order: negative for a bound below the quantity, positive for one above it.
+    @inline(always) func admits(by order: (borrowing Quantity) -> Int) -> Bool {
+        let bounds = self.quantities.span
         var low = 0
-        var high = self.quantities.count
+        var high = bounds.count
         while low < high {
             let middle = (low + high) / 2
-            if self.quantities[middle] < quantity { low = middle + 1 } else { high = middle }
+            let order = order(bounds[middle])
+            if self.relation.holds(order) { return true }
+            if order < 0 { low = middle + 1 } else { high = middle }
         }
-        return low < self.quantities.count && self.quantities[low] == quantity
+        return false
     }
 }

@@ -5,7 +5,7 @@ struct ClauseList: ~Copyable, Sendable {
     init(_ clauses: [Clause]) { self.clauses = FixedList(clauses) { CompiledClause($0) } }
 
     /// The position of the first clause that `context` does not meet; `nil` when it meets all.
-    func firstUnmet(
+    @inline(always) func firstUnmet(
         _ context: borrowing EvaluationContext,
         in scope: borrowing some EvaluationScope,
         depth: Int,

@@ -21,6 +21,15 @@ extension CompiledClause {
         return verdict
     }
 
+    /// Whether `bytes` are a version within `bounds`; undecided when they are no version.
+    static func verdict(
+        _ bounds: borrowing Bounds<SemanticVersion>,
+        on bytes: Span<UInt8>
+    ) -> Verdict {
+        guard let layout = SemanticVersion.layout(of: bytes) else { return .undecided }
+        return Verdict(bounds.admits { $0.order(to: layout, in: bytes) })
+    }
+
     /// Whether the context is in any of the segments named `keys`; of one that is not there, or
     /// nested too deep, it is not known.
     static func verdict(

@@ -2,9 +2,10 @@
 ///
 /// Never copied: it is read where it lies.
 struct CompiledClause: ~Copyable, Sendable {
+    // Not last: a clause is then read in whole words, and a read that overlaps another stalls.
+    private let isNegated: Bool
     private let reference: AttributeReference
     private let test: ClauseTest
-    private let isNegated: Bool
 
     init(_ clause: Clause) {
         self.reference = AttributeReference(clause.attribute)
@@ -13,7 +14,7 @@ struct CompiledClause: ~Copyable, Sendable {
     }
 
     /// Whether `context` meets it, at `depth` segments below the flag.
-    @inline(__always) func isMet(
+    @inline(always) func isMet(
         _ context: borrowing EvaluationContext,
         in scope: borrowing some EvaluationScope,
         depth: Int,
@@ -39,7 +40,7 @@ struct CompiledClause: ~Copyable, Sendable {
     }
 
     /// Inlined, because the compiler would copy the clause for a call.
-    @inline(__always) private func verdict(
+    @inline(always) private func verdict(
         _ context: borrowing EvaluationContext,
         in scope: borrowing some EvaluationScope,
         depth: Int,
@@ -72,7 +73,7 @@ struct CompiledClause: ~Copyable, Sendable {
     }
 
     /// What it says of one value; of the wrong kind, it is undecided.
-    @inline(__always) private func verdict(
+    @inline(always) private func verdict(
         on value: borrowing Value,
         _ effort: inout Effort
     ) -> Verdict {
@@ -92,10 +93,8 @@ struct CompiledClause: ~Copyable, Sendable {
             guard case .string(let text) = copy value else { return .undecided }
             return Self.verdict(patterns, on: text, &effort)
         case .version(let bounds):
-            guard case .string(let text) = copy value, let version = SemanticVersion(text) else {
-                return .undecided
-            }
-            return Verdict(bounds.admits(version))
+            guard case .string(let text) = copy value else { return .undecided }
+            return text.withBytes { Self.verdict(bounds, on: $0) }
         case .network(let networks):
             guard case .string(let text) = copy value else { return .undecided }
             return networks.verdict(on: text)

@@ -37,7 +37,7 @@ extension CompiledTargeting {
     }
 
     /// What the first target that has the unit gives.
-    func listed(
+    @inline(always) func listed(
         _ context: borrowing EvaluationContext,
         _ explainer: Explainer?
     ) -> Served? {
@@ -51,7 +51,7 @@ extension CompiledTargeting {
     }
 
     /// What the first rule whose clauses are all met gives.
-    func matched(
+    @inline(always) func matched(
         _ context: borrowing EvaluationContext,
         in scope: borrowing some EvaluationScope,
         _ effort: inout Effort,

@@ -30,7 +30,7 @@ final class ScalarSet: Sendable {
     }
 
     /// Whether `value` is one of them; undecided for what can be none.
-    @inline(__always) func verdict(on value: borrowing Value) -> Verdict {
+    @inline(always) func verdict(on value: borrowing Value) -> Verdict {
         switch value {
         case .string(let text): Verdict(self.texts.contains(text))
         case .number(let number):

@@ -3,20 +3,33 @@
 ///
 /// Keeps the text and where its parts are; numbers are compared as digits, so none is too large.
 struct SemanticVersion: Comparable, Sendable {
+    /// Where the parts of a version end in its text.
+    struct Layout: Sendable {
+        fileprivate let majorEnd: Int
+        fileprivate let minorEnd: Int
+        fileprivate let patchEnd: Int
+        /// Where the identifiers before the release end; the patch's end when there are none.
+        fileprivate let prereleaseEnd: Int
+
+        fileprivate var major: Range<Int> { 0..<self.majorEnd }
+        fileprivate var minor: Range<Int> { self.majorEnd + 1..<self.minorEnd }
+        fileprivate var patch: Range<Int> { self.minorEnd + 1..<self.patchEnd }
+        fileprivate var isRelease: Bool { self.prereleaseEnd == self.patchEnd }
+        fileprivate var prerelease: Range<Int> { self.patchEnd + 1..<self.prereleaseEnd }
+    }
+
     private let text: String
-    private let majorEnd: Int
-    private let minorEnd: Int
-    private let patchEnd: Int
-    /// Where the identifiers before the release end; the patch's end when there are none.
-    private let prereleaseEnd: Int
+    private let layout: Layout
 
     /// `nil` for anything but a version.
     init?(_ text: String) {
-        guard let version = text.withBytes({ SemanticVersion(text, $0) }) else { return nil }
-        self = version
+        guard let layout = text.withBytes({ Self.layout(of: $0) }) else { return nil }
+        self.text = text
+        self.layout = layout
     }
 
-    private init?(_ text: String, _ bytes: Span<UInt8>) {
+    /// `nil` for anything but a version.
+    static func layout(of bytes: Span<UInt8>) -> Layout? {
         guard bytes.count <= FlagsLimits.versionBytesMax,
             let major = Self.numberEnd(bytes, 0), Self.has(bytes, major, "."),
             let minor = Self.numberEnd(bytes, major + 1), Self.has(bytes, minor, "."),
@@ -29,54 +42,44 @@ struct SemanticVersion: Comparable, Sendable {
             }
             end = next
         }
-        self.prereleaseEnd = end
+        let layout = Layout(majorEnd: major, minorEnd: minor, patchEnd: patch, prereleaseEnd: end)
         if Self.has(bytes, end, "+") {
             guard let next = Self.identifiersEnd(bytes, end + 1, numbersAreStrict: false) else {
                 return nil
             }
             end = next
         }
-        guard end == bytes.count else { return nil }
-        self.majorEnd = major
-        self.minorEnd = minor
-        self.patchEnd = patch
-        self.text = text
+        return end == bytes.count ? layout : nil
     }
-
-    private var major: Range<Int> { 0..<self.majorEnd }
-    private var minor: Range<Int> { self.majorEnd + 1..<self.minorEnd }
-    private var patch: Range<Int> { self.minorEnd + 1..<self.patchEnd }
 
     static func == (lhs: SemanticVersion, rhs: SemanticVersion) -> Bool { lhs.order(to: rhs) == 0 }
 
     static func < (lhs: SemanticVersion, rhs: SemanticVersion) -> Bool { lhs.order(to: rhs) < 0 }
 
-    /// Negative when it precedes `other`, positive when it succeeds it (SemVer 2.0, section 11).
     private func order(to other: SemanticVersion) -> Int {
-        self.text.withBytes { own in other.text.withBytes { self.order(own, to: other, $0) } }
+        other.text.withBytes { self.order(to: other.layout, in: $0) }
     }
 
-    private func order(_ own: Span<UInt8>, to other: SemanticVersion, _ others: Span<UInt8>) -> Int
-    {
-        let parts = (
-            Self.order(ofNumbers: own, self.major, others, other.major),
-            Self.order(ofNumbers: own, self.minor, others, other.minor),
-            Self.order(ofNumbers: own, self.patch, others, other.patch)
-        )
-        if parts.0 != 0 { return parts.0 }
-        if parts.1 != 0 { return parts.1 }
-        if parts.2 != 0 { return parts.2 }
-        let isRelease = self.prereleaseEnd == self.patchEnd
-        let otherIsRelease = other.prereleaseEnd == other.patchEnd
-        guard !isRelease, !otherIsRelease else {
-            return isRelease == otherIsRelease ? 0 : isRelease ? 1 : -1
+    /// Negative when it precedes the version in `bytes`, positive when it succeeds it (SemVer 2.0,
+    /// section 11).
+    @inline(always) func order(to other: Layout, in bytes: Span<UInt8>) -> Int {
+        self.text.withBytes { Self.order(of: self.layout, in: $0, to: other, in: bytes) }
+    }
+
+    private static func order(
+        of own: Layout,
+        in bytes: Span<UInt8>,
+        to other: Layout,
+        in others: Span<UInt8>
+    ) -> Int {
+        var order = Self.order(ofNumbers: bytes, own.major, others, other.major)
+        if order == 0 { order = Self.order(ofNumbers: bytes, own.minor, others, other.minor) }
+        if order == 0 { order = Self.order(ofNumbers: bytes, own.patch, others, other.patch) }
+        if order != 0 { return order }
+        guard !own.isRelease, !other.isRelease else {
+            return own.isRelease == other.isRelease ? 0 : own.isRelease ? 1 : -1
         }
-        return Self.order(
-            ofIdentifiers: own,
-            self.patchEnd + 1..<self.prereleaseEnd,
-            others,
-            other.patchEnd + 1..<other.prereleaseEnd
-        )
+        return Self.order(ofIdentifiers: bytes, own.prerelease, others, other.prerelease)
     }
 }
 

@@ -30,7 +30,7 @@ struct TextNeedles: Sendable {
     }
 
     /// Whether any of them is there; unknown when the text is too long to be searched.
-    func verdict(on text: borrowing String) -> Verdict {
+    @inline(always) func verdict(on text: borrowing String) -> Verdict {
         text.withBytes { self.verdict(on: $0) }
     }
 

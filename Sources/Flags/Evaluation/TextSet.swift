@@ -31,7 +31,7 @@ struct TextSet: Sendable {
 
     var isEmpty: Bool { self.entries.isEmpty }
 
-    @inline(__always) func contains(_ text: borrowing String) -> Bool {
+    @inline(always) func contains(_ text: borrowing String) -> Bool {
         guard self.slots.isEmpty, !self.ignoresCase else { return self.position(of: text) != nil }
         let entries = self.entries.span
         for index in entries.indices where entries[index].isSame(as: copy text) { return true }
@@ -57,7 +57,7 @@ struct TextSet: Sendable {
         return nil
     }
 
-    @inline(__always)
+    @inline(always)
     private func isSame(_ entry: borrowing String, _ text: borrowing String) -> Bool {
         self.ignoresCase ? Self.isSameFolded(entry, text) : entry.isSame(as: copy text)
     }
@@ -93,13 +93,13 @@ struct TextSet: Sendable {
 
 extension Span<UInt8> {
     /// The eight bytes from `index` on.
-    @inline(__always) func word(at index: Int) -> UInt64 {
+    @inline(always) func word(at index: Int) -> UInt64 {
         // The load checks its bounds, and any bytes are a number.
         unsafe self.bytes.unsafeLoadUnaligned(fromByteOffset: index, as: UInt64.self)
     }
 
     /// Whether the two have the same bytes.
-    @inline(__always) func hasSameBytes(as other: borrowing Span<UInt8>) -> Bool {
+    @inline(always) func hasSameBytes(as other: borrowing Span<UInt8>) -> Bool {
         let count = self.count
         guard count == other.count else { return false }
         // What was copied and left as it was lies in the same place.
