@@ -21,7 +21,9 @@ package struct PosixFileSystem: FileSystem, Sendable {
     package typealias Before = @Sendable (Step, _ path: String) throws(StorageError) -> Void
 
     /// The piece in which a new file is filled with zeros.
-    private static let zeroBytes = 1 << 20
+    ///
+    /// Linux caches each piece as one unit, and visits all of its blocks at every later write.
+    private static let zeroBytes = 1 << 16
 
     private let before: Before?
 
