@@ -53,7 +53,7 @@ extension SimulatedWorld {
         if glance.commit > before.commit, before.role == .leader, glance.role == .leader,
             before.term == glance.term
         {
-            let term = node.replica?.raft.term(at: glance.commit) ?? glance.term
+            let term = node.replica?.termInPlace(at: glance.commit) ?? glance.term
             self.invariants.require(
                 term == glance.term,
                 "\(node.id) commits \(glance.commit) of \(term) by counting, in \(glance.term)"
