@@ -258,10 +258,11 @@ let package = Package(
             dependencies: ["BanderaClientProtocol", "BanderaWire", "Flags", "Gateway", "Service"],
             swiftSettings: memorySafe
         ),
+        .target(name: "CSendRing", linkerSettings: [.linkedLibrary("uring")]),
         .target(
             name: "Node",
             dependencies: [
-                "Backups", "Notifications", "Experiments",
+                "Backups", "CSendRing", "Notifications", "Experiments",
                 "Gateway", "Markup", "Panel", "Replica", "RaftStorage", "Ledger", "Service",
                 "BanderaTransport",
                 "BanderaUsage", "BrowserSDK", "Drills", "OpenID", "Assistants",

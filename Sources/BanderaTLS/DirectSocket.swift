@@ -7,7 +7,7 @@ internal import NIOCore
 /// while the channel is open, because a closed descriptor may be somebody else's by now, and while
 /// nothing waits in the channel, because the order of the bytes would be lost.
 struct DirectSocket {
-    private let descriptor: CInt
+    let descriptor: CInt
 
     /// The socket below the pipeline; nil when there is none, as in an embedded channel.
     init?(_ context: ChannelHandlerContext) {

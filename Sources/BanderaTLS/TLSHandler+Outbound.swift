@@ -32,7 +32,8 @@ extension TLSHandler {
     ///
     /// For small frames to many connections: no promise, no queue, no event; MUST be called on
     /// the event loop. Before the handshake completed the bytes are queued; after a close they
-    /// are dropped. A failure closes the connection.
+    /// are dropped. A failure closes the connection. Within `batchWrites`, the bytes wait for the
+    /// end of the batch.
     package func writeNow(_ bytes: UnsafeRawBufferPointer) {
         guard !bytes.isEmpty else { return }
         guard self.state == .open, self.pending.isEmpty, !self.hasSentCloseNotify else {
@@ -42,7 +43,7 @@ extension TLSHandler {
         do throws(TLSError) {
             try self.stream?.write(bytes)
             // The context is cold memory, one of thousands: only looked at when it is needed.
-            if self.sendDirectly() { return }
+            if self.joinBatch() || self.sendDirectly() { return }
             if let context = self.context { self.send(context, promise: nil) }
         } catch {
             if let context = self.context { self.fail(error, context) }
@@ -149,6 +150,7 @@ extension TLSHandler {
 
     /// Writes the ciphertext made so far, behind everything that still waits.
     func send(_ context: ChannelHandlerContext, promise: EventLoopPromise<Void>?) {
+        self.leaveBatch()
         guard self.buffers.outputBytes > 0 else {
             guard let promise else { return }
             context.writeAndFlush(self.wrapOutboundOut(ByteBuffer()), promise: promise)
@@ -165,10 +167,37 @@ extension TLSHandler {
     /// Writes to the socket without the channel, as far as it takes the bytes and nothing waits
     /// before them; true when nothing is left.
     private func sendDirectly() -> Bool {
-        guard self.queuedWrites == 0, self.mayPassHandlers, let socket = self.socket else {
-            return false
-        }
+        self.leaveBatch()
+        guard let socket = self.freeSocket else { return false }
         return self.buffers.writeOutput(to: socket)
+    }
+
+    /// The socket, if a write may go past the channel now.
+    private var freeSocket: DirectSocket? {
+        self.queuedWrites == 0 && self.mayPassHandlers ? self.socket : nil
+    }
+
+    /// Leaves the ciphertext to the loop's batch, if one is being gathered and has room.
+    private func joinBatch() -> Bool {
+        guard self.batchPlace == nil, self.freeSocket != nil else { return false }
+        self.batchPlace = self.buffers.batch.add(&self.buffers.io.pointee.output, of: self)
+        return self.batchPlace != nil
+    }
+
+    /// Takes back what waits in the batch: it goes before the ciphertext made since.
+    private func leaveBatch() {
+        guard let place = self.batchPlace else { return }
+        self.batchPlace = nil
+        self.buffers.batch.takeBack(place, into: &self.buffers.io.pointee.output)
+    }
+
+    /// Writes what the batch could not.
+    func sendRest() {
+        guard self.state != .closed, let context = self.context else {
+            self.batchPlace = nil
+            return
+        }
+        self.send(context, promise: nil)
     }
 
     /// Leaves the ciphertext to the channel, and notes when the socket has taken it.

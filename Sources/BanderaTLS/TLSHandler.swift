@@ -74,6 +74,8 @@ package final class TLSHandler: ChannelDuplexHandler {
     package var mayPassHandlers = true
     /// Writes that the channel keeps until the socket takes them.
     var queuedWrites = 0
+    /// Where in the loop's batch ciphertext of this connection waits.
+    var batchPlace: Int?
     var hasSentCloseNotify = false
     var hasReceivedCloseNotify = false
     /// Whether a read since the last `channelReadComplete` brought the reader nothing.

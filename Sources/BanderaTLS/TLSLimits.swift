@@ -24,4 +24,7 @@ package enum TLSLimits {
     static let publicHandshakeTimeoutMilliseconds: Int64 = 10_000
     /// How long a close waits for its last bytes and the peer's close_notify.
     package static let closeTimeoutMilliseconds: Int64 = 1_000
+    /// Writes and bytes that one batch gathers; further writes go out by themselves.
+    package static let batchWritesMax = 256
+    package static let batchBytesMax = 262_144
 }

@@ -16,6 +16,7 @@ package final class TLSLoopBuffers {
     /// Plaintext on its way up; reused when the reader kept none of it.
     var plaintext: ByteBuffer
     let allocator: ByteBufferAllocator
+    let batch = WriteBatch()
 
     /// Makes the buffers of one loop.
     package init(allocator: ByteBufferAllocator = ByteBufferAllocator()) {
@@ -35,6 +36,11 @@ package final class TLSLoopBuffers {
         self.io.deinitialize(count: 1)
         self.io.deallocate()
         self.gathered.deallocate()
+    }
+
+    /// Runs `body`, and gives what it writes with `writeNow` to `sender` at once.
+    package func batchWrites(through sender: some BatchSender, _ body: () -> Void) {
+        self.batch.gather(for: sender, body)
     }
 
     /// Copies `bytes` to `offset` of the gathering buffer, where they MUST fit.

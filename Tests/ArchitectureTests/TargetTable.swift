@@ -57,6 +57,7 @@ enum TargetTable {
         TargetRow(4, "BanderaPlatform", ["Darwin", "Glibc", "Musl"], reexports: true),
         TargetRow(2, "CBanderaOpenSSL", []),
         TargetRow(2, "CSQLiteFiles", []),
+        TargetRow(2, "CSendRing", []),
         TargetRow(2, "CBanderaProtobufC", []),
         TargetRow(2, "CBanderaMessages", []),
         TargetRow(2, "BanderaWire", ["CBanderaMessages", "CBanderaProtobufC"]),
@@ -156,7 +157,7 @@ enum TargetTable {
             "Node",
             system.union(nio).union(files).union([
                 "BanderaChecksum", "BanderaClientProtocol", "Gateway", "BanderaPatterns",
-                "Backups", "Notifications", "Experiments",
+                "Backups", "CSendRing", "Notifications", "Experiments",
                 "BanderaReleases", "BrowserSDK", "Drills", "OpenID", "WebClient", "Assistants",
                 "BanderaTLS", "BanderaTransport", "BanderaUsage", "BanderaWire", "Flags",
                 "FlagStore", "Ledger", "Logging", "Metrics", "PeerProtocol", "Raft", "RaftStorage",

@@ -11,6 +11,7 @@ missing_packages() {
     has_library libcurl libcurl4-openssl-dev
     has_library libpcre2-8 libpcre2-dev
     has_library libprotobuf-c libprotobuf-c-dev
+    has_library liburing liburing-dev
     # The messages' options import google/protobuf/descriptor.proto.
     has_library protobuf libprotobuf-dev
     /usr/bin/python3 -c "import google.protobuf" 2>/dev/null || echo python3-protobuf

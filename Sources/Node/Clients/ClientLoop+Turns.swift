@@ -1,3 +1,5 @@
+internal import BanderaTLS
+internal import BanderaTransport
 internal import NIOCore
 internal import Replica
 
@@ -14,8 +16,7 @@ extension ClientLoop {
 
     /// Sends at once what goes before everything else, or the first part of it.
     func sendUrgent() {
-        self.hub.takeTurn(to: &self.sink)
-        self.acknowledgeDelivered()
+        self.sendPart()
         self.scheduleTurn()
     }
 
@@ -24,15 +25,19 @@ extension ClientLoop {
     private func takeTurn() {
         self.isTurnScheduled = false
         self.hub.now = self.now
-        self.hub.takeTurn(to: &self.sink)
-        self.acknowledgeDelivered()
+        self.sendPart()
         guard self.hasHubWork else { return }
         self.isTurnScheduled = true
         self.afterCalls { $0.takeTurn() }
     }
 
-    /// What clients without acknowledgements took counts as processed.
-    private func acknowledgeDelivered() {
+    private func sendPart() {
+        if let ring = self.ring {
+            self.eventLoop.batchWrites(through: ring) { self.hub.takeTurn(to: &self.sink) }
+        } else {
+            self.hub.takeTurn(to: &self.sink)
+        }
+        // What clients without acknowledgements took counts as processed.
         for (slot, revision) in self.sink.takeDelivered() {
             self.hub.acknowledge(slot, revision: revision)
         }

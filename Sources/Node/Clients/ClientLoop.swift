@@ -56,6 +56,8 @@ final class ClientLoop: TransportService {
     private var pendingCalls: [CallID: PendingCall] = [:]
     var hub: WatchHub<WatchFrame>
     var sink = WatchConnections()
+    /// Sends the frames of one turn of the hub; `nil` where each needs its own system call.
+    let ring = SendRing()
     /// Memory for packing and unpacking one message at a time.
     let arena = Arena()
     let metrics: ClientMetrics
@@ -141,6 +143,11 @@ final class ClientLoop: TransportService {
         let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
         let port = ClientPort(eventLoop: self.eventLoop) { bound.value.collect() }
         self.port = port
+        if self.index == 0, self.ring == nil {
+            self.surroundings.logger.notice(
+                "io_uring is not available: each push needs a system call"
+            )
+        }
         self.repeats(every: NodeLimits.bookmarkInterval) { loop in
             loop.collect()
             loop.hub.now = loop.now
