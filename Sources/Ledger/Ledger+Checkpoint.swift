@@ -1,4 +1,5 @@
 internal import GRDB
+internal import Synchronization
 
 /// Checkpoints move pages from the write-ahead log into the ledger's file.
 ///
@@ -13,18 +14,22 @@ extension Ledger {
     /// and has grown by another `logPagesMax`. Reads never wait for it.
     func checkpointIfDue() throws(LedgerError) {
         guard self.log.pages >= self.limits.checkpointPages else { return }
+        self.pinned.withLock { $0?.limit(logPages: self.log.pages) }
         let mustWait = self.log.hasPassed(step: self.limits.logPagesMax)
-        try self.useWriter { try self.checkpoint(mustWait ? .restart : .passive, $0) }
+        try self.useWriter { _ = try self.checkpoint(mustWait ? .restart : .passive, $0) }
     }
 
     /// Runs a checkpoint on any connection to the file.
     ///
-    /// Does nothing, or only a part, when another connection is in the way.
-    func checkpoint(_ mode: Database.CheckpointMode, _ database: Database) throws {
+    /// Does nothing, or only a part, when another connection is in the way. Returns whether everything
+    /// is in the file.
+    @discardableResult
+    func checkpoint(_ mode: Database.CheckpointMode, _ database: Database) throws -> Bool {
         do {
-            try database.checkpoint(mode)
+            let (logged, moved) = try database.checkpoint(mode)
+            return logged == moved
         } catch let error as DatabaseError where error.resultCode == .SQLITE_BUSY {
-            return
+            return false
         }
     }
 
@@ -34,8 +39,9 @@ extension Ledger {
     /// process reads the file. Throws when the disk fails, now or earlier: what is in the files is
     /// only known at the next `open`.
     package func close() throws(LedgerError) {
+        self.pinned.withLock { $0?.release() }
         do throws(LedgerError) {
-            try self.useWriter { try self.checkpoint(.truncate, $0) }
+            try self.useWriter { _ = try self.checkpoint(.truncate, $0) }
         } catch {
             guard error.code == .diskFull else {
                 // The last connection that closes runs a checkpoint of its own, which after a failed

@@ -19,6 +19,10 @@ package struct LedgerCopy: Hashable, Sendable {
     package let bytes: UInt64
     /// XXH64 of the file.
     package let checksum: UInt64
+
+    /// Where a file's header says which journal it has, and what a copy says: no write-ahead log.
+    static let journalModePlaces = 18...19
+    static let journalMode: UInt8 = 1
 }
 
 extension Ledger {
@@ -85,10 +89,10 @@ extension Ledger {
         }
         // The log grew under the copy, and the next batch would have to wait until all of it is moved.
         try source.writeWithoutTransaction { source in
-            try self.noteFailure { try self.checkpoint(.passive, source) }
+            try self.noteFailure { _ = try self.checkpoint(.passive, source) }
         }
-        // Bytes 18 and 19 of the header say "write-ahead log", as in the original.
-        try file.write([1, 1].span, at: 18)
+        let mode = LedgerCopy.journalModePlaces.map { _ in LedgerCopy.journalMode }
+        try file.write(mode.span, at: UInt64(LedgerCopy.journalModePlaces.lowerBound))
         try file.sync()
         let bytes = try file.size()
         return LedgerCopy(revision: revision, bytes: bytes, checksum: try file.checksum())

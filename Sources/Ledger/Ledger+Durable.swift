@@ -1,6 +1,5 @@
 package import Flags
 internal import GRDB
-internal import GRDBSQLite
 
 extension Ledger {
     /// Makes everything that is recorded survive a power loss, and says up to which revision.
@@ -23,34 +22,8 @@ extension Ledger {
     package func makeDurable() throws(LedgerError) -> Revision {
         try self.useWriter { database in
             let applied = try Self.applied(database)
-            try Self.syncLog(database)
+            try database.syncLog()
             return applied
-        }
-    }
-
-    /// Syncs the write-ahead log through the handle that SQLite itself uses.
-    ///
-    /// So SQLite also syncs the folder when it made the log.
-    private static func syncLog(_ database: Database) throws {
-        var log: UnsafeMutablePointer<sqlite3_file>?
-        let found = unsafe sqlite3_file_control(
-            database.sqliteConnection,
-            "main",
-            SQLITE_FCNTL_JOURNAL_POINTER,
-            &log
-        )
-        // Unsafe: the handle is the connection's, and is used only while the connection is ours.
-        guard found == SQLITE_OK, let log = unsafe log,
-            let sync = unsafe log.pointee.pMethods?.pointee.xSync
-        else {
-            throw DatabaseError(resultCode: .SQLITE_ERROR, message: "no write-ahead log is open")
-        }
-        let outcome = unsafe sync(log, SQLITE_SYNC_NORMAL)
-        guard outcome == SQLITE_OK else {
-            throw DatabaseError(
-                resultCode: ResultCode(rawValue: outcome),
-                message: "the write-ahead log cannot be synced"
-            )
         }
     }
 }

@@ -22,6 +22,8 @@ package final class Ledger: Sendable {
     package let hash: HashFunction
     /// The disk error after which the files are left alone.
     let failure = Mutex<LedgerError?>(nil)
+    /// What holds the file at a revision, or did so last.
+    let pinned = Mutex<PinnedLedger?>(nil)
     /// Recent results of slow reads, for callers that repeat them.
     package let slowReads = SlowReads()
 

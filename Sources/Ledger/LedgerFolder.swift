@@ -6,7 +6,7 @@ package import Flags
 /// | name | what |
 /// |---|---|
 /// | `ledger.sqlite`, `-wal`, `-shm` | the ledger |
-/// | `ledger.outgoing-…` | a copy that is being sent; with `.partial`, one being made |
+/// | `ledger.outgoing-…` | a copy that is sent in place of a pinned file; with `.partial`, one being made |
 /// | `ledger.incoming-…`, `.pieces` | a copy that is being received, and the list of its pieces |
 /// | `ledger.install-…` | a received copy, complete and checked, that waits to be swapped in |
 ///

@@ -131,8 +131,8 @@ package enum ReplicaLimits {
     /// Bytes of one part of a snapshot.
     package static let chunkBytesMax = 256 << 10
     package static let chunkBytesMin = 16 << 10
-    /// Bytes of a snapshot that may be on their way to one peer.
-    package static let snapshotFlightBytesMax = 1 << 20
+    /// Bytes of a snapshot that may be on their way to one peer: enough to go on while it syncs.
+    package static let snapshotFlightBytesMax = 8 << 20
     /// A part acknowledged within this time lets the flight grow, later than the second one shrink:
     /// what waits in a slow link delays heartbeats.
     package static let snapshotQuickMilliseconds: UInt64 = 50

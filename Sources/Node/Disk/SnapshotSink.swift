@@ -76,6 +76,7 @@ private final class SnapshotWriter: @unchecked Sendable {
                     try self.known(name).append(bytes.span, at: offset)
                 }
                 let end = offset + UInt64(bytes.count)
+                if succeeded { self.logProgress(from: offset, to: end) }
                 self.report(.written(name, through: end, succeeded: succeeded))
             case .finish(let descriptor):
                 let name = descriptor.name
@@ -95,6 +96,17 @@ private final class SnapshotWriter: @unchecked Sendable {
                 }
             }
         }
+    }
+
+    /// Logs the first part, and each that completes another tenth.
+    private func logProgress(from start: UInt64, to end: UInt64) {
+        guard let total = self.incoming?.label.bytes,
+            start == 0 || start * 10 / total < end * 10 / total
+        else { return }
+        self.logger.notice(
+            "receiving a snapshot",
+            metadata: ["received_bytes": "\(end)", "bytes": "\(total)"]
+        )
     }
 
     private func known(_ name: SnapshotName) throws(LedgerError) -> IncomingSnapshot {

@@ -5,8 +5,9 @@ internal import RaftStorage
 internal import Replica
 internal import Synchronization
 
-/// The thread that copies the record store for other nodes and reads the copy.
+/// The thread that reads the record store, at one revision, for other nodes.
 ///
+/// It pins the file and reads that. Where a pin is not possible or does not last, it makes a copy.
 /// A thread of its own: a copy takes as long as it takes, and neither the recording nor the
 /// heartbeats wait for it.
 final class SnapshotSource: Sendable {
@@ -88,6 +89,9 @@ private final class SnapshotCopier: @unchecked Sendable {
     /// Counts the copies of this process; each has its own file.
     private var number: UInt64 = 0
     private var file: PosixFileSystem.File?
+    private var pinned: PinnedLedger?
+    /// The last transfer took longer than the record store could stay pinned.
+    private var mustCopy = false
 
     init(
         folder: LedgerFolder,
@@ -110,7 +114,11 @@ private final class SnapshotCopier: @unchecked Sendable {
             switch job {
             case .copy: self.report(.copied(self.copy()))
             case .read(let read): self.report(.read(read, self.read(read)))
-            case .release: self.release()
+            case .release:
+                if self.pinned != nil || self.file != nil {
+                    self.logger.notice("no longer sending a snapshot")
+                }
+                self.release()
             case .quiesce(let body):
                 body()
                 self.isCancelled.isSet = false
@@ -120,19 +128,22 @@ private final class SnapshotCopier: @unchecked Sendable {
 
     private func copy() -> SnapshotCopy? {
         self.release()
-        self.number += 1
-        let path = self.folder.outgoingPath(self.number)
         do {
-            let copy = try self.ledger().copy(to: path, bytesPerSecond: self.bytesPerSecond) {
-                !self.isCancelled.isSet
-            }
-            self.file = try self.files.open(path)
+            let copy = try self.pin() ?? self.copyToFile()
+            self.logger.notice(
+                "sending a snapshot to nodes that lack entries of the log",
+                metadata: [
+                    "revision": "\(copy.revision)", "bytes": "\(copy.bytes)",
+                    "from": self.file == nil ? "record store" : "copy",
+                ]
+            )
             return SnapshotCopy(
                 revision: copy.revision,
                 size: copy.bytes,
                 checksum: copy.checksum
             )
         } catch {
+            self.release()
             self.logger.warning(
                 "the record store could not be copied for a node that needs it",
                 metadata: ["error": "\(error)"]
@@ -141,16 +152,38 @@ private final class SnapshotCopier: @unchecked Sendable {
         }
     }
 
-    private func read(_ read: SnapshotRead) -> [UInt8]? {
-        guard let file = self.file, read.count > 0, read.offset <= UInt64(Int.max) else {
-            return nil
+    private func pin() throws(LedgerError) -> LedgerCopy? {
+        guard !self.mustCopy else { return nil }
+        self.pinned = try self.ledger().pin()
+        return try self.pinned?.summary { !self.isCancelled.isSet }
+    }
+
+    private func copyToFile() throws -> LedgerCopy {
+        self.logger.notice("copying the record store for a snapshot")
+        self.number += 1
+        let path = self.folder.outgoingPath(self.number)
+        let copy = try self.ledger().copy(to: path, bytesPerSecond: self.bytesPerSecond) {
+            !self.isCancelled.isSet
         }
-        do throws(StorageError) {
-            var bytes = [UInt8](repeating: 0, count: read.count)
-            var span = bytes.mutableSpan
-            let count = try self.files.read(into: &span, from: file, at: Int(read.offset))
-            return count == read.count ? bytes : nil
+        self.file = try self.files.open(path)
+        self.mustCopy = false
+        return copy
+    }
+
+    private func read(_ count: Int, at offset: Int) throws -> [UInt8] {
+        guard let file = self.file else { return try self.pinned?.read(count, at: offset) ?? [] }
+        var bytes = [UInt8](repeating: 0, count: count)
+        var span = bytes.mutableSpan
+        return try self.files.read(into: &span, from: file, at: offset) == count ? bytes : []
+    }
+
+    private func read(_ read: SnapshotRead) -> [UInt8]? {
+        guard read.count > 0, let offset = Int(exactly: read.offset) else { return nil }
+        do {
+            let bytes = try self.read(read.count, at: offset)
+            return bytes.count == read.count ? bytes : nil
         } catch {
+            if (error as? LedgerError)?.code == .logTooLong { self.mustCopy = true }
             self.logger.warning(
                 "a copy of the record store cannot be read",
                 metadata: ["error": "\(error)"]
@@ -160,6 +193,8 @@ private final class SnapshotCopier: @unchecked Sendable {
     }
 
     private func release() {
+        self.pinned?.release()
+        self.pinned = nil
         if let file = self.file { self.files.close(file) }
         self.file = nil
         guard self.number > 0 else { return }
