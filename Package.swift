@@ -512,7 +512,7 @@ let package = Package(
         .testTarget(
             name: "NodeTests",
             dependencies: [
-                "BanderaClient", "Ledger", "LocalCluster", "Node", "BanderaTLS", logging,
+                "BanderaClient", "Ledger", "LocalCluster", "Node", "BanderaTLS", logging, sqlite,
             ],
             swiftSettings: strict
         ),

@@ -91,6 +91,8 @@ enum NodeLimits {
     static let appendBytesMax = 32 << 20
     /// How often a write to a full disk is tried again.
     static let diskFullRetryInterval = TimeAmount.milliseconds(250)
+    /// The pause after another program's lock has outlasted SQLite's own wait.
+    static let lockedRetryInterval = TimeAmount.milliseconds(250)
     /// How long open calls get when the node stops.
     static let drainTimeout = TimeAmount.seconds(2)
     /// What an END frame holds besides the answer.

@@ -1,6 +1,7 @@
 import BanderaChecksum
 import Flags
 import FoundationEssentials
+import GRDB
 import Ledger
 import LocalCluster
 import Raft
@@ -40,6 +41,28 @@ struct LedgerRecorderTests {
         #expect(recorder.ledger !== ledger)
         let hash = recorder.ledger.hash(bytes.span)
         #expect(hash == .zero)
+    }
+
+    /// Such as a checkpoint from SQLite's shell, which waits for a snapshot that is being sent.
+    @Test func anotherProgramsLockOnlyDelaysRecording() throws {
+        let folder = try ScratchFolder(under: "/tmp")
+        defer { folder.remove() }
+        var limits = LedgerLimits()
+        limits.busyTimeoutSeconds = 0.01
+        let files = LedgerFolder(folder.path, identity: Self.identity, limits: limits)
+        let ledger = try files.open()
+        let locks = Mutex(0)
+        let recorder = LedgerRecorder(ledger: ledger, folder: files, recorded: .zero) { event in
+            if case .locked = event { locks.withLock { $0 += 1 } }
+        }
+        defer { recorder.close() }
+        try DatabaseQueue(path: files.ledgerPath).inTransaction(.immediate) { _ in
+            recorder.perform([.record([], through: Revision(7))])
+            return .rollback
+        }
+        #expect(locks.withLock { $0 } == 1)
+        recorder.perform([.retry])
+        #expect(try ledger.applied() == Revision(7))
     }
 
     /// The records come in lots, and the next one may be a quarter of a second away.

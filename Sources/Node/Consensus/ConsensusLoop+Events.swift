@@ -110,6 +110,15 @@ extension ConsensusLoop {
             self.submitRecords()
         case .diskFull(let description):
             self.reportDiskFull("record store", description) { $0.ledger.submit(.retry) }
+        case .locked(let description):
+            self.logger.warning(
+                "another program locks the record store: the node records nothing until it lets go",
+                metadata: ["error": "\(description)"]
+            )
+            let ledger = self.surroundings?.ledger
+            self.eventLoop.scheduleTask(in: NodeLimits.lockedRetryInterval) {
+                ledger?.submit(.retry)
+            }
         case .durable(let revision):
             self.replica.ledgerDurable(through: revision)
         case .installed(let snapshot, let store):

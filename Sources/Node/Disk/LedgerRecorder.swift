@@ -16,7 +16,7 @@ final class LedgerRecorder: @unchecked Sendable {
     private let durations: DurationRecorder
     private let report: @Sendable (LedgerThread.Event) -> Void
     private var recorded: Revision
-    /// Handed over and not yet recorded: more than one lot only on a full disk, or while held.
+    /// Handed over and not yet recorded: more than one lot only while writing fails or is held.
     private var backlog: [AppliedRecord] = []
     private var backlogThrough: Revision
     private var hasFailed = false
@@ -124,9 +124,10 @@ final class LedgerRecorder: @unchecked Sendable {
     }
 
     private func fail(_ error: LedgerError) {
-        if error.code == .diskFull {
-            self.report(.diskFull("\(error)"))
-        } else {
+        switch error.code {
+        case .diskFull: self.report(.diskFull("\(error)"))
+        case .busy: self.report(.locked("\(error)"))
+        default:
             self.hasFailed = true
             self.report(.failed("\(error)"))
         }

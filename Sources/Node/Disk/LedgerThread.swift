@@ -23,7 +23,7 @@ final class LedgerThread: Sendable {
         case makeDurable
         /// Swap the received snapshot in: its marker is durable in the log.
         case install(SnapshotPosition)
-        /// Try again what did not fit on the disk.
+        /// Try again what a full disk or a lock prevented.
         case retry
     }
 
@@ -65,6 +65,8 @@ final class LedgerThread: Sendable {
         /// The record store is the snapshot's now, and this is what it contains.
         case installed(SnapshotPosition, FlagStore)
         case diskFull(String)
+        /// Another program holds the file's lock; nothing is lost.
+        case locked(String)
         case failed(String)
     }
 
