@@ -20,9 +20,7 @@ struct BackupCommand: AsyncParsableCommand {
     var binary: String?
 
     func validate() throws {
-        guard (1...65_536).contains(self.megabytes) else {
-            throw ValidationError("--megabytes must be from 1 to 65536")
-        }
+        try self.require("--megabytes", self.megabytes, in: 1...65_536)
     }
 
     func run() async throws {

@@ -8,7 +8,7 @@ struct BanderaBench: AsyncParsableCommand {
         commandName: "bandera-bench",
         abstract: "Measures a cluster: JSON on standard output, progress on standard error.",
         discussion: """
-            Each command starts a cluster of three processes in a temporary folder and removes it \
+            Each command starts a cluster of three processes in TMPDIR (/tmp) and removes it \
             afterwards, unless --endpoints names one that runs already.
             """,
         subcommands: [
@@ -25,6 +25,9 @@ struct BanderaBench: AsyncParsableCommand {
         BenchProcess.raiseFileLimit()
         // A bench that is interrupted must not leave three servers behind.
         BenchProcess.onInterruption {
+            BenchProcess.progress("interrupted")
+            // The loads would report the end of their servers as a failure.
+            BenchProcess.silence()
             ProcessReaper.shared.reap()
             BenchProcess.exit(2)
         }

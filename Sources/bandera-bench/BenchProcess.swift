@@ -7,6 +7,15 @@ enum BenchProcess {
     /// The thread of loads that take turns.
     static let eventLoop: any EventLoop = MultiThreadedEventLoopGroup(numberOfThreads: 1).next()
 
+    /// Where clusters keep their data, and so which disk is measured.
+    static var temporaryFolder: String {
+        let named = unsafe getenv("TMPDIR").map { unsafe String(cString: $0) } ?? ""
+        return named.isEmpty ? "/tmp" : named
+    }
+
+    /// Discards all further messages.
+    static func silence() { _ = unsafe dup2(open("/dev/null", O_WRONLY), 2) }
+
     /// Ends the process without running anything more.
     static func exit(_ code: Int32) -> Never { _exit(code) }
 

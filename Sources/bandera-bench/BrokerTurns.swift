@@ -22,7 +22,7 @@ internal import LocalCluster
 
     /// Starts the server, and connects the subscribers.
     init(_ broker: Broker, _ options: PushOptions, changes: Int) async throws {
-        self.scratch = try ScratchFolder(under: "/tmp")
+        self.scratch = try ScratchFolder(under: BenchProcess.temporaryFolder)
         self.options = options
         self.changes = changes
         let certificates = try ClusterCertificates(cluster: "broker", folder: self.scratch.path)

@@ -53,6 +53,7 @@ struct ClusterOptions: ParsableArguments {
     ) async throws -> Success {
         var configuration = configuration
         configuration.executable = binary
+        configuration.parentFolder = BenchProcess.temporaryFolder
         BenchProcess.progress("starting \(configuration.regions.count) node processes")
         return try await withLocalCluster(configuration, body)
     }

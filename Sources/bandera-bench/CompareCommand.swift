@@ -27,9 +27,7 @@ struct CompareCommand: ParsableCommand {
         private var writesPerTurn: Int { self.writes ?? max(1_000, 40 * self.clients) }
 
         func validate() throws {
-            guard (1...BenchLimits.clientsMax).contains(self.clients) else {
-                throw ValidationError("--clients must be from 1 to \(BenchLimits.clientsMax)")
-            }
+            try self.require("--clients", self.clients, in: 1...BenchLimits.clientsMax)
             guard (self.clients...BenchLimits.writesMax).contains(self.writesPerTurn) else {
                 throw ValidationError("--writes must be from --clients to \(BenchLimits.writesMax)")
             }
@@ -50,6 +48,7 @@ struct CompareCommand: ParsableCommand {
                 var report = Report()
                 report.add("bench", "compare etcd")
                 report.add("clients", self.clients)
+                report.add("turns", self.options.turns)
                 report.add("writes_per_turn", self.writesPerTurn)
                 report.add("bandera", .object(own.figures.report))
                 report.add("etcd", .object(etcd.figures.report))
@@ -73,6 +72,13 @@ struct CompareCommand: ParsableCommand {
         @Option(help: ClusterOptions.binaryHelp)
         var binary: String?
 
+        func validate() throws {
+            guard self.pushes.token else { return }
+            throw ValidationError(
+                "all subscribers of this comparison show certificates: omit --token"
+            )
+        }
+
         func run() async throws {
             try Program.require(BrokerTurns.redis, from: "redis-server")
             let changes = self.pushes.changesPerTurn
@@ -82,7 +88,7 @@ struct CompareCommand: ParsableCommand {
                 let floor = try await BrokerTurns(.floor, self.pushes, changes: changes)
                 let own = try await PushTurns(cluster, self.pushes, changes: changes)
                 try await Turns.alternate([own, redis, floor], count: PushOptions.turnCount)
-                var report = self.pushes.heading("compare redis")
+                var report = self.pushes.comparison("compare redis")
                 report.add("bandera", .object(own.figures.report))
                 for (name, other) in [("redis", redis.figures), ("floor", floor.figures)] {
                     report.add(name, .object(other.report))
@@ -103,8 +109,6 @@ struct TurnOptions: ParsableArguments {
     var turns = 7
 
     func validate() throws {
-        guard (1...BenchLimits.roundsMax).contains(self.turns) else {
-            throw ValidationError("--turns must be from 1 to \(BenchLimits.roundsMax)")
-        }
+        try self.require("--turns", self.turns, in: 1...BenchLimits.roundsMax)
     }
 }

@@ -30,10 +30,11 @@ struct CoreCommand: AsyncParsableCommand {
     private static let batchSizes = [1, 16, 128]
 
     func validate() throws {
-        guard (1...10_000_000).contains(self.proposals), (0...65_536).contains(self.payloadBytes),
-            (1...100).contains(self.rounds), (1...1_000_000).contains(self.heartbeats),
-            (1...100_000).contains(self.elections)
-        else { throw ValidationError("an option is out of range") }
+        try self.require("--proposals", self.proposals, in: 1...10_000_000)
+        try self.require("--payload-bytes", self.payloadBytes, in: 0...65_536)
+        try self.require("--rounds", self.rounds, in: 1...100)
+        try self.require("--heartbeats", self.heartbeats, in: 1...1_000_000)
+        try self.require("--elections", self.elections, in: 1...100_000)
     }
 
     func run() async throws {

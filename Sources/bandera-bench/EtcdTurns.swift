@@ -23,7 +23,7 @@ final class EtcdTurns: Contestant {
     init(_ plan: WritePlan, writesPerTurn: Int) async throws {
         self.plan = plan
         self.writesPerTurn = writesPerTurn
-        self.scratch = try ScratchFolder(under: "/tmp")
+        self.scratch = try ScratchFolder(under: BenchProcess.temporaryFolder)
         self.certificates = try ClusterCertificates(cluster: "etcd", folder: self.scratch.path)
         try self.certificates.issue(.node(1), file: "etcd")
         let ports = try LoopbackPorts.draw(6)

@@ -26,10 +26,9 @@ struct EvaluateCommand: AsyncParsableCommand {
     private static let burst = 8
 
     func validate() throws {
-        guard (Self.burst...100_000_000).contains(self.iterations),
-            (1...1_000).contains(self.rounds),
-            (1...FlagsLimits.flagsPerEnvironmentMax).contains(self.flags)
-        else { throw ValidationError("--iterations, --rounds or --flags is out of range") }
+        try self.require("--iterations", self.iterations, in: Self.burst...100_000_000)
+        try self.require("--rounds", self.rounds, in: 1...1_000)
+        try self.require("--flags", self.flags, in: 1...FlagsLimits.flagsPerEnvironmentMax)
     }
 
     func run() async throws {

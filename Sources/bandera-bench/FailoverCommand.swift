@@ -38,12 +38,10 @@ struct FailoverCommand: AsyncParsableCommand {
     var settleWrites = 200
 
     func validate() throws {
-        guard (1...BenchLimits.roundsMax).contains(self.rounds) else {
-            throw ValidationError("--rounds must be from 1 to \(BenchLimits.roundsMax)")
-        }
-        guard (1...64).contains(self.writers), (0...1_000).contains(self.pauseMs),
-            (0...10_000).contains(self.settleWrites)
-        else { throw ValidationError("--writers, --pause-ms or --settle-writes is out of range") }
+        try self.require("--rounds", self.rounds, in: 1...BenchLimits.roundsMax)
+        try self.require("--writers", self.writers, in: 1...64)
+        try self.require("--pause-ms", self.pauseMs, in: 0...1_000)
+        try self.require("--settle-writes", self.settleWrites, in: 0...10_000)
         guard self.options.endpoints == nil else {
             throw ValidationError("failover takes nodes away, so it needs a cluster of its own")
         }

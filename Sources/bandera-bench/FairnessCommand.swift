@@ -38,14 +38,10 @@ struct FairnessCommand: AsyncParsableCommand {
     var quietSeconds = 5
 
     func validate() throws {
-        guard (1...FlagsLimits.flagsPerEnvironmentMax).contains(self.flags) else {
-            throw ValidationError(
-                "--flags must be from 1 to \(FlagsLimits.flagsPerEnvironmentMax)"
-            )
-        }
-        guard (1...BenchLimits.rivalsMax).contains(self.clients),
-            (1...BenchLimits.roundsMax).contains(self.rounds), (1...60).contains(self.quietSeconds)
-        else { throw ValidationError("--clients, --rounds or --quiet-seconds is out of range") }
+        try self.require("--flags", self.flags, in: 1...FlagsLimits.flagsPerEnvironmentMax)
+        try self.require("--clients", self.clients, in: 1...BenchLimits.rivalsMax)
+        try self.require("--rounds", self.rounds, in: 1...BenchLimits.roundsMax)
+        try self.require("--quiet-seconds", self.quietSeconds, in: 1...60)
     }
 
     func run() async throws {

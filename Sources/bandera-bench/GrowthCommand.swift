@@ -11,7 +11,8 @@ struct GrowthCommand: AsyncParsableCommand {
         discussion: """
             Each size takes turns with the smallest one. subscribers: pushes to so many \
             subscribers. flags: 500 clients change so many flags in turn. history: 500 clients \
-            write after so many rows of history; 10 million rows need 12 GB of disk space.
+            write after so many rows of history; 10 million rows need 12 GB of disk space. A turn \
+            has \(Self.writesPerTurn) writes, or up to \(Self.deliveriesPerTurn) pushes.
             """
     )
 
@@ -48,12 +49,14 @@ struct GrowthCommand: AsyncParsableCommand {
     private static let clients = 500
     private static let writesPerTurn = 20_000
     private static let deliveriesPerTurn = 60_000
+    /// Each change is followed by a pause, however few receive it.
+    private static let changesPerTurnMax = 60
 
     func validate() throws {
         let range = self.dimension.range
         guard self.sizes.allSatisfy(range.contains), Set(self.sizes).count != 1 else {
             throw ValidationError(
-                "give two or more sizes from \(range.lowerBound) to \(range.upperBound)"
+                "give two or more different sizes from \(range.lowerBound) to \(range.upperBound)"
             )
         }
     }
@@ -96,33 +99,24 @@ struct GrowthCommand: AsyncParsableCommand {
         with reference: LocalCluster,
         _ smallest: Int
     ) async throws -> Report {
-        var report: Report
-        if self.dimension == .subscribers {
-            let own = try await self.pushes(cluster, to: size)
-            let other = try await self.pushes(reference, to: smallest)
-            try await Turns.alternate([own, other], count: self.options.turns)
-            report = own.figures.report
-            report.add(
-                "cpu_over_smallest",
-                Turns.ratio(own.figures.costs, over: other.figures.costs)
-            )
-        } else {
-            let own = try await self.writes(cluster, size)
-            let other = try await self.writes(reference, smallest)
-            try await Turns.alternate([own, other], count: self.options.turns)
-            report = own.figures.report
-            report.add(
-                "cpu_over_smallest",
-                Turns.ratio(own.figures.costs, over: other.figures.costs)
-            )
-        }
+        let own = try await self.contestant(cluster, size)
+        let other = try await self.contestant(reference, smallest)
+        try await Turns.alternate([own, other], count: self.options.turns)
+        var report = own.figures.report
+        report.add("cpu_over_smallest", own.figures.costs, over: other.figures.costs)
+        report.add("smallest", .object(other.figures.report))
         return report
+    }
+
+    private func contestant(_ cluster: LocalCluster, _ size: Int) async throws -> any Contestant {
+        if self.dimension == .subscribers { return try await self.pushes(cluster, to: size) }
+        return try await self.writes(cluster, size)
     }
 
     private func pushes(_ cluster: LocalCluster, to subscribers: Int) async throws -> PushTurns {
         // Without acknowledgements: they come by time, so slower rounds would have more of them.
         let options = try PushOptions.parse(["--subscribers=\(subscribers)", "--acknowledge-ms=0"])
-        let changes = max(1, Self.deliveriesPerTurn / subscribers)
+        let changes = max(1, min(Self.changesPerTurnMax, Self.deliveriesPerTurn / subscribers))
         return try await PushTurns(cluster, options, changes: changes)
     }
 

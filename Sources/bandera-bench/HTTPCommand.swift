@@ -63,7 +63,7 @@ struct HTTPCommand: AsyncParsableCommand {
         let tenant = LoadTenant(client: client)
         try await tenant.prepare()
         try await tenant.fill(try await tenant.environment(Self.environmentName), flags: self.flags)
-        let scratch = try ScratchFolder(under: "/tmp")
+        let scratch = try ScratchFolder(under: BenchProcess.temporaryFolder)
         defer { scratch.remove() }
         let load = HTTPLoad(
             folder: scratch.path,

@@ -10,6 +10,14 @@ enum Program {
         }
     }
 
+    /// Fails unless `path` is a bandera executable, before any cluster is started.
+    static func requireBandera(_ path: String) async throws {
+        let help = try? await CommandOutcome.run(path, arguments: ["--help"], limit: .seconds(10))
+        guard help?.output.split(separator: " ").contains("bandera") == true else {
+            throw BenchError("\(path) is not a bandera executable")
+        }
+    }
+
     /// Runs a program that must succeed, and returns its output.
     @discardableResult
     static func output(_ path: String, _ arguments: [String]) async throws -> String {

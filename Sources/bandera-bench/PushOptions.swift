@@ -8,7 +8,9 @@ struct PushOptions: ParsableArguments {
     @Option(help: "Subscribers, each with its own connection.")
     var subscribers = 1_000
 
-    @Option(help: "Changes, one after the other.")
+    @Option(
+        help: "Changes, one after the other; a comparison divides them into \(turnCount) turns."
+    )
     var changes = 50
 
     @Option(help: "The least time from one change's last delivery to the next change.")
@@ -42,17 +44,19 @@ struct PushOptions: ParsableArguments {
     var changesPerTurn: Int { max(1, self.changes / Self.turnCount) }
 
     func validate() throws {
-        guard (1...BenchLimits.subscribersMax).contains(self.subscribers) else {
-            throw ValidationError("--subscribers must be from 1 to \(BenchLimits.subscribersMax)")
-        }
-        guard (1...BenchLimits.changesMax).contains(self.changes) else {
-            throw ValidationError("--changes must be from 1 to \(BenchLimits.changesMax)")
-        }
-        guard (0...60_000).contains(self.intervalMs), (0...60_000).contains(self.acknowledgeMs)
-        else { throw ValidationError("--interval-ms and --acknowledge-ms are at most 60000") }
-        guard (0...BenchLimits.flagsMax).contains(self.flags) else {
-            throw ValidationError("--flags must be from 0 to \(BenchLimits.flagsMax)")
-        }
+        try self.require("--subscribers", self.subscribers, in: 1...BenchLimits.subscribersMax)
+        try self.require("--changes", self.changes, in: 1...BenchLimits.changesMax)
+        try self.require("--interval-ms", self.intervalMs, in: 0...60_000)
+        try self.require("--acknowledge-ms", self.acknowledgeMs, in: 0...60_000)
+        try self.require("--flags", self.flags, in: 0...BenchLimits.flagsMax)
+    }
+
+    /// The heading of a comparison, with the changes that each turn really has.
+    func comparison(_ bench: String) -> Report {
+        var report = self.heading(bench)
+        report.add("turns", Self.turnCount)
+        report.add("changes_per_turn", self.changesPerTurn)
+        return report
     }
 
     /// A report that says only what is measured.
@@ -62,6 +66,7 @@ struct PushOptions: ParsableArguments {
         parameters.add("changes", self.changes)
         parameters.add("interval_ms", self.intervalMs)
         parameters.add("acknowledge_ms", self.acknowledgeMs)
+        parameters.add("acknowledge_each", .bool(self.acknowledgeEach))
         parameters.add("flags", self.flags)
         parameters.add("identity", self.token ? "token" : "certificate")
         parameters.add("node", self.node.rawValue)

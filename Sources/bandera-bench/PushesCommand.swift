@@ -64,13 +64,14 @@ struct PushesCommand: AsyncParsableCommand {
     }
 
     private func compare(with other: String) async throws -> Report {
+        try await Program.requireBandera(other)
         let (configuration, changes) = (PushTurns.configuration, self.pushes.changesPerTurn)
         return try await self.options.withCluster(configuration) { cluster in
             let own = try await PushTurns(cluster, self.pushes, changes: changes)
             return try await ClusterOptions.withCluster(of: other, configuration) { cluster in
                 let others = try await PushTurns(cluster, self.pushes, changes: changes)
                 try await Turns.alternate([own, others], count: PushOptions.turnCount)
-                var report = self.pushes.heading("pushes")
+                var report = self.pushes.comparison("pushes")
                 report.add("program", .object(own.figures.report))
                 report.add("against", .object(others.figures.report))
                 report.add("ratios", .object(own.figures.ratios(over: others.figures)))

@@ -38,12 +38,9 @@ struct ReadsCommand: AsyncParsableCommand {
     private var connectionCount: Int { min(self.clients, max(6, (self.clients + 999) / 1_000)) }
 
     func validate() throws {
-        guard (1...BenchLimits.clientsMax).contains(self.clients) else {
-            throw ValidationError("--clients must be from 1 to \(BenchLimits.clientsMax)")
-        }
-        guard (1...60).contains(self.seconds),
-            (1...FlagsLimits.valueBytesMax / 2).contains(self.valueBytes)
-        else { throw ValidationError("--seconds or --value-bytes is out of range") }
+        try self.require("--clients", self.clients, in: 1...BenchLimits.clientsMax)
+        try self.require("--seconds", self.seconds, in: 1...60)
+        try self.require("--value-bytes", self.valueBytes, in: 1...FlagsLimits.valueBytesMax / 2)
     }
 
     func run() async throws {

@@ -27,12 +27,8 @@ struct ReconnectsCommand: AsyncParsableCommand {
     var ceilingSeconds = 3
 
     func validate() throws {
-        guard (1...BenchLimits.subscribersMax).contains(self.subscribers) else {
-            throw ValidationError("--subscribers must be from 1 to \(BenchLimits.subscribersMax)")
-        }
-        guard (1...60).contains(self.ceilingSeconds) else {
-            throw ValidationError("--ceiling-seconds must be from 1 to 60")
-        }
+        try self.require("--subscribers", self.subscribers, in: 1...BenchLimits.subscribersMax)
+        try self.require("--ceiling-seconds", self.ceilingSeconds, in: 1...60)
         guard self.options.endpoints == nil else {
             throw ValidationError("reconnects takes a node away, so it needs a cluster of its own")
         }

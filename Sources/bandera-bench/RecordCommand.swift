@@ -21,9 +21,9 @@ struct RecordCommand: AsyncParsableCommand {
     private static let now = Timestamp(milliseconds: 1_700_000_000_000)
 
     func validate() throws {
-        guard (1...100_000_000).contains(self.iterations), (1...1_000).contains(self.rounds),
-            (1...64).contains(self.threads)
-        else { throw ValidationError("--iterations, --rounds or --threads is out of range") }
+        try self.require("--iterations", self.iterations, in: 1...100_000_000)
+        try self.require("--rounds", self.rounds, in: 1...1_000)
+        try self.require("--threads", self.threads, in: 1...64)
     }
 
     func run() async throws {

@@ -5,6 +5,7 @@ struct Report {
         case integer(Int)
         case decimal(Double, digits: Int)
         case text(String)
+        case bool(Bool)
         case object(Report)
         case null
     }
@@ -42,6 +43,7 @@ struct Report {
         case .integer(let value): "\(value)"
         case .decimal(let value, let digits): Self.number(value, digits: digits)
         case .text(let text): Self.quoted(text)
+        case .bool(let value): "\(value)"
         case .object(let report): report.json(indent: indent)
         case .null: "null"
         }

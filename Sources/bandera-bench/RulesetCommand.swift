@@ -18,9 +18,9 @@ struct RulesetCommand: AsyncParsableCommand {
     var rounds = 9
 
     func validate() throws {
-        guard (1...FlagsLimits.flagsPerEnvironmentMax).contains(self.flags),
-            (0...1_000).contains(self.segments), (1...1_000).contains(self.rounds)
-        else { throw ValidationError("--flags, --segments or --rounds is out of range") }
+        try self.require("--flags", self.flags, in: 1...FlagsLimits.flagsPerEnvironmentMax)
+        try self.require("--segments", self.segments, in: 0...1_000)
+        try self.require("--rounds", self.rounds, in: 1...1_000)
     }
 
     func run() async throws {

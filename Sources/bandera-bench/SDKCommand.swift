@@ -40,11 +40,10 @@ struct SDKCommand: AsyncParsableCommand {
     )
 
     func validate() throws {
-        guard (1...100_000_000).contains(self.iterations), (1...1_000).contains(self.rounds),
-            (1...100_000).contains(self.changes), (1...64).contains(self.threads)
-        else {
-            throw ValidationError("--iterations, --rounds, --changes or --threads is out of range")
-        }
+        try self.require("--iterations", self.iterations, in: 1...100_000_000)
+        try self.require("--rounds", self.rounds, in: 1...1_000)
+        try self.require("--changes", self.changes, in: 1...100_000)
+        try self.require("--threads", self.threads, in: 1...64)
     }
 
     func run() async throws {

@@ -37,9 +37,9 @@ struct SnapshotCommand: AsyncParsableCommand {
     private static let steadyClients = 64
 
     func validate() throws {
-        guard (1...65_536).contains(self.megabytes), (1...5_000).contains(self.writesPerSecond),
-            (1...60).contains(self.seconds)
-        else { throw ValidationError("an option is out of range") }
+        try self.require("--megabytes", self.megabytes, in: 1...65_536)
+        try self.require("--writes-per-second", self.writesPerSecond, in: 1...5_000)
+        try self.require("--seconds", self.seconds, in: 1...60)
         guard self.options.endpoints == nil else {
             throw ValidationError("snapshot starts a node, so it needs a cluster of its own")
         }

@@ -1,5 +1,8 @@
 /// One side of a comparison.
 protocol Contestant: AnyObject {
+    associatedtype Measured: Figures
+
+    var figures: Measured { get }
     /// Does one portion of the load, and notes its figures.
     func takeTurn() async throws
 }
@@ -19,15 +22,29 @@ enum Turns {
             }
         }
     }
+}
 
-    /// The median of the ratios of each turn.
-    static func ratio(_ own: [Double], over others: [Double]) -> Double {
-        zip(own, others).map { $0 / $1 }.median
+extension Report {
+    /// Adds the median of the ratios of each turn, and their quartiles, which show the noise.
+    mutating func add(_ name: String, _ own: [Double], over others: [Double]) {
+        let ratios = zip(own, others).map { $0 / $1 }.sorted()
+        self.add(name, ratios.median)
+        var quartiles = Report()
+        quartiles.add("lower", ratios.dropFirst(ratios.count / 4).first)
+        quartiles.add("upper", ratios.dropLast(ratios.count / 4).last)
+        self.add("\(name)_quartiles", .object(quartiles))
     }
 }
 
+/// What a contestant has measured, turn by turn.
+protocol Figures {
+    /// Processor time for one operation, in microseconds.
+    var costs: [Double] { get }
+    var report: Report { get }
+}
+
 /// The figures of writes, turn by turn.
-struct WriteFigures {
+struct WriteFigures: Figures {
     private(set) var rates: [Double] = []
     private(set) var milliseconds: [Double] = []
     /// Processor time of all servers for one write, in microseconds.
@@ -50,15 +67,15 @@ struct WriteFigures {
 
     func ratios(over others: WriteFigures) -> Report {
         var report = Report()
-        report.add("writes_per_second", Turns.ratio(self.rates, over: others.rates))
-        report.add("p50", Turns.ratio(self.milliseconds, over: others.milliseconds))
-        report.add("server_cpu_per_write", Turns.ratio(self.costs, over: others.costs))
+        report.add("writes_per_second", self.rates, over: others.rates)
+        report.add("p50", self.milliseconds, over: others.milliseconds)
+        report.add("server_cpu_per_write", self.costs, over: others.costs)
         return report
     }
 }
 
 /// The figures of pushes, turn by turn.
-struct PushFigures {
+struct PushFigures: Figures {
     /// From sending a change until the last subscriber has it.
     var milliseconds: [Double] = []
     /// Processor time of the server for one delivery, in microseconds.
@@ -76,8 +93,8 @@ struct PushFigures {
 
     func ratios(over others: PushFigures) -> Report {
         var report = Report()
-        report.add("last_subscriber", Turns.ratio(self.milliseconds, over: others.milliseconds))
-        report.add("cpu_per_delivery", Turns.ratio(self.costs, over: others.costs))
+        report.add("last_subscriber", self.milliseconds, over: others.milliseconds)
+        report.add("cpu_per_delivery", self.costs, over: others.costs)
         report.add("memory_per_subscriber", self.bytes / others.bytes)
         return report
     }

@@ -31,9 +31,7 @@ struct UsageCommand: AsyncParsableCommand {
     var flags = 20
 
     func validate() throws {
-        guard (1...BenchLimits.reportersMax).contains(self.clients) else {
-            throw ValidationError("--clients must be from 1 to \(BenchLimits.reportersMax)")
-        }
+        try self.require("--clients", self.clients, in: 1...BenchLimits.reportersMax)
         guard (1...BenchLimits.evaluationsPerSecondMax).contains(self.rate) else {
             throw ValidationError("--rate is too small or too great")
         }

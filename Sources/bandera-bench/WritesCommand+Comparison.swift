@@ -1,9 +1,12 @@
 extension WritesCommand {
     private static let turnCount = 16
 
+    private var writesPerTurn: Int { max(1, self.total / Self.turnCount) }
+
     /// Measures the executable and another one in turns, each with a cluster of its own.
     func compare(with other: String) async throws -> Report {
-        let writes = max(1, self.total / Self.turnCount)
+        try await Program.requireBandera(other)
+        let writes = self.writesPerTurn
         return try await ClusterOptions.withCluster(of: self.options.binary) { cluster in
             let own = try await WriteTurns(cluster, self.plan, writesPerTurn: writes)
             return try await ClusterOptions.withCluster(of: other) { cluster in
@@ -17,6 +20,7 @@ extension WritesCommand {
     private func report(_ own: WriteTurns, _ others: WriteTurns) -> Report {
         var report = self.heading
         report.add("turns", Self.turnCount)
+        report.add("writes_per_turn", self.writesPerTurn)
         for (name, turns) in [("program", own), ("against", others)] {
             var part = turns.figures.report
             part.add("ledger_bytes_per_write", turns.ledgerBytesPerWrite, digits: 1)

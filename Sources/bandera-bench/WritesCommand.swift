@@ -33,7 +33,7 @@ struct WritesCommand: AsyncParsableCommand {
     @Option(help: "Which nodes take the writes: leader, or any (round robin).")
     var target = WritePlan.Target.leader
 
-    @Option(help: "Another bandera executable: both are measured in turns, side by side.")
+    @Option(help: "Another bandera executable: both make --total writes, divided into turns.")
     var against: String?
 
     @ArgumentParser.Flag(help: "Then prune the history, and report the disk use before and after.")
@@ -50,9 +50,7 @@ struct WritesCommand: AsyncParsableCommand {
     private var warmupCount: Int { self.warmup ?? min(5_000, self.total / 10) }
 
     func validate() throws {
-        guard (1...BenchLimits.clientsMax).contains(self.clients) else {
-            throw ValidationError("--clients must be from 1 to \(BenchLimits.clientsMax)")
-        }
+        try self.require("--clients", self.clients, in: 1...BenchLimits.clientsMax)
         guard (1...BenchLimits.writesMax).contains(self.total), self.warmupCount >= 0 else {
             throw ValidationError("--total must be from 1 to \(BenchLimits.writesMax)")
         }
@@ -137,7 +135,7 @@ struct WritesCommand: AsyncParsableCommand {
         defer { load.close() }
         try await load.run(writes: 100)
         var floor = CommitFloor()
-        try await floor.measure(load, folder: "/tmp", bytes: self.valueBytes)
+        try await floor.measure(load, folder: BenchProcess.temporaryFolder, bytes: self.valueBytes)
         return floor
     }
 
