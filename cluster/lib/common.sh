@@ -3,6 +3,8 @@
 
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 jobs="${JOBS:-$(nproc)}"
+# The same for all scripts: other options would compile everything again.
+release=(-c release -debug-info-format "${BANDERA_DEBUG_INFO:-dwarf}")
 
 fail() {
     printf '%s: %s\n' "${0#"$root"/}" "$*" >&2

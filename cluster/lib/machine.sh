@@ -57,6 +57,6 @@ build_program() {
         return
     fi
     echo "Building bandera; the first time takes some minutes"
-    swift build --package-path "$root" -c release --product bandera -j "$jobs"
+    swift build --package-path "$root" "${release[@]}" --product bandera -j "$jobs"
     program="$root/.build/release/bandera"
 }
