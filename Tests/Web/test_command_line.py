@@ -119,6 +119,21 @@ def test_membership_changes_wait_for_their_nodes(start):
     assert roles("--endpoints", third) == {3: "leader"}
 
 
+def test_a_transfer_outlasts_a_slow_disk(start):
+    start(1, "--initialize")
+    heir = start(2)
+    assert add(2, "1m").returncode == 0
+    bandera("cluster", "promote", "2", "--wait", "1m")
+    # The next fsync of each thread takes longer than an election.
+    delay = ["strace", "-f", "-o", os.devnull, "-e", "trace=fdatasync", "-e", "inject=fdatasync:delay_enter=1000000:when=1"]
+    with subprocess.Popen([*delay, "-p", str(heir.pid)], stderr=subprocess.PIPE, text=True) as tracer:
+        try:
+            assert "attached" in tracer.stderr.readline()
+            assert bandera("cluster", "transfer", "--to", "2", "--wait", "1m")["leader"] == 2
+        finally:
+            tracer.terminate()
+
+
 def test_watch_prints_a_line_of_json_for_a_change(organization):
     with Terminal("overview", "--watch", "--organization", organization.name, "-o", "json") as watch:
         watch.shows('"active_features":0')

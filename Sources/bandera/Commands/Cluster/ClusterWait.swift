@@ -38,8 +38,7 @@ struct ClusterWait {
             do {
                 return try await self.cluster.session.client.administer(self.action)
             } catch {
-                guard error.isNodeBehind else { throw error }
-                // New writes have put the node behind again.
+                guard error.isNodeLate else { throw error }
                 guard self.deadline > .now else { throw Self.timeout("\(what): \(error.message)") }
                 try await Task.sleep(for: Self.pause)
             }
@@ -83,8 +82,10 @@ struct ClusterWait {
 }
 
 extension BanderaError {
-    /// Whether the leader rejected a change because its node has not caught up.
-    fileprivate var isNodeBehind: Bool {
-        self.code == .refused && ["NOT_CAUGHT_UP", "NODE_BEHIND"].contains(self.reason)
+    /// Whether the change failed because its node was behind, or did not take over in time.
+    ///
+    /// New writes or one slow fsync are enough for that, so another attempt can succeed.
+    fileprivate var isNodeLate: Bool {
+        ["NOT_CAUGHT_UP", "NODE_BEHIND", "TRANSFER_FAILED"].contains(self.reason)
     }
 }
