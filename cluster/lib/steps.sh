@@ -34,6 +34,12 @@ start_ahead() {
     set +m
 }
 
+# Waits until that work has ended and its files are on the disk. Unlike wait, it works in a subshell.
+await_quiet_disk() {
+    tail --pid="$ahead_pid" -f /dev/null
+    sync
+}
+
 # Waits for that work, prints its output and returns its status.
 finish_ahead() {
     local status=0
