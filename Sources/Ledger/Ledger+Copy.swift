@@ -116,7 +116,7 @@ extension Ledger {
                 unsyncedBytes = 0
             }
             let totalBytes = step.totalPageCount * pageBytes
-            let bytesMax = UInt64(max(self.limits.copyLogBytesMax, totalBytes))
+            let bytesMax = UInt64(self.limits.logGrowthBytesMax(ledgerBytes: totalBytes))
             let logBytes = try DiskFiles.size(self.path + "-wal") ?? 0
             let grown = logBytes - min(logBytesBefore, logBytes)
             guard grown <= bytesMax else {

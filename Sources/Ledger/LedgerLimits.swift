@@ -56,4 +56,7 @@ package struct LedgerLimits: Hashable, Sendable {
 
     /// The bounds that nodes run with.
     package init() {}
+
+    /// Bytes by which the write-ahead log may grow while a ledger of this size is copied or pinned.
+    func logGrowthBytesMax(ledgerBytes: Int) -> Int { max(self.copyLogBytesMax, ledgerBytes) }
 }

@@ -72,7 +72,7 @@ package final class PinnedLedger: Sendable {
 
     /// Ends the pin if a write-ahead log of `pages` is longer than a copy would let it get.
     func limit(logPages pages: Int) {
-        let bytesMax = max(self.limits.copyLogBytesMax, self.bytes)
+        let bytesMax = self.limits.logGrowthBytesMax(ledgerBytes: self.bytes)
         guard pages * self.pageBytes > bytesMax else { return }
         self.end(
             LedgerError(

@@ -80,8 +80,8 @@ struct ReceivedLedger {
             throw self.refusal("it has pages of \(pageBytes) bytes")
         }
         // No write-ahead log, no reserved bytes, no vacuum at each commit, UTF-8, and of our kind.
-        guard header[18] == 1, header[19] == 1, header[20] == 0,
-            number(64, 4) == min(number(52, 4), 1),
+        guard header[LedgerCopy.journalModePlaces].allSatisfy({ $0 == LedgerCopy.journalMode }),
+            header[20] == 0, number(64, 4) == min(number(52, 4), 1),
             number(56, 4) == 1, number(68, 4) == UInt64(LedgerSchema.applicationID)
         else { throw self.refusal("its header is not the header of a ledger copy") }
         let bytes = try file.size()

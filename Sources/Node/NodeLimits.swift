@@ -89,10 +89,8 @@ enum NodeLimits {
     /// What is joined into one append of the log, well within what the log takes at once.
     static let appendEntriesMax = 32_768
     static let appendBytesMax = 32 << 20
-    /// How often a write to a full disk is tried again.
-    static let diskFullRetryInterval = TimeAmount.milliseconds(250)
-    /// The pause after another program's lock has outlasted SQLite's own wait.
-    static let lockedRetryInterval = TimeAmount.milliseconds(250)
+    /// How often a write is tried again while the disk is full or another program locks the file.
+    static let writeRetryInterval = TimeAmount.milliseconds(250)
     /// How long open calls get when the node stops.
     static let drainTimeout = TimeAmount.seconds(2)
     /// What an END frame holds besides the answer.

@@ -3,7 +3,7 @@ package import Flags
 
 /// Decides when to tell the node how far the client has got.
 ///
-/// An acknowledgement adds half to the cost of a push. So only what somebody may wait for is
+/// An acknowledgement nearly doubles the cost of a push. So only what somebody may wait for is
 /// acknowledged promptly, and other changes at most once in `ClientLimits.acknowledgementIntervalMilliseconds`.
 package struct AcknowledgementPlan: Sendable {
     /// What to do now.

@@ -115,10 +115,7 @@ extension ConsensusLoop {
                 "another program locks the record store: the node records nothing until it lets go",
                 metadata: ["error": "\(description)"]
             )
-            let ledger = self.surroundings?.ledger
-            self.eventLoop.scheduleTask(in: NodeLimits.lockedRetryInterval) {
-                ledger?.submit(.retry)
-            }
+            self.retryLater("record store") { $0.ledger.submit(.retry) }
         case .durable(let revision):
             self.replica.ledgerDurable(through: revision)
         case .installed(let snapshot, let store):

@@ -220,10 +220,14 @@ extension ConsensusLoop {
                 metadata: ["store": "\(store)", "error": "\(description)"]
             )
         }
-        // One retry at a time: work that arrives meanwhile fails too and must not start its own.
+        self.retryLater(store, retry)
+    }
+
+    /// One retry at a time: work that arrives meanwhile fails too and must not start its own.
+    func retryLater(_ store: String, _ retry: @escaping @Sendable (Surroundings) -> Void) {
         guard self.retrying.insert(store).inserted else { return }
         let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
-        self.eventLoop.scheduleTask(in: NodeLimits.diskFullRetryInterval) {
+        self.eventLoop.scheduleTask(in: NodeLimits.writeRetryInterval) {
             bound.value.retrying.remove(store)
             if let surroundings = bound.value.surroundings { retry(surroundings) }
         }
