@@ -37,7 +37,9 @@ package struct ScratchFolder: Sendable {
                 withIntermediateDirectories: true
             )
         } catch {
-            throw LocalClusterError(.file, "cannot make the folder \(path): \(error)")
+            let cause = (error as? CocoaError)?.underlying as? POSIXError
+            let reason = cause.map { ChildProcess.text($0.code.rawValue) } ?? "\(error)"
+            throw LocalClusterError(.file, "cannot make the folder \(path): \(reason)")
         }
     }
 }

@@ -47,6 +47,7 @@ struct CompareCommand: ParsableCommand {
                 try await Turns.alternate([own, etcd], count: self.options.turns)
                 var report = Report()
                 report.add("bench", "compare etcd")
+                report.add("etcd_version", try await Program.version(of: EtcdTurns.etcd))
                 report.add("clients", self.clients)
                 report.add("turns", self.options.turns)
                 report.add("writes_per_turn", self.writesPerTurn)
@@ -89,6 +90,7 @@ struct CompareCommand: ParsableCommand {
                 let own = try await PushTurns(cluster, self.pushes, changes: changes)
                 try await Turns.alternate([own, redis, floor], count: PushOptions.turnCount)
                 var report = self.pushes.comparison("compare redis")
+                report.add("redis_version", try await Program.version(of: BrokerTurns.redis))
                 report.add("bandera", .object(own.figures.report))
                 for (name, other) in [("redis", redis.figures), ("floor", floor.figures)] {
                     report.add(name, .object(other.report))

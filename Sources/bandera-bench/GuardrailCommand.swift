@@ -24,9 +24,9 @@ struct GuardrailCommand: AsyncParsableCommand {
     var units = 1_000_000
 
     func validate() throws {
-        guard (0...100).contains(self.rounds), (0...600).contains(self.healthySeconds),
-            (0...ExperimentLimits.unitsMax).contains(self.units)
-        else { throw ValidationError("--rounds, --healthy-seconds or --units is out of bounds") }
+        try self.require("--rounds", self.rounds, in: 0...100)
+        try self.require("--healthy-seconds", self.healthySeconds, in: 0...600)
+        try self.require("--units", self.units, in: 0...ExperimentLimits.unitsMax)
     }
 
     func run() async throws {

@@ -34,6 +34,13 @@ enum Program {
         return outcome.output
     }
 
+    /// The first version number that a program prints for `--version`.
+    static func version(of path: String) async throws -> String {
+        let words = try await self.output(path, ["--version"])
+            .split { $0.isWhitespace || $0 == "=" }
+        return String(words.first { $0.first?.isNumber == true } ?? "unknown")
+    }
+
     /// Runs a program that must succeed, and returns how long it took.
     static func seconds(_ path: String, _ arguments: [String]) async throws -> Double {
         let start = BenchProcess.nanoseconds()

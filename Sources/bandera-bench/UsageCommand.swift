@@ -32,12 +32,10 @@ struct UsageCommand: AsyncParsableCommand {
 
     func validate() throws {
         try self.require("--clients", self.clients, in: 1...BenchLimits.reportersMax)
-        guard (1...BenchLimits.evaluationsPerSecondMax).contains(self.rate) else {
-            throw ValidationError("--rate is too small or too great")
-        }
-        guard (1...600).contains(self.seconds), (100...60_000).contains(self.reportMs),
-            (1...1_000).contains(self.flags)
-        else { throw ValidationError("--seconds, --report-ms or --flags is out of bounds") }
+        try self.require("--rate", self.rate, in: 1...BenchLimits.evaluationsPerSecondMax)
+        try self.require("--seconds", self.seconds, in: 1...600)
+        try self.require("--report-ms", self.reportMs, in: 100...60_000)
+        try self.require("--flags", self.flags, in: 1...1_000)
     }
 
     func run() async throws {

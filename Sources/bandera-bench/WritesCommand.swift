@@ -51,14 +51,9 @@ struct WritesCommand: AsyncParsableCommand {
 
     func validate() throws {
         try self.require("--clients", self.clients, in: 1...BenchLimits.clientsMax)
-        guard (1...BenchLimits.writesMax).contains(self.total), self.warmupCount >= 0 else {
-            throw ValidationError("--total must be from 1 to \(BenchLimits.writesMax)")
-        }
-        guard (1...FlagsLimits.valueBytesMax / 2).contains(self.valueBytes) else {
-            throw ValidationError(
-                "--value-bytes must be from 1 to \(FlagsLimits.valueBytesMax / 2)"
-            )
-        }
+        try self.require("--total", self.total, in: 1...BenchLimits.writesMax)
+        try self.require("--warmup", self.warmupCount, in: 0...BenchLimits.writesMax)
+        try self.require("--value-bytes", self.valueBytes, in: 1...FlagsLimits.valueBytesMax / 2)
         guard (self.connections ?? 1) > 0 else {
             throw ValidationError("--connections must be at least 1")
         }
