@@ -51,7 +51,7 @@ extension Replica {
                 self.stopping?.tried = []
                 return
             }
-            self.stopOutcome = .impossible("no other node has a vote")
+            self.stopOutcome = .ready
             return
         }
         self.stopping?.tried.append(next)

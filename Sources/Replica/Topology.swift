@@ -64,7 +64,7 @@ package enum HaltReason: Error, Hashable, CustomStringConvertible {
 
 /// What came of `Replica.prepareToStop`.
 package enum StopOutcome: Hashable, Sendable {
-    /// This node does not lead: the process may end without anybody noticing.
+    /// This node does not lead, or is the only voter: there is nothing to hand over.
     case ready
     /// It still leads, for this reason; ending it costs the cluster an election.
     case impossible(String)

@@ -74,7 +74,7 @@ struct LeadershipTests {
         #expect(cluster.leader == 3)
     }
 
-    @Test func aNodeThatDoesNotLeadMayStopAtOnceAndALoneOneIsToldWhyNot() {
+    @Test func aFollowerAndTheOnlyVoterMayStopAtOnce() {
         let cluster = TestCluster(voters: 3)
         let follower = cluster.elect() % 3 + 1
         cluster.input(follower) { $0.prepareToStop(now: cluster.now) }
@@ -82,10 +82,7 @@ struct LeadershipTests {
         let lone = TestCluster(voters: 1)
         lone.elect()
         lone.input(1) { $0.prepareToStop(now: lone.now) }
-        guard case .impossible? = lone[1].stop else {
-            Issue.record("a lone node cannot hand over: \(String(describing: lone[1].stop))")
-            return
-        }
+        #expect(lone[1].stop == .ready)
     }
 
     @Test func aNodeWhoseSuccessorDoesNotAnswerTriesTheNext() {
