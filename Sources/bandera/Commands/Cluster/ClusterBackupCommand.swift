@@ -55,12 +55,28 @@ struct ClusterBackupCommand: AsyncParsableCommand {
         do throws(BanderaError) {
             return try await client.call(StartBackupRequest())
         } catch {
-            guard error.code == .timedOut || error.code == .unavailable else { throw error }
+            guard error.isOutage else { throw error }
             throw CommandFailure(
                 .unavailable,
                 "\(Self.what): \(error.message)",
                 next: "a backup needs a quorum: check with 'bandera cluster status' that a "
                     + "majority of the voters is running"
+            )
+        }
+    }
+
+    private func part(
+        _ request: ReadBackupRequest,
+        _ client: AdministrationClient
+    ) async throws -> ReadBackupResponse {
+        do throws(BanderaError) {
+            return try await client.call(request)
+        } catch {
+            guard error.isOutage else { throw error }
+            throw CommandFailure(
+                .unavailable,
+                "\(Self.what): the node stopped answering during the backup: \(error.message)",
+                next: "no file was written: check 'bandera cluster status' and repeat the command"
             )
         }
     }
@@ -77,7 +93,7 @@ struct ClusterBackupCommand: AsyncParsableCommand {
                 _ = try? await client.call(ReadBackupRequest(id: start.id, offset: .max))
                 throw CommandFailure.usage("the backup was cancelled")
             }
-            return try await client.call(ReadBackupRequest(id: start.id, offset: offset))
+            return try await self.part(ReadBackupRequest(id: start.id, offset: offset), client)
         }
         var first = try await read(at: 0)
         while first.size == 0 {
