@@ -14,6 +14,8 @@ extension Vitals {
             message.time_ms = self.time
             message.condition = self.condition.rawValue
             message.durable = self.durable.rawValue
+            message.snapshot_bytes = self.snapshot?.bytes ?? 0
+            message.snapshot_received_bytes = self.snapshot?.receivedBytes ?? 0
         }
     }
 
@@ -31,7 +33,11 @@ extension Vitals {
             time: message.time_ms,
             // What a later version says and this one does not know is no reason to rely on it.
             condition: Condition(rawValue: message.condition) ?? .behind,
-            durable: try LogIndex(received: message.durable)
+            durable: try LogIndex(received: message.durable),
+            snapshot: SnapshotProgress(
+                bytes: message.snapshot_bytes,
+                receivedBytes: message.snapshot_received_bytes
+            )
         )
     }
 }

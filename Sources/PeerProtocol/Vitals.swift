@@ -12,6 +12,20 @@ package struct Vitals: Hashable, Sendable {
         case behind = 3
     }
 
+    /// How far a node is with a snapshot that it receives.
+    package struct SnapshotProgress: Hashable, Sendable {
+        package let bytes: UInt64
+        /// At most `bytes`.
+        package let receivedBytes: UInt64
+
+        /// `nil` for a snapshot without bytes, which is how the wire says that there is none.
+        package init?(bytes: UInt64, receivedBytes: UInt64) {
+            guard bytes > 0 else { return nil }
+            self.bytes = bytes
+            self.receivedBytes = min(receivedBytes, bytes)
+        }
+    }
+
     /// Its part in consensus.
     package var role: Role
     /// Its current term.
@@ -27,6 +41,7 @@ package struct Vitals: Hashable, Sendable {
     package var condition: Condition
     /// The last index that is committed and on its disk; it never goes back.
     package var durable: LogIndex
+    package var snapshot: SnapshotProgress?
 
     package init(
         role: Role,
@@ -36,7 +51,8 @@ package struct Vitals: Hashable, Sendable {
         applied: LogIndex,
         time: Int64 = 0,
         condition: Condition = .well,
-        durable: LogIndex = .zero
+        durable: LogIndex = .zero,
+        snapshot: SnapshotProgress? = nil
     ) {
         self.role = role
         self.term = term
@@ -46,5 +62,6 @@ package struct Vitals: Hashable, Sendable {
         self.time = time
         self.condition = condition
         self.durable = durable
+        self.snapshot = snapshot
     }
 }

@@ -55,7 +55,8 @@ extension Replica {
             applied: self.raft.applied,
             time: self.clock.ownTime(at: self.lastTick),
             condition: self.conditionWatch.condition(isDiskFull: self.isDiskFull),
-            durable: min(self.raft.commit, self.raft.stable)
+            durable: min(self.raft.commit, self.raft.stable),
+            snapshot: self.receiver.progress
         )
     }
 

@@ -15,7 +15,10 @@ extension StatusRequest: ServedRequest {
             StatusResponse(
                 nodes: report.nodes.map { view in
                     var status = report.status(of: view, seenFrom: context.local)
-                    if !isOperator { (status.clientAddress, status.peerAddress) = ("", "") }
+                    if !isOperator {
+                        (status.clientAddress, status.peerAddress) = ("", "")
+                        (status.snapshotBytes, status.snapshotReceivedBytes) = (0, 0)
+                    }
                     return status
                 },
                 leader: report.vitals(of: context.local)?.leader?.rawValue,
@@ -76,7 +79,7 @@ extension NodesReport {
     func health(_ view: NodeView, seenFrom local: Member) -> NodeHealth {
         guard view.isReachable else { return .unreachable }
         guard let vitals = view.vitals else { return .unknown }
-        guard vitals.condition == .well else { return .lagging }
+        guard vitals.condition == .well, vitals.snapshot == nil else { return .lagging }
         // A released version says nothing of its condition.
         let commit = self.vitals(of: local)?.commit ?? .zero
         let behind = commit.rawValue - min(commit.rawValue, vitals.applied.rawValue)
@@ -85,7 +88,8 @@ extension NodesReport {
 
     /// The status of one node.
     package func status(of view: NodeView, seenFrom local: Member) -> NodeStatus {
-        NodeStatus(
+        let snapshot = view.isReachable ? view.vitals?.snapshot : nil
+        return NodeStatus(
             id: view.member.id.rawValue,
             name: view.member.name,
             region: view.member.region,
@@ -99,7 +103,9 @@ extension NodesReport {
             peerAddress: view.member.peerAddress,
             lastHeardMilliseconds: view.lastHeardMilliseconds ?? .max,
             condition: Self.condition(view),
-            clockAheadMilliseconds: view.clockAheadMilliseconds ?? 0
+            clockAheadMilliseconds: view.clockAheadMilliseconds ?? 0,
+            snapshotBytes: snapshot?.bytes ?? 0,
+            snapshotReceivedBytes: snapshot?.receivedBytes ?? 0
         )
     }
 

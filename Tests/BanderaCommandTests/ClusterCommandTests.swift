@@ -176,7 +176,23 @@ import Testing
         #expect(missing.what.contains("node 2"))
     }
 
-    private static func verification(_ hashes: [UInt64?]) -> ClusterVerification {
+    @Test func aNodeThatReceivesASnapshotIsWaitedFor() throws {
+        let verification = Self.verification([1, nil], health: .lagging)
+        #expect(ClusterVerifyCommand.failure(verification)?.next.contains("catch up") == true)
+        var node = verification.rows[1].node
+        (node.snapshotBytes, node.snapshotReceivedBytes) = (1_000, 489)
+        #expect(ClusterRendering.health(node) == "snapshot 48%")
+        let status = StatusResponse(nodes: [node], leader: 1, cluster: "dev", answeredBy: 1)
+        let obstacle = ClusterAction.promote(2).obstacle(before: status, commit: 1)
+        #expect(obstacle == "node 2 is receiving a snapshot")
+        node.condition = .diskFull
+        #expect(ClusterRendering.health(node) == "disk full")
+    }
+
+    private static func verification(
+        _ hashes: [UInt64?],
+        health: NodeHealth = .healthy
+    ) -> ClusterVerification {
         let rows = hashes.enumerated().map { index, hash in
             ClusterVerification.Row(
                 node: NodeStatus(
@@ -188,7 +204,7 @@ import Testing
                     term: 1,
                     commit: 1,
                     applied: 1,
-                    health: .healthy,
+                    health: health,
                     clientAddress: "",
                     peerAddress: "",
                     lastHeardMilliseconds: 0

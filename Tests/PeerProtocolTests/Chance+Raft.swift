@@ -128,7 +128,8 @@ extension Chance {
             term: Term(self.counter()),
             leader: Bool.random(using: &self) ? self.node() : nil,
             commit: LogIndex(self.counter()),
-            applied: LogIndex(self.counter())
+            applied: LogIndex(self.counter()),
+            snapshot: Vitals.SnapshotProgress(bytes: self.counter(), receivedBytes: self.counter())
         )
         batch.probe = Bool.random(using: &self) ? self.counter(0...UInt64.max) : nil
         batch.echo = Bool.random(using: &self) ? self.counter(0...UInt64.max) : nil

@@ -138,6 +138,9 @@ struct SnapshotTests {
         cluster.run(300)
         let before = cluster[4].received.count
         #expect(before > 0 && before < cluster.snapshotBytes)
+        let seen = cluster.replica(leader).nodes(cluster.now).last?.vitals?.snapshot
+        #expect(seen?.receivedBytes == UInt64(before))
+        #expect(seen?.bytes == UInt64(cluster.snapshotBytes))
         cluster.input(leader) { $0.peerDisconnected(NodeID(4), now: cluster.now) }
         var first: UInt64?
         cluster.gate = { _, to, batch in
@@ -151,6 +154,7 @@ struct SnapshotTests {
         #expect(cluster[4].installs == 1)
         #expect(first == UInt64(before))
         #expect(cluster[leader].copies == 1)
+        #expect(cluster.replica(4).vitals.snapshot == nil)
     }
 
     @Test func aReceiverThatRestartsGoesOnWithWhatItHas() {

@@ -4,9 +4,10 @@ import FlagStore
 import Flags
 import PeerProtocol
 import Raft
-import Replica
 import Service
 import Testing
+
+@testable import Replica
 
 /// What requests are answered with, without a socket, a file or another node.
 struct ServedRequestTests {
@@ -149,6 +150,31 @@ struct ServedRequestTests {
         log.appends = 3
         let status = answer(NodesReport(nodes: [], log: log))
         #expect(status.cluster == "dev" && status.answeredBy == 1 && status.logAppends == 3)
+    }
+
+    @Test func onlyOperatorsSeeTheSizeOfASnapshot() throws {
+        var vitals = Vitals(role: .learner, term: .zero, leader: nil, commit: .zero, applied: .zero)
+        vitals.snapshot = Vitals.SnapshotProgress(bytes: 900, receivedBytes: 300)
+        let view = NodeView(
+            member: Self.member(2),
+            isVoter: false,
+            vitals: vitals,
+            isReachable: true,
+            lastHeardMilliseconds: 0,
+            roundTripMicroseconds: nil,
+            clockAheadMilliseconds: nil
+        )
+        let viewer = Authority(role: .viewer, organization: "acme")
+        for (authority, bytes) in [(Authority.platform, [900, 300]), (viewer, [0, 0] as [UInt64])] {
+            let source = try StatusRequest().answer(in: self.context(authority))
+            guard case .nodes(let answer) = source else {
+                Issue.record("it does not ask for the nodes")
+                return
+            }
+            let node = try #require(answer(NodesReport(nodes: [view], log: LogWork())).nodes.first)
+            #expect(node.health == .lagging)
+            #expect([node.snapshotBytes, node.snapshotReceivedBytes] == bytes)
+        }
     }
 
     @Test func everyMethodButTheWatchIsServed() throws {

@@ -2279,6 +2279,12 @@ package struct NodeStatus: Hashable, Sendable {
     package var condition: NodeCondition
     /// By how much its clock is ahead of the cluster's, negative when it is behind.
     package var clockAheadMilliseconds: Int64
+    /// The size of the snapshot that it receives.
+    ///
+    /// 0 if there is none, and for all but operators.
+    package var snapshotBytes: UInt64
+    /// How much of that snapshot has arrived.
+    package var snapshotReceivedBytes: UInt64
 
     package init(
         id: UInt64,
@@ -2294,7 +2300,9 @@ package struct NodeStatus: Hashable, Sendable {
         peerAddress: String,
         lastHeardMilliseconds: UInt64,
         condition: NodeCondition = .unknown,
-        clockAheadMilliseconds: Int64 = 0
+        clockAheadMilliseconds: Int64 = 0,
+        snapshotBytes: UInt64 = 0,
+        snapshotReceivedBytes: UInt64 = 0
     ) {
         self.id = id
         self.name = name
@@ -2310,6 +2318,8 @@ package struct NodeStatus: Hashable, Sendable {
         self.lastHeardMilliseconds = lastHeardMilliseconds
         self.condition = condition
         self.clockAheadMilliseconds = clockAheadMilliseconds
+        self.snapshotBytes = snapshotBytes
+        self.snapshotReceivedBytes = snapshotReceivedBytes
     }
 
     /// Compares bytes: texts that only look the same differ.
@@ -2322,6 +2332,8 @@ package struct NodeStatus: Hashable, Sendable {
             && lhs.lastHeardMilliseconds == rhs.lastHeardMilliseconds
             && lhs.condition == rhs.condition
             && lhs.clockAheadMilliseconds == rhs.clockAheadMilliseconds
+            && lhs.snapshotBytes == rhs.snapshotBytes
+            && lhs.snapshotReceivedBytes == rhs.snapshotReceivedBytes
     }
 }
 
@@ -2345,6 +2357,8 @@ extension NodeStatus: WireStruct {
         message.last_heard_ms = self.lastHeardMilliseconds
         message.condition = self.condition.raw
         message.clock_ahead_ms = self.clockAheadMilliseconds
+        message.snapshot_bytes = self.snapshotBytes
+        message.snapshot_received_bytes = self.snapshotReceivedBytes
     }
 
     init(_ message: UnsafePointer<Bandera__V1__NodeStatus>) throws(WireError) {
@@ -2363,7 +2377,9 @@ extension NodeStatus: WireStruct {
             peerAddress: try raw.peer_address.identifier("peer address"),
             lastHeardMilliseconds: raw.last_heard_ms,
             condition: NodeCondition(raw.condition),
-            clockAheadMilliseconds: raw.clock_ahead_ms
+            clockAheadMilliseconds: raw.clock_ahead_ms,
+            snapshotBytes: raw.snapshot_bytes,
+            snapshotReceivedBytes: raw.snapshot_received_bytes
         )
     }
 }

@@ -50,6 +50,8 @@ extension NodeStatus: JSONAnswer {
         json.member("last_heard_ms", self.lastHeardMilliseconds)
         json.member("heard", self.wasHeard)
         json.member("clock_ahead_ms", self.clockAheadMilliseconds)
+        json.member("snapshot_bytes", self.snapshotBytes)
+        json.member("snapshot_received_bytes", self.snapshotReceivedBytes)
         json.endObject()
     }
 

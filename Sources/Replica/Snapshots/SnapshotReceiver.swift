@@ -44,6 +44,15 @@ struct SnapshotReceiver: Sendable {
     /// Whether log and record store are being replaced.
     var isInstalling: Bool { self.incoming?.phase == .installing }
 
+    /// `nil` unless a leader has offered a snapshot that is not installed yet.
+    var progress: Vitals.SnapshotProgress? {
+        guard let incoming, incoming.sender != nil else { return nil }
+        return Vitals.SnapshotProgress(
+            bytes: incoming.descriptor.size,
+            receivedBytes: incoming.written
+        )
+    }
+
     // MARK: What a leader says
 
     /// A leader has a snapshot for this node; `commit` is how far this node is by itself.

@@ -67,6 +67,7 @@ struct HelpTopic {
             node, as seen by the node that answers:
               healthy      The node is reachable and keeps up with the log.
               lagging      It is far behind. Check its disk, load and network.
+              snapshot N%  It is receiving a copy of the record store. Wait for it.
               disk full    It cannot store changes. Free disk space.
               no leader    It has no leader. Check that a majority of voters is running.
               unreachable  Check its process, its peer address and its certificate.

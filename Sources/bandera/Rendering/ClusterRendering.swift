@@ -28,7 +28,10 @@ enum ClusterRendering {
 
     /// The cause if it is known, because it is more useful than `lagging`.
     static func health(_ node: NodeStatus) -> String {
-        node.condition == .unknown ? node.health.rawValue : node.condition.rawValue
+        guard node.condition == .unknown else { return node.condition.rawValue }
+        guard node.snapshotBytes > 0 else { return node.health.rawValue }
+        let share = min(1, Double(node.snapshotReceivedBytes) / Double(node.snapshotBytes))
+        return "snapshot \(Int(share * 100))%"
     }
 
     /// The result of a dry run.

@@ -52,6 +52,7 @@ extension NodeStatus {
     fileprivate func obstacle(applying index: UInt64, else delay: String) -> String? {
         guard self.isReporting else { return "node \(self.id) is unreachable" }
         if self.condition == .diskFull { return "the disk of node \(self.id) is full" }
+        if self.snapshotBytes > 0 { return "node \(self.id) is receiving a snapshot" }
         let isReady = self.health == .healthy && self.applied >= index
         return isReady ? nil : "node \(self.id) \(delay)"
     }

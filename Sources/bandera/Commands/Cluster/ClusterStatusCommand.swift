@@ -9,7 +9,8 @@ struct ClusterStatusCommand: AsyncParsableCommand {
         discussion:
             "JSON fields: cluster, leader, answered_by, time, replicated_time, nodes (id, name, "
             + "region, zone, role, term, commit, applied, health, condition, client_address, "
-            + "peer_address, last_heard_ms, heard, clock_ahead_ms), certificates (node, "
+            + "peer_address, last_heard_ms, heard, clock_ahead_ms, snapshot_bytes, "
+            + "snapshot_received_bytes), certificates (node, "
             + "not_after, expires_soon), disks (node, log_bytes, records_bytes, free_bytes).\n\n"
             + "Operators see the disk use of each node, and "
             + "a warning for each certificate that expires within 30 days.\n\n"

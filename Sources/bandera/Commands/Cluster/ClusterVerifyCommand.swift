@@ -51,9 +51,11 @@ struct ClusterVerifyCommand: AsyncParsableCommand {
                 .unavailable,
                 "\(Texts.nodes(missing)) did not return a digest; the records of the other "
                     + "nodes are equal",
-                next:
-                    "start the node or repair its connection, and verify again; to replace a "
-                    + "lost node, follow 'bandera help cluster replace'"
+                next: verification.missing.allSatisfy { $0.node.health == .lagging }
+                    ? "a lagging node must catch up first: verify again when 'bandera cluster "
+                        + "status' shows it as healthy"
+                    : "start the node or repair its connection, and verify again; to replace a "
+                        + "lost node, follow 'bandera help cluster replace'"
             )
         }
         return nil

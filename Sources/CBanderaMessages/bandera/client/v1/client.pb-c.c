@@ -10881,7 +10881,7 @@ const ProtobufCMessageDescriptor bandera__v1__status_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[14] =
+static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[16] =
 {
   {
     "id",
@@ -11051,6 +11051,30 @@ static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "snapshot_bytes",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeStatus, snapshot_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "snapshot_received_bytes",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeStatus, snapshot_received_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   7,   /* field[7] = applied */
@@ -11065,13 +11089,15 @@ static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   10,   /* field[10] = peer_address */
   2,   /* field[2] = region */
   4,   /* field[4] = role */
+  14,   /* field[14] = snapshot_bytes */
+  15,   /* field[15] = snapshot_received_bytes */
   5,   /* field[5] = term */
   3,   /* field[3] = zone */
 };
 static const ProtobufCIntRange bandera__v1__node_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 14 }
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
 {
@@ -11081,7 +11107,7 @@ const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
   "Bandera__V1__NodeStatus",
   "bandera.v1",
   sizeof(Bandera__V1__NodeStatus),
-  14,
+  16,
   bandera__v1__node_status__field_descriptors,
   bandera__v1__node_status__field_indices_by_name,
   1,  bandera__v1__node_status__number_ranges,

@@ -1759,10 +1759,18 @@ struct  Bandera__V1__NodeStatus
    * By how much its clock is ahead of the cluster's, negative when it is behind.
    */
   int64_t clock_ahead_ms;
+  /*
+   * The size of the snapshot that it receives. 0 if there is none, and for all but operators.
+   */
+  uint64_t snapshot_bytes;
+  /*
+   * How much of that snapshot has arrived.
+   */
+  uint64_t snapshot_received_bytes;
 };
 #define BANDERA__V1__NODE_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_status__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0 }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0, 0, 0 }
 
 
 /*

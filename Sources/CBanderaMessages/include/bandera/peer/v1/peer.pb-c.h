@@ -533,10 +533,15 @@ struct  Bandera__Peer__V1__Vitals
    * The last index that is committed and on its disk. It never goes back.
    */
   uint64_t durable;
+  /*
+   * The size of the snapshot that it receives, and how much of it has arrived. 0 = none.
+   */
+  uint64_t snapshot_bytes;
+  uint64_t snapshot_received_bytes;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*
