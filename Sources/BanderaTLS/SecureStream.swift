@@ -85,7 +85,7 @@ struct SecureStream: ~Copyable {
     /// Empties the peer's certificate, which OpenSSL keeps for as long as the connection lives.
     ///
     /// Its identity was taken during the handshake, and neither resumption nor another
-    /// verification will ask for the rest: the decoded key and the extensions are 2.8 KB of 5.6.
+    /// verification will ask for the rest: key, extensions and names are 3.3 KB of 5.6.
     /// The connection is the only owner of this object, so nobody else sees it change.
     func forgetPeerCertificate() {
         guard let certificate = SSL_get0_peer_certificate(self.ssl) else { return }
@@ -93,6 +93,11 @@ struct SecureStream: ~Copyable {
         _ = X509_set_pubkey(certificate, self.context.placeholderKey.raw)
         while X509_get_ext_count(certificate) > 0 {
             X509_EXTENSION_free(X509_delete_ext(certificate, 0))
+        }
+        if let empty = X509_NAME_new() {
+            _ = X509_set_subject_name(certificate, empty)
+            _ = X509_set_issuer_name(certificate, empty)
+            X509_NAME_free(empty)
         }
         OpenSSLFailure.clear()
     }
