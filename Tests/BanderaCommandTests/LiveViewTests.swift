@@ -57,5 +57,15 @@ import Testing
         let replace = ClusterAction.replace(3, with: 4)
         #expect(replace.obstacle(after: status, revision: 5) == "node 3 is still a member")
     }
+
+    @Test func aTransferWaitsUntilTheStatusShowsOneLeader() {
+        var status = self.status(applied: [9, 9, 9])
+        let transfer = ClusterAction.transfer(to: 1)
+        #expect(transfer.obstacle(after: status, revision: 9) != nil)
+        (status.nodes[0].role, status.nodes[1].role) = (.leader, .leader)
+        #expect(transfer.obstacle(after: status, revision: 9) != nil)
+        status.nodes[1].role = .follower
+        #expect(transfer.obstacle(after: status, revision: 9) == nil)
+    }
 }
 #endif

@@ -26,7 +26,10 @@ extension ClusterAction {
                 return obstacle
             }
         }
-        return nil
+        guard case .transfer = self else { return nil }
+        // A transfer may be over before the nodes have reported their new roles.
+        let leaders = status.nodes.filter { $0.role == .leader }.map(\.id)
+        return leaders == [status.leader] ? nil : "the nodes have not reported the new leader yet"
     }
 
     private static let noLeader = "the cluster has no leader"
