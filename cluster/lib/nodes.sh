@@ -70,17 +70,37 @@ print_config() {
         "$(web_address "$id")" "$(token_hash metrics)"
 }
 
+# What print_config gave last. The user may edit the configuration itself.
+original_of() { echo "$home/.node-$1.json"; }
+
+is_config_current() {
+    [[ -e "$(config_of "$1")" ]] || return 1
+    print_config "$1" | cmp -s - "$(config_of "$1")" || print_config "$1" | cmp -s - "$(original_of "$1")"
+}
+
+write_config() {
+    local config
+    config="$(config_of "$1")"
+    if ! is_config_current "$1"; then
+        if [[ -e "$config" ]] && ! cmp -s "$config" "$(original_of "$1")"; then
+            mv "$config" "$config.old"
+            echo "Node $1 has another BANDERA_PORT_BASE or version; its former configuration is in $config.old"
+        fi
+        print_config "$1" >"$config"
+    fi
+    print_config "$1" >"$(original_of "$1")"
+}
+
 # Nodes that run must not be configured differently from those that are about to join them.
 write_configs() {
     local id
     for id in $(node_ids); do
-        if is_running "$id"; then
-            print_config "$id" | cmp -s - "$(config_of "$id")" ||
-                fail "node $id runs with another BANDERA_PORT_BASE or version: cluster/up --stop comes first"
+        if is_running "$id" && ! is_config_current "$id"; then
+            fail "node $id runs with another BANDERA_PORT_BASE or version: cluster/up --stop comes first"
         fi
     done
     for id in $(node_ids); do
-        print_config "$id" >"$(config_of "$id")"
+        write_config "$id"
         install -d -m 700 "$home/data-$id"
     done
 }
