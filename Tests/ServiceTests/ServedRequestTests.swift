@@ -165,7 +165,8 @@ struct ServedRequestTests {
             clockAheadMilliseconds: nil
         )
         let viewer = Authority(role: .viewer, organization: "acme")
-        for (authority, bytes) in [(Authority.platform, [900, 300]), (viewer, [0, 0] as [UInt64])] {
+        let cases: [(Authority, [UInt64])] = [(.platform, [900, 300]), (viewer, [0, 0])]
+        for (authority, bytes) in cases {
             let source = try StatusRequest().answer(in: self.context(authority))
             guard case .nodes(let answer) = source else {
                 Issue.record("it does not ask for the nodes")
