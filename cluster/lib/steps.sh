@@ -37,7 +37,7 @@ start_ahead() {
 # Waits until that work has ended and its files are on the disk. Unlike wait, it works in a subshell.
 await_quiet_disk() {
     tail --pid="$ahead_pid" -f /dev/null
-    sync
+    sync --file-system "$root"
 }
 
 # Waits for that work, prints its output and returns its status.
