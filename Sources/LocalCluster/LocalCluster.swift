@@ -290,6 +290,16 @@ package final class LocalCluster: Sendable {
         return usage
     }
 
+    /// Whether a node sends with io_uring; `nil` when that cannot be seen.
+    package func usesIOURing(_ id: UInt64) -> Bool? {
+        guard let pid = try? self.process(id).pid else { return nil }
+        let (files, folder) = (FileManager.default, "/proc/\(pid)/fd")
+        return try? files.contentsOfDirectory(atPath: folder).contains {
+            (try? files.destinationOfSymbolicLink(atPath: "\(folder)/\($0)"))
+                == "anon_inode:[io_uring]"
+        }
+    }
+
     /// Whether this program started the nodes.
     package var isOwned: Bool { self.folder != nil }
 

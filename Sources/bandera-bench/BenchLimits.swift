@@ -2,6 +2,8 @@
 enum BenchLimits {
     static let clientsMax = 10_000
     static let subscribersMax = 50_000
+    /// Files that the bench or a node opens beside the connections of subscribers.
+    static let spareFiles = 200
     static let writesMax = 10_000_000
     static let flagsMax = 19_000
     static let rivalsMax = 1_000

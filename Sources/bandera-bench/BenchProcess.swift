@@ -51,11 +51,26 @@ enum BenchProcess {
 
     /// Raises the soft limit of open files to the hard one; processes started later inherit it.
     static func raiseFileLimit() {
-        var limit = rlimit()
-        let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
-        guard unsafe getrlimit(resource, &limit) == 0 else { return }
+        guard var limit = self.fileLimit else { return }
         limit.rlim_cur = limit.rlim_max
-        _ = unsafe setrlimit(resource, &limit)
+        _ = unsafe setrlimit(self.openFiles, &limit)
+    }
+
+    /// Fails unless this process may open so many connections.
+    static func requireFiles(connections: Int) throws {
+        let needed = connections + BenchLimits.spareFiles
+        guard let limit = self.fileLimit?.rlim_max, limit < needed else { return }
+        throw BenchError(
+            "this needs \(needed) open files, but the limit is \(limit): raise ulimit -Hn, or "
+                + "measure fewer subscribers"
+        )
+    }
+
+    private static let openFiles = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
+
+    private static var fileLimit: rlimit? {
+        var limit = rlimit()
+        return unsafe getrlimit(self.openFiles, &limit) == 0 ? limit : nil
     }
 
     /// Runs `body` on a thread of its own when the process is asked to end.

@@ -51,7 +51,7 @@ internal import LocalCluster
         BenchProcess.progress("connecting \(options.subscribers) subscribers to \(broker)")
         let count = Int32(options.subscribers)
         guard let clients = unsafe cfanout_connect(port, authority, certificate, key, count) else {
-            throw BenchError("cannot connect \(count) subscribers to \(broker): raise ulimit -Hn")
+            throw BenchError("cannot connect \(count) subscribers to \(broker)")
         }
         unsafe self.clients = clients
         self.figures.bytes = try self.server.usage.bytes(over: idle) / Double(count)

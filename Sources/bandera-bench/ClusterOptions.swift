@@ -51,6 +51,7 @@ struct ClusterOptions: ParsableArguments {
         _ configuration: LocalClusterConfiguration = LocalClusterConfiguration(cluster: "bench"),
         _ body: (LocalCluster) async throws -> Success
     ) async throws -> Success {
+        if let binary { try await Program.requireBandera(binary) }
         var configuration = configuration
         configuration.executable = binary
         configuration.parentFolder = BenchProcess.temporaryFolder

@@ -82,6 +82,7 @@ struct CompareCommand: ParsableCommand {
 
         func run() async throws {
             try Program.require(BrokerTurns.redis, from: "redis-server")
+            try BenchProcess.requireFiles(connections: 3 * self.pushes.subscribers)
             let changes = self.pushes.changesPerTurn
             try await ClusterOptions.withCluster(of: self.binary, PushTurns.configuration) {
                 cluster in

@@ -63,6 +63,9 @@ struct GrowthCommand: AsyncParsableCommand {
 
     func run() async throws {
         let sizes = Set(self.sizes.isEmpty ? self.dimension.sizes : self.sizes).sorted()
+        if self.dimension == .subscribers {
+            try BenchProcess.requireFiles(connections: sizes[0] + sizes[sizes.count - 1])
+        }
         var report = Report()
         report.add("bench", "growth \(self.dimension.rawValue)")
         report.add("smallest", sizes[0])

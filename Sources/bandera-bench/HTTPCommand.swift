@@ -32,9 +32,10 @@ struct HTTPCommand: AsyncParsableCommand {
     private static let environmentName = "http"
 
     func validate() throws {
-        guard (1...60).contains(self.seconds), (1...1_000).contains(self.connections),
-            (1...20).contains(self.rounds), (1...BenchLimits.flagsMax).contains(self.flags)
-        else { throw ValidationError("a number is too small or too large") }
+        try self.require("--seconds", self.seconds, in: 1...60)
+        try self.require("--connections", self.connections, in: 1...1_000)
+        try self.require("--rounds", self.rounds, in: 1...20)
+        try self.require("--flags", self.flags, in: 1...BenchLimits.flagsMax)
     }
 
     func run() async throws {

@@ -23,12 +23,12 @@ struct MetricsCommand: AsyncParsableCommand {
     var scrapes = 1_000
 
     func validate() throws {
-        guard (1...BenchLimits.subscribersMax).contains(self.watchers),
-            (1...5_000).contains(self.scrapes)
-        else { throw ValidationError("a number is too small or too large") }
+        try self.require("--watchers", self.watchers, in: 1...BenchLimits.subscribersMax)
+        try self.require("--scrapes", self.scrapes, in: 1...5_000)
     }
 
     func run() async throws {
+        try BenchProcess.requireFiles(connections: self.watchers)
         var configuration = LocalClusterConfiguration(cluster: "bench", regions: ["MX"])
         configuration.web = .secured
         configuration.tokens = [

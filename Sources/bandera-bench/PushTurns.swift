@@ -61,6 +61,7 @@ final class PushTurns: Contestant {
                 .get(),
             on: eventLoop
         )
+        self.figures.usesIOURing = cluster.usesIOURing(self.node)
         let idle = self.usage
         try await self.subscribe(options)
         if let idle, let busy = self.usage {

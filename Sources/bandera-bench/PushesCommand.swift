@@ -38,14 +38,17 @@ struct PushesCommand: AsyncParsableCommand {
         guard self.options.endpoints == nil || !(self.pushes.token || self.http) else {
             throw ValidationError("--token and --http need a cluster that is started for them")
         }
-        guard self.against == nil || (self.options.endpoints == nil && !self.http) else {
+        let isPlain = self.options.endpoints == nil && !self.http && !self.floor
+        guard self.against == nil || isPlain else {
             throw ValidationError(
-                "--against starts both clusters: leave out --endpoints and --http"
+                "--against starts both clusters: leave out --endpoints, --http and --floor"
             )
         }
     }
 
     func run() async throws {
+        let servers = self.against == nil ? 1 : 2
+        try BenchProcess.requireFiles(connections: servers * self.pushes.subscribers)
         if let against = self.against { return print(try await self.compare(with: against).json()) }
         var floor: PushFigures?
         if self.floor || self.peers != nil {
@@ -58,7 +61,7 @@ struct PushesCommand: AsyncParsableCommand {
         let report = try await self.options.withCluster(configuration) { cluster in
             let turns = try await PushTurns(cluster, self.pushes, changes: self.pushes.changes)
             let outcome = try await self.measure(turns, cluster)
-            return self.report(outcome, bytes: turns.figures.bytes, floor)
+            return self.report(outcome, turns.figures, floor)
         }
         print(report.json())
     }
@@ -160,7 +163,8 @@ struct PushesCommand: AsyncParsableCommand {
         }
     }
 
-    private func report(_ outcome: PushOutcome, bytes: Double, _ floor: PushFigures?) -> Report {
+    private func report(_ outcome: PushOutcome, _ own: PushFigures, _ floor: PushFigures?) -> Report
+    {
         var report = self.pushes.heading("pushes", messageBytes: outcome.messageBytes)
         let (last, cost) = (outcome.lastSubscriber.milliseconds(50), outcome.cost)
         report.add("last_subscriber_ms_median", last)
@@ -169,7 +173,8 @@ struct PushesCommand: AsyncParsableCommand {
         report.add("max_ms", outcome.deliveries.maxMilliseconds)
         report.add("write_p50_ms", outcome.writes.milliseconds(50))
         report.add("cpu_us_per_delivery", cost)
-        report.add("bytes_per_subscriber", bytes, digits: 0)
+        report.add("bytes_per_subscriber", own.bytes, digits: 0)
+        if let usesIOURing = own.usesIOURing { report.add("io_uring", .bool(usesIOURing)) }
         report.add("acknowledged_ms_median", outcome.acknowledged.milliseconds(50))
         report.add(
             "emergency_acknowledged_ms",
@@ -191,7 +196,7 @@ struct PushesCommand: AsyncParsableCommand {
         report.add("floor", .object(floor.report))
         report.add("last_subscriber_over_floor", last.map { $0 / floor.milliseconds.median })
         report.add("cpu_over_floor", cost.map { $0 / floor.costs.median })
-        report.add("memory_over_floor", bytes / floor.bytes)
+        report.add("memory_over_floor", own.bytes / floor.bytes)
         return report
     }
 }

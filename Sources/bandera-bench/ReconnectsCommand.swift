@@ -35,6 +35,7 @@ struct ReconnectsCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        try BenchProcess.requireFiles(connections: self.subscribers)
         let report = try await self.options.withCluster { cluster in
             try await self.measure(cluster)
         }

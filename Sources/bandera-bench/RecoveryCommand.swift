@@ -20,8 +20,8 @@ struct RecoveryCommand: AsyncParsableCommand {
     var rounds = 3
 
     func validate() throws {
-        guard (1...20).contains(self.rounds), (1...BenchLimits.flagsMax).contains(self.flags)
-        else { throw ValidationError("a number is too small or too large") }
+        try self.require("--rounds", self.rounds, in: 1...20)
+        try self.require("--flags", self.flags, in: 1...BenchLimits.flagsMax)
     }
 
     func run() async throws {

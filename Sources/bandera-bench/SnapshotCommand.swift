@@ -37,7 +37,11 @@ struct SnapshotCommand: AsyncParsableCommand {
     private static let steadyClients = 64
 
     func validate() throws {
-        try self.require("--megabytes", self.megabytes, in: 1...65_536)
+        // A smaller store fits into the log, and the new node would need no snapshot.
+        try self.require("--megabytes", self.megabytes, in: 64...65_536)
+        if let bytesPerSecond {
+            try self.require("--bytes-per-second", bytesPerSecond, in: 1 << 20...1 << 40)
+        }
         try self.require("--writes-per-second", self.writesPerSecond, in: 1...5_000)
         try self.require("--seconds", self.seconds, in: 1...60)
         guard self.options.endpoints == nil else {

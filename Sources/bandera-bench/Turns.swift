@@ -82,12 +82,15 @@ struct PushFigures: Figures {
     var costs: [Double] = []
     /// Growth of the server's memory for each subscriber.
     var bytes = Double.nan
+    /// `nil` for a server that is not a node of the bench's own cluster.
+    var usesIOURing: Bool?
 
     var report: Report {
         var report = Report()
         report.add("last_subscriber_ms_median", self.milliseconds.median)
         report.add("cpu_us_per_delivery", self.costs.median)
         report.add("bytes_per_subscriber", self.bytes, digits: 0)
+        if let usesIOURing { report.add("io_uring", .bool(usesIOURing)) }
         return report
     }
 
