@@ -51,33 +51,18 @@ struct ClusterBackupCommand: AsyncParsableCommand {
         }
     }
 
-    private func start(_ client: AdministrationClient) async throws -> StartBackupResponse {
-        do throws(BanderaError) {
-            return try await client.call(StartBackupRequest())
-        } catch {
-            guard error.isOutage else { throw error }
-            throw CommandFailure(
-                .unavailable,
-                "\(Self.what): \(error.message)",
-                next: "a backup needs a quorum: check with 'bandera cluster status' that a "
-                    + "majority of the voters is running"
-            )
-        }
-    }
-
-    private func part(
-        _ request: ReadBackupRequest,
-        _ client: AdministrationClient
-    ) async throws -> ReadBackupResponse {
+    /// Makes a call, and says what an outage means at this step of the backup.
+    private func call<Request: MethodRequest>(
+        _ request: Request,
+        _ client: AdministrationClient,
+        outage: String,
+        next: String
+    ) async throws -> Request.Answer {
         do throws(BanderaError) {
             return try await client.call(request)
         } catch {
             guard error.isOutage else { throw error }
-            throw CommandFailure(
-                .unavailable,
-                "\(Self.what): the node stopped answering during the backup: \(error.message)",
-                next: "no file was written: check 'bandera cluster status' and repeat the command"
-            )
+            throw CommandFailure(.unavailable, "\(outage): \(error.message)", next: next)
         }
     }
 
@@ -87,13 +72,24 @@ struct ClusterBackupCommand: AsyncParsableCommand {
     ) async throws -> BackupHeader {
         let output = try DraftFile(backup: self.file, passphrase: passphrase)
         defer { output.discard() }
-        let start = try await self.start(client)
+        let start = try await self.call(
+            StartBackupRequest(),
+            client,
+            outage: Self.what,
+            next: "a backup needs a quorum: check with 'bandera cluster status' that a "
+                + "majority of the voters is running"
+        )
         func read(at offset: UInt64) async throws -> ReadBackupResponse {
             guard !Interruption.isRequested else {
                 _ = try? await client.call(ReadBackupRequest(id: start.id, offset: .max))
                 throw CommandFailure.usage("the backup was cancelled")
             }
-            return try await self.part(ReadBackupRequest(id: start.id, offset: offset), client)
+            return try await self.call(
+                ReadBackupRequest(id: start.id, offset: offset),
+                client,
+                outage: "\(Self.what): the node stopped answering during the backup",
+                next: "no file was written: check 'bandera cluster status' and repeat the command"
+            )
         }
         var first = try await read(at: 0)
         while first.size == 0 {
