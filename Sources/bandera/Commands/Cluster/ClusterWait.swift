@@ -86,6 +86,7 @@ extension BanderaError {
     ///
     /// New writes or one slow fsync are enough for that, so another attempt can succeed.
     fileprivate var isNodeLate: Bool {
-        ["NOT_CAUGHT_UP", "NODE_BEHIND", "TRANSFER_FAILED"].contains(self.reason)
+        self.code == .refused
+            && ["NOT_CAUGHT_UP", "NODE_BEHIND", "TRANSFER_FAILED"].contains(self.reason)
     }
 }
