@@ -49,6 +49,55 @@ let numerics = Target.Dependency.product(name: "RealModule", package: "swift-num
 let yaml = Target.Dependency.product(name: "Yams", package: "Yams")
 let histogram = Target.Dependency.product(name: "Histogram", package: "hdrhistogram-swift")
 
+let layers = [
+    "Base": """
+    BanderaChecksum BanderaPatterns BanderaPlatform Markup Statistics TimeZones \
+    BanderaChecksumTests BanderaPatternsTests StatisticsTests TimeZonesTests
+    """,
+    "C": """
+    CBanderaMessages CBanderaOpenSSL CBanderaPCRE2 CBanderaPatterns CBanderaProtobufC CCurl \
+    CFanout CHandshakes CMallocCount CSQLiteFiles CSendRing CZlib
+    """,
+    "Consensus": """
+    PeerProtocol Raft RaftStorage Replica PeerProtocolTests RaftStorageTests RaftTests \
+    ReplicaTests
+    """,
+    "Domain": """
+    BanderaReleases BanderaUsage Drills Experiments FlagStore Flags Sheets \
+    BanderaReleasesTests BanderaUsageTests DrillsTests ExperimentsTests FlagStoreTests \
+    FlagsTests SheetsTests
+    """,
+    "Network": """
+    BanderaTLS BanderaTransport WebClient BanderaTLSTests BanderaTransportTests
+    """,
+    "Node": """
+    Node NodeTests
+    """,
+    "Programs": """
+    bandera bandera-bench bandera-fuzz bandera-sim bandera-start BanderaCommandTests \
+    BanderaSimTests FuzzTests
+    """,
+    "Protocol": """
+    BanderaClientProtocol BanderaWire BanderaClientProtocolTests BanderaWireTests
+    """,
+    "SDK": """
+    BanderaClient BanderaHummingbird BanderaTesting BanderaClientTests BanderaTestingTests
+    """,
+    "Server": """
+    Backups Ledger Notifications OpenID Service BackupsTests LedgerTests NotificationsTests \
+    ServiceTests
+    """,
+    "Tools": """
+    DrillRunner Linearizability LocalCluster Simulation LinearizabilityTests SimulationTests
+    """,
+    "Web": """
+    Assistants BrowserSDK Gateway Panel PanelAssets AssistantsTests GatewayTests PanelTests
+    """,
+    "EndToEnd": """
+    ClusterTests
+    """,
+]
+
 let package = Package(
     name: "bandera",
     platforms: [.macOS(.v15)],
@@ -407,7 +456,7 @@ let package = Package(
         .target(
             name: "WireTestKit",
             dependencies: ["BanderaWire"],
-            path: "Tests/WireTestKit",
+            path: "Tests/Support/WireTestKit",
             swiftSettings: strict
         ),
         .testTarget(
@@ -443,7 +492,7 @@ let package = Package(
         .target(
             name: "TransportTestKit",
             dependencies: [logging, nioCore, nioPosix],
-            path: "Tests/TransportTestKit",
+            path: "Tests/Support/TransportTestKit",
             swiftSettings: strict
         ),
         .testTarget(
@@ -529,6 +578,13 @@ let package = Package(
         ),
     ]
 )
+
+// Each target is in the folder of its layer.
+for target in package.targets where target.path == nil && target.name != "ArchitectureTests" {
+    let top = target.isTest ? "Tests" : "Sources"
+    let layer = layers.first { $0.value.split(separator: " ").contains(target.name[...]) }
+    target.path = "\(top)/\(layer?.key ?? "")/\(target.name)"
+}
 
 // A sanitizer's run tests a few targets: it builds these and what they need, not everything again.
 if let named = Context.environment["BANDERA_TEST_TARGETS"] {

@@ -1,4 +1,4 @@
-# What to do for each alert: Sources/Node/Node.docc/Observability.md, under its name.
+# What to do for each alert: Sources/Documentation/Operations/Observability.md, under its name.
 groups:
   - name: bandera
     rules:

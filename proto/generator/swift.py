@@ -69,7 +69,7 @@ def main() -> None:
     called = [method for file in spoken for method in file.methods]
     (folder / "Methods.swift").write_text(methods.methods(contract, called))
     (folder / "Answers.swift").write_text(answers.answers(contract, called))
-    (sources / "BanderaClientProtocol" / "BanderaClientProtocol.docc" / "Methods.md").write_text(methods.page(contract, called))
+    (sources / "Methods.md").write_text(methods.page(contract, called))
     samples.write(contract, called, sources / "Corpus")
     offered = web.operations(contract, called, methods.case)
     (sources / "Gateway" / "Generated" / "Routes.swift").write_text(web.routes(contract, offered))

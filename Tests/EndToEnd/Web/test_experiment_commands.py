@@ -1,0 +1,137 @@
+"""Experiments and guardrails on the command line, with the examples of Experiments.md."""
+
+import json
+import os
+import re
+import shlex
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from cluster import Organization, wait_until
+from observations import send, user
+
+PAGES = Path(__file__).parents[3] / "Sources/Documentation"
+START = "experiment start shop --goal conversion"
+
+
+class Shop(Organization):
+    """An organization with the flag shop, and a folder for its files."""
+
+    def __init__(self, folder):
+        super().__init__()
+        self.folder = folder
+        self.create_flag("shop", rollout_percentage=20)
+
+    def run(self, command, status=0):
+        variables = os.environ | {"BANDERA_ENVIRONMENT": f"{self.name}/production", "BANDERA_OUTPUT": "table"}
+        arguments = ["bandera", *shlex.split(command)]
+        result = subprocess.run(arguments, env=variables, cwd=self.folder, capture_output=True, text=True, timeout=60)
+        print(f"$ bandera {command}\n{result.stderr}{result.stdout}")
+        assert result.returncode == status
+        return result
+
+    def text(self, command):
+        return " ".join(self.run(command).stdout.split())
+
+    def json(self, command):
+        return json.loads(self.run(f"{command} -o json").stdout)
+
+    def observe(self, event, **arms):
+        """Reports (units, units with the event) for each variation, and waits until they count."""
+        units = [
+            user(f"{name}-{index}", "shop", name, [event] * (index < hits))
+            for name, (count, hits) in arms.items()
+            for index in range(count)
+        ]
+        send(self.client(), self.environment, units)
+
+        def counted():
+            return sum(arm["units"] for arm in self.json("experiment show shop")["result"]["quality"]["arms"])
+
+        wait_until(lambda: counted() == len(units), 60)
+
+
+@pytest.fixture
+def shop(tmp_path):
+    shop = Shop(tmp_path)
+    yield shop
+    shop.remove()
+
+
+@pytest.mark.parametrize("page", ["Guides/Experiments.md", "es/Guides/Experiments.md"])
+def test_examples(shop, page):
+    text = (PAGES / page).read_text()
+    (shop.folder / "plan.yaml").write_text(re.search(r"```yaml\n(.*?)```", text, re.S)[1])
+    for command, output in re.findall(r"^\$ bandera (.*)\n([^$`]*)", text, re.M):
+        assert output in shop.run(command).stdout
+    assert len(shop.json("experiment list --finished")["experiments"]) == 3
+
+
+def test_a_winner_from_plan_to_history(shop):
+    sized = f"{START} --baseline 10% --effect 5pp --units-per-day 300"
+    assert re.search("higher is better.*from 10 % to 15 %.*POWER.*dry run", shop.text(f"{sized} --dry-run"))
+    assert "is a decrease" in shop.run(f"{START} --baseline 10% --effect=-5pp", status=2).stderr
+    shop.run("experiment show shop", status=1)
+    started = shop.json(sized)
+    assert started["plan"]["planned_units"] == started["sizing"]["units"]
+    shop.observe("conversion", off=(500, 50), on=(500, 150))
+    assert '"on" is better. You can decide now.' in shop.text("experiment show shop --statistics")
+    assert '"on" es mejor' in shop.text("experiment show shop --language es")
+    assert "do not support" in shop.run("experiment stop shop --winner off --dry-run").stderr
+    shop.run("experiment stop shop --winner ''", status=2)
+    assert shop.run("experiment stop shop --winner on").stderr == ""
+    shop.run(START)
+    assert shop.json(f"experiment show shop --id {started['revision']}")["winner"] == "on"
+    assert re.search("flag shop: goal conversion.*flag shop: winner on", shop.text("audit"))
+    assert f"experiment - -> {started['revision']}" in shop.text("flag history shop")
+
+
+def test_a_broken_split_has_no_winner(shop):
+    shop.run(START)
+    shop.observe("conversion", off=(700, 70), on=(300, 150))
+    report = shop.text("experiment show shop --statistics")
+    assert "The split is broken" in report and "FINDING" not in report and '"on"' not in report
+    wait_until(lambda: f"{shop.name}/production shop warning" in shop.text("alert list"), 60)
+    assert "do not support" in shop.run("experiment stop shop --winner on").stderr
+
+
+def test_an_export_applies_during_and_after_an_experiment(shop):
+    shop.run("experiment create-holdout held --unit company")
+    before = shop.json("export")["flags"]
+    shop.run(f"{START} --unit company --holdout held --share 50")
+    exported = shop.json("export")
+    assert exported["flags"] == before
+    file = shop.folder / "flags.json"
+    exported["flags"][1]["description"] = "edited"
+    file.write_text(json.dumps(exported))
+    assert shop.run("apply -f flags.json").stderr == ""
+    shop.run("diff -f flags.json")
+    shop.run("experiment stop shop")
+    shop.run("diff -f flags.json")
+    shop.run(START)
+    exported["flags"][1]["rollout_percentage"] = 30
+    file.write_text(json.dumps(exported))
+    assert "an experiment decides rollout_percentage of" in shop.run("apply -f flags.json --dry-run").stderr
+
+
+def test_a_guarded_release_shows_its_evidence(shop):
+    plan = "steps: [{rollout_percentage: 50}, {rollout_percentage: 100}]\nguardrails:\n  - error_rate max=2"
+    (shop.folder / "plan.yaml").write_text(plan)
+    assert re.search("3.*write it like 2%", shop.run("release start shop -f plan.yaml", status=2).stderr)
+    (shop.folder / "plan.yaml").write_text(plan + "%")
+    assert "at most 10 % (relative) above" in shop.text("release start shop -f plan.yaml --guardrail 'latency margin=10%'")
+    assert re.search("waiting for the guardrails.*needs at least 50 units", shop.text("release show shop"))
+    shop.observe("error", off=(300, 3), on=(300, 90))
+    wait_until(lambda: re.search("rolled back.*Measured 30 %", shop.text("experiment show shop")), 60)
+
+
+def test_proposals_show_what_is_measured(shop):
+    def proposed(command):
+        return shop.text(f"proposal show {shop.json(command + ' --propose')['proposal']}")
+
+    assert "error rate: at most 2 %" in proposed("release start shop --steps 5%:1h,100% --guardrail 'error_rate max=2%'")
+    assert re.search("Goal: conversion.*rollout_percentage: 20 -> 100", proposed(START))
+    shop.run(START)
+    assert 'with the winner "off"' in proposed("experiment stop shop --winner off")

@@ -1,0 +1,209 @@
+"""Releases and bandits that the leader steers, with a private cluster and a real Prometheus."""
+
+import json
+import re
+import subprocess
+
+import pytest
+
+from cluster import Client, new_name, wait_until
+from monitoring import ROOT, prometheus
+from observations import send, user
+from operated import Cluster
+from receivers import web_server
+
+PAGE = (ROOT / "Sources/Documentation/Guides/Guardrails.md").read_text()
+(SERVER,) = json.loads("{%s}" % re.search(r"```json\n(.*?)```", PAGE, re.S)[1])["prometheus"]
+ERROR_RATE = {"event": "error", "aggregation": "rate", "per": "evaluation", "lower_is_better": True}
+ERRORS = {"metric": ERROR_RATE, "threshold": 0.2}
+
+
+def eventually(condition):
+    return wait_until(condition, 90)
+
+
+def query(expression, **fields):
+    return {"query": expression, "threshold": 1} | fields
+
+
+def configure(node, **settings):
+    node.config.write_text(json.dumps(json.loads(node.config.read_text()) | settings))
+
+
+class Flag:
+    """An active flag. All calls go to one node."""
+
+    def __init__(self, cluster, organization="acme", key=None, node=None, **fields):
+        self.http, self.key, self.place = cluster.http, key or new_name(), f"{organization}/production"
+        api = f"http://{(node or cluster.nodes[0]).web}/api/v1"
+        self.organization, self.environment = f"{api}/organizations/{organization}", f"{api}/environments/{self.place}"
+        self.path = f"{self.environment}/flags/{self.key}"
+        self.http.change("PUT", self.organization, {})
+        self.http.change("PUT", self.environment, {})
+        self.http.change("POST", f"{self.environment}/flags", {"key": self.key, "enabled": True, "status": "active"} | fields)
+        self.sdk, self.pipeline = self.token(role="server_sdk"), self.token(role="release_manager", scopes=["release"])
+
+    def token(self, **fields):
+        token = {"id": new_name(), "environment": "production"} | fields
+        return Client(self.http.change("POST", f"{self.organization}/tokens", token)["secret"])
+
+    def release(self, *guardrails, hold_ms=3_600_000):
+        steps = [{"rollout_percentage": share, "hold_ms": hold_ms} for share in (50, 100)]
+        return self.pipeline.change("POST", f"{self.path}/release", {"steps": steps, "guardrails": guardrails})
+
+    def start(self, **plan):
+        return self.pipeline.change("POST", f"{self.path}/experiment", plan)
+
+    def serve(self, *events, arms=("off", "on")):
+        """Reports 300 users per arm. Those with the feature have the events."""
+        users = (user(new_name(), self.key, arm, events if arm == "on" else ()) for _ in range(300) for arm in arms)
+        send(self.sdk, self.environment, users)
+
+    def experiment(self):
+        parameters = {"flag": self.key, "include_finished": "true"}
+        return self.pipeline.get(f"{self.environment}/experiments", params=parameters).json()["experiments"][0]
+
+    def units(self):
+        return sum(arm["units"] for arm in self.experiment()["result"]["quality"]["arms"])
+
+    def guardrails(self, field="status"):
+        return [result.get(field) for result in self.experiment()["result"]["guardrails"]]
+
+    def decisions(self):
+        return [(each["cause"], each.get("action")) for each in self.experiment().get("decisions", [])]
+
+    def alerts(self):
+        return [alert for alert in self.http.get(f"{self.organization}/alerts").json()["alerts"] if alert["flag"] == self.key]
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("guardrails")
+    with Cluster(folder, 3) as cluster, prometheus(folder) as server, web_server() as cluster.web:
+        servers = [SERVER | {"url": server.url}, SERVER | {"url": f"{cluster.web.url}/other/", "organizations": ["globex"]}]
+        channel = {"name": "chat", "type": "slack", "url": f"{cluster.web.url}/chat", "events": ["guardrail_warning"]}
+        for node in cluster.nodes:
+            (node.folder / SERVER["token_file"]).write_text("secret\n")
+            configure(node, prometheus=servers, notifications={"channels": [channel]})
+        cluster.start()
+        eventually(lambda: cluster.http.get(f"{cluster.api}/cluster/notifications").json()["channels"])
+        yield cluster
+
+
+def test_the_commands_of_the_page(cluster):
+    Flag(cluster, key="checkout")
+    search = Flag(cluster, key="search")
+    for command in re.findall(r"^\$ (.*)", PAGE, re.M):
+        subprocess.run(f"{command} -e {search.place}", shell=True, cwd=cluster.folder, env=cluster.variables, check=True)
+    eventually(lambda: search.guardrails("problem") == ["no series matches"])
+
+
+def test_a_breach_rolls_back_despite_approvals_and_quota(cluster):
+    flag = Flag(cluster, "initech")
+    flag.release(ERRORS)
+    flag.http.change("PUT", flag.environment, {"approvals": 1})
+    flag.http.change("PUT", flag.organization, {"branding": {"locale": "es-MX"}, "quotas": {"writes_per_second": 1}})
+    flag.serve("error")
+
+    def use_quota_and_list_alerts():
+        flag.http.put(f"{flag.organization}/plans/busy", json={"name": new_name()})
+        return flag.alerts()
+
+    (alert,) = eventually(use_quota_and_list_alerts)
+    assert (alert["kind"], alert["raised_by"]) == ("emergency_rollback", "system")
+    assert alert["message"].startswith("Se hizo rollback")
+    waited = cluster.run(f"release wait {flag.key} -e {flag.place}")
+    assert waited.returncode == 6 and "breached" in waited.stderr
+
+
+def test_a_resumed_release_grows_with_the_evidence(cluster):
+    flag = Flag(cluster)
+    flag.release(ERRORS | {"action": "pause"}, hold_ms=0)
+    flag.serve("error")
+    assert "breached" in cluster.json(f"release wait {flag.key} --for paused -e {flag.place}")["summary"]
+    cluster.json(f"release resume {flag.key} -e {flag.place}")
+    for share, arms in [(50, ["off", "on"]), (100, ["on"])]:
+        eventually(lambda: flag.http.get(flag.path).json()["rollout_percentage"] == share and flag.units() == 0)
+        waited = cluster.run(f"release wait {flag.key} --timeout 0 -e {flag.place}")
+        assert waited.returncode == 7 and "waits for its guardrails" in waited.stderr
+        flag.serve(arms=arms)
+    cluster.json(f"release wait {flag.key} -e {flag.place}")
+    eventually(lambda: flag.decisions() == [("breach", "pause"), ("passed", None), ("passed", None)])
+
+
+def test_a_bandit_moves_traffic_to_what_converts(cluster):
+    flag = Flag(cluster)
+    answer = flag.start(goal={"event": "conversion"}, bandit={"period_seconds": 1, "floor": 0.1})
+    assert (answer["action"], answer["kind"]) == ("start", "experiment")
+    flag.serve("conversion")
+    eventually(flag.decisions)
+    assert [arm["share"] for arm in flag.experiment()["result"]["quality"]["arms"]] == [0.1, 0.9]
+
+
+def test_prometheus_passes_warns_and_holds(cluster):
+    held, healthy = Flag(cluster), Flag(cluster)
+    held.release(query("0/0"), query("sum("), query("vector(0)[1m:1s]"), query("1"), hold_ms=0)
+    eventually(lambda: all(held.guardrails("problem")[:3]) and held.guardrails()[3] == "passed")
+    assert "parse error" in held.guardrails("problem")[1]
+    two_series = 'vector(0) or label_replace(vector(3 + 4), "a", "b", "", "")'
+    healthy.release(query("vector(1)"), query(two_series, action="warn"))
+    message = eventually(lambda: cluster.web.requests["chat"])[0].body.decode()
+    assert "Guardrail warning" in message and "returned 7" in message
+    passing = Flag(cluster)
+    passing.release(query("vector(1)"), hold_ms=0)
+    cluster.json(f"release wait {passing.key} -e {passing.place}")
+    assert (held.decisions(), healthy.decisions()) == ([], [("breach", "warn")])
+
+
+def test_an_organization_queries_only_its_own_server(cluster):
+    Flag(cluster, "globex").release(query("globex_errors"))
+    request = eventually(lambda: cluster.web.requests["other/api/v1/query"])[0]
+    assert request.headers["Authorization"] == "Bearer secret" and b"query=globex_errors" in request.body
+    flag = Flag(cluster, "hooli")
+    warnings = " ".join(flag.release(query("1"), hold_ms=0)["warnings"])
+    assert "no Prometheus server" in warnings and "less than a minute" in warnings
+    assert "no Prometheus server" in eventually(lambda: flag.guardrails("problem")[0])
+
+
+def test_warnings_about_users_that_an_experiment_misses(cluster):
+    holdout = Flag(cluster, rollout_percentage=90)
+    flag = Flag(cluster, targets=[{"variation": "on", "values": ["ana"]}], temporary_until="2020-01-01T00:00:00Z")
+    unmeasured, excluded = flag.start(goal={"event": "conversion"}, holdout=holdout.key)["warnings"]
+    assert "not measured" in unmeasured and holdout.key in excluded
+    assert flag.key in flag.http.change("PATCH", holdout.path, {"rollout_percentage": 80})["warnings"][0]
+    assert not flag.http.change("PATCH", holdout.path, {"name": "Holdout"}).get("warnings")
+    assert flag.key not in str(cluster.json(f"flag stale -e {flag.place}"))
+
+
+def test_the_next_leader_decides_once_and_a_restart_keeps_the_data(cluster):
+    number = eventually(lambda: cluster.http.get(f"{cluster.api}/cluster").json()["leader"])
+    leader, follower = cluster.nodes[number - 1], cluster.nodes[number % 3]
+    # Without Prometheus, this leader cannot act on the breach that its followers see.
+    configure(leader, prometheus=[])
+    leader.reload("notification channels reloaded")
+    queried, failing = Flag(cluster, node=follower), Flag(cluster, node=follower)
+    measured = Flag(cluster, node=leader)
+    measured.start(goal={"event": "value", "aggregation": "sum", "quantile": 0.9})
+    measured.serve(("value", 12.5))
+    queried.release(query("2"))
+    eventually(lambda: measured.units() == 600 and queried.guardrails() == ["breached"])
+    before = measured.experiment()
+    failing.release(ERRORS)
+    failing.serve("error")
+    eventually(lambda: failing.guardrails() == ["breached"])
+    leader.process.kill()
+    leader.process.wait()
+    eventually(lambda: queried.alerts() and failing.alerts())
+
+    leader.start()
+    eventually(lambda: leader.logged("node serves"))
+    cluster.wait_until_healthy()
+    # A healthy node may still be applying the last entries of its log.
+    eventually(lambda: measured.experiment() == before)
+    eventually(lambda: cluster.run("cluster verify").returncode == 0)
+    for flag in (queried, failing):
+        assert flag.decisions() == [("breach", "rollback")] and len(flag.alerts()) == 1
+    # The final result of a quantile is computed apart from the checks.
+    stop = measured.pipeline.change("POST", f"{measured.path}/experiment/stop", {})
+    eventually(lambda: measured.experiment()["revision"] > stop["revision"])
+    assert measured.experiment()["result"]["goal"] == before["result"]["goal"]
