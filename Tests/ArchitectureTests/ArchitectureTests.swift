@@ -1,87 +1,96 @@
+import RepositoryTestKit
 import Testing
 
-@Suite("The house of design.md, section 3")
+@Suite("The layers of Package.swift")
 struct ArchitectureTests {
-    @Test("Every file imports only what its target's row lists, and keeps the rules")
+    private let graph: TargetGraph
+
+    init() throws { self.graph = try TargetGraph.load() }
+
+    @Test("Every file imports only what its target may, and keeps the rules")
     func filesKeepTheRules() throws {
         var seen = 0
-        for row in TargetTable.rows {
-            for file in try Repository.sources(of: row.name) {
+        for target in self.graph.sources {
+            let permitted = self.graph.permittedImports(of: target)
+            for file in try target.files() {
                 seen += 1
-                for violation in file.violations(in: row) { Issue.record("\(violation)") }
+                for violation in file.violations(in: target, permitted: permitted) {
+                    Issue.record("\(violation)")
+                }
             }
         }
         #expect(seen > 100, "the sources were not found")
     }
 
-    @Test("Every target has a folder, and every folder a row")
-    func foldersAreTheTable() throws {
-        #expect(try Repository.entries("Sources") == TargetTable.rows.map(\.name).sorted())
+    @Test("No target depends on a module that it does not import")
+    func dependenciesAreUsed() throws {
+        for target in self.graph.sources where target.layer != "C" {
+            let imported = Set(try target.files().flatMap(\.imports).map(\.module))
+            #expect(target.imports.subtracting(imported) == [], "\(target.name)")
+        }
     }
 
-    @Test("The table never points upward")
-    func tablePointsDownward() {
-        for row in TargetTable.rows {
-            for module in row.imports {
-                guard let imported = TargetTable.row(module) else { continue }
-                #expect(imported.band <= row.band, "\(row.name) imports \(module)")
-                #expect(!TargetTable.reach(of: module).contains(row.name), "\(row.name) is a cycle")
+    @Test("Every folder of Sources is a layer, and every folder with Swift in it a target")
+    func foldersAreTheGraph() throws {
+        let entries = self.graph.layers + ["Documentation", "README.md"]
+        #expect(try Repository.entries("Sources") == entries.sorted())
+        let folders = try Repository.files(in: "Sources", suffix: ".swift").map { path in
+            path.split(separator: "/").prefix(3).joined(separator: "/")
+        }
+        #expect(Set(folders).subtracting(self.graph.sources.map(\.path)) == [])
+    }
+
+    @Test("A target imports only from its own layer and those before it")
+    func importsPointDownward() {
+        let layers = self.graph.layers
+        for target in self.graph.sources {
+            let above = layers.drop { $0 != target.layer }.dropFirst()
+            for imported in target.imports.compactMap(self.graph.target) {
+                #expect(!above.contains(imported.layer), "\(target.name) imports \(imported.name)")
             }
         }
     }
 
-    @Test("Values, bytes and the replica know no clock, no socket and no file")
-    func lowerBandsAreDeterministic() {
-        let effects: Set<String> = [
-            "Dispatch", "Foundation", "FoundationEssentials", "Glibc", "Logging", "Metrics",
-            "NIOCore", "NIOPosix", "Synchronization",
-        ]
-        for row in TargetTable.rows where row.band <= 3 {
-            let allowed: Set<String> = row.name == "RaftStorage" ? ["Glibc"] : []
-            #expect(row.imports.intersection(effects) == allowed, "\(row.name)")
+    @Test("The tests of a target are in the folder of its layer")
+    func testsMirrorSources() {
+        for target in self.graph.sources {
+            guard let tests = self.graph.target(target.name + "Tests") else { continue }
+            #expect(tests.layer == target.layer, "\(tests.name)")
         }
     }
 
-    @Test("Nobody imports all of Foundation")
-    func noFoundation() {
-        #expect(TargetTable.rows.allSatisfy { !$0.imports.contains("Foundation") })
+    @Test("The deterministic layers use no package with effects")
+    func lowerLayersAreDeterministic() {
+        for target in self.graph.sources
+        where TargetGraph.deterministicLayers.contains(target.layer) {
+            let others = target.imports.filter { self.graph.target($0) == nil }
+            #expect(others.isSubset(of: ["HashTreeCollections", "RealModule"]), "\(target.name)")
+        }
     }
 
-    @Test("C stays behind its walls")
+    @Test("Only their wrappers import C libraries")
     func onlyTheWrappersSeeC() {
         func importers(_ module: String) -> [String] {
-            TargetTable.rows.filter { $0.imports.contains(module) }.map(\.name)
+            self.graph.sources.filter { $0.layer != "C" && $0.imports.contains(module) }.map(\.name)
         }
-        #expect(importers("CBanderaOpenSSL") == ["BanderaTLS"])
+        #expect(importers("CBanderaOpenSSL") == ["BanderaCrypto", "BanderaTLS"])
         #expect(
             importers("CBanderaMessages") == [
-                "BanderaWire", "PeerProtocol", "BanderaClientProtocol",
+                "BanderaWire", "BanderaClientProtocol", "PeerProtocol",
             ]
         )
-        #expect(
-            importers("CBanderaProtobufC") == [
-                "BanderaWire", "PeerProtocol", "BanderaClientProtocol",
-            ]
-        )
+        #expect(importers("CBanderaProtobufC") == [])
         #expect(importers("CMallocCount") == ["bandera-bench"])
     }
 
-    @Test("The SDK never links consensus or storage")
-    func clientIsThin() {
-        let reach = TargetTable.reach(of: "BanderaClient")
-        let server: Set<String> = ["Raft", "Replica", "RaftStorage", "FlagStore", "Ledger", "Node"]
-        #expect(reach.isDisjoint(with: server))
-        #expect(!reach.contains("CCurl"))
-    }
-
-    @Test("The SDK's targets have names that no application uses, and run wherever applications do")
+    @Test("The SDK links no consensus, storage or libcurl, and its names cannot collide")
     func theSDKIsAGuest() {
-        let reach = TargetTable.reach(of: "BanderaTesting")
-            .union(TargetTable.reach(of: "BanderaHummingbird"))
-        for row in TargetTable.rows where reach.contains(row.name) {
-            let isPrefixed = row.name.hasPrefix("Bandera") || row.name.hasPrefix("CBandera")
-            #expect(isPrefixed || row.name == "Flags", "\(row.name) may collide")
-            #expect(!row.imports.contains("Glibc") || row.name == "BanderaPlatform", "\(row.name)")
+        let sdk = self.graph.sdk
+        #expect(sdk.contains("BanderaWire"))
+        for target in self.graph.sources where sdk.contains(target.name) {
+            let isPrefixed = target.name.hasPrefix("Bandera") || target.name.hasPrefix("CBandera")
+            #expect(isPrefixed || target.name == "Flags", "\(target.name) may collide")
+            #expect(target.layer != "Consensus", "\(target.name)")
         }
     }
 

@@ -3,8 +3,10 @@ import Testing
 @Suite("The architecture test can fail")
 struct RuleTests {
     private func violations(_ text: String, in target: String) throws -> [String] {
-        let row = try #require(TargetTable.row(target))
-        return SourceFile(target: target, path: "File.swift", text: text).violations(in: row)
+        let graph = try TargetGraph.load()
+        let target = try #require(graph.target(target))
+        return SourceFile(path: "File.swift", text: text)
+            .violations(in: target, permitted: graph.permittedImports(of: target))
     }
 
     @Test("A clean file has no violations")
@@ -20,7 +22,7 @@ struct RuleTests {
     }
 
     @Test(
-        "An import that the row does not list is found",
+        "An import that the target may not have is found",
         arguments: [
             ("Raft", "internal import Glibc", "Glibc"),
             ("Flags", "internal import Foundation", "Foundation"),
@@ -29,6 +31,9 @@ struct RuleTests {
             ("BanderaTransport", "internal import CBanderaOpenSSL", "CBanderaOpenSSL"),
             ("Node", "internal import CBanderaMessages", "CBanderaMessages"),
             ("BanderaClient", "internal import Raft", "Raft"),
+            ("BanderaClient", "internal import Glibc", "Glibc"),
+            ("Service", "internal import Gateway", "Gateway"),
+            ("Panel", "internal import Node", "Node"),
             ("Node", "internal import struct Foundation.Data", "Foundation"),
             ("RaftStorage", "internal import Glibc.stdio\ninternal import Dispatch", "Dispatch"),
         ]

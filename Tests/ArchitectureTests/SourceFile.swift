@@ -35,16 +35,16 @@ struct ImportLine: Equatable {
 
 /// One Swift file of a target, as text.
 struct SourceFile {
-    let target: String
     let path: String
     let text: String
     let lines: [Substring]
 
+    /// The targets that may hand on what they import (`@_exported`).
+    static let reexporting: Set<String> = ["BanderaClient", "BanderaPlatform", "Flags"]
     static let linesMax = 600
     static let functionLinesMax = 70
 
-    init(target: String, path: String, text: String) {
-        self.target = target
+    init(path: String, text: String) {
         self.path = path
         self.text = text
         self.lines = text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -55,18 +55,21 @@ struct SourceFile {
     }
 
     /// Every rule that the file breaks, as `path:line: what`.
-    func violations(in row: TargetRow) -> [String] {
-        self.importViolations(row) + self.lengthViolations() + self.wordViolations()
+    func violations(in target: Target, permitted: Set<String>) -> [String] {
+        self.importViolations(target.name, permitted) + self.lengthViolations()
+            + self.wordViolations()
     }
 
-    private func importViolations(_ row: TargetRow) -> [String] {
+    private func importViolations(_ target: String, _ permitted: Set<String>) -> [String] {
         self.imports.flatMap { line -> [String] in
             var found: [String] = []
-            if !row.imports.contains(line.module) {
-                found.append("\(self.target) may not import \(line.module)")
+            if !permitted.contains(line.module) {
+                found.append("\(target) may not import \(line.module)")
             }
             if !line.hasAccessLevel { found.append("import without an access level") }
-            if !line.attributes.isEmpty, !row.reexports || line.attributes != ["@_exported"] {
+            if !line.attributes.isEmpty,
+                !Self.reexporting.contains(target) || line.attributes != ["@_exported"]
+            {
                 found.append("import with \(line.attributes.joined(separator: " "))")
             }
             return found.map { "\(self.path):\(line.number): \($0)" }

@@ -73,7 +73,7 @@ def main() -> None:
     samples.write(contract, called, sources / "Corpus")
     offered = web.operations(contract, called, methods.case)
     (sources / "Gateway" / "Generated" / "Routes.swift").write_text(web.routes(contract, offered))
-    (sources / "Assistants" / "Generated" / "Tools.swift").write_text(tools.write(contract, offered))
+    (sources / "MCP" / "Generated" / "Tools.swift").write_text(tools.write(contract, offered))
     described = openapi.write(contract, offered)
     (sources / "Gateway" / "Generated" / "APIDocuments.swift").write_text(apipage.documents(described))
     for file in spoken:

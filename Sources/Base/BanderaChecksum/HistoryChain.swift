@@ -5,7 +5,7 @@
 /// with one that was noted before.
 package struct HistoryChain: Hashable, Sendable {
     /// The hash of the last row; `zero` before the first.
-    package private(set) var head = SHA256.Digest.zero
+    package private(set) var head = PortableSHA256.Digest.zero
     /// The length of the chain: checked and pruned rows.
     package private(set) var rows: UInt64 = 0
     /// The id of the first row that does not fit; `nil` while all do.
@@ -22,7 +22,7 @@ package struct HistoryChain: Hashable, Sendable {
     package init() {}
 
     /// Begins after the row with the hash `head`.
-    package init(after head: SHA256.Digest) { self.head = head }
+    package init(after head: PortableSHA256.Digest) { self.head = head }
 
     /// Counts the pruned rows before the first checked one.
     package mutating func notePruned(_ count: UInt64) {
@@ -38,9 +38,9 @@ package struct HistoryChain: Hashable, Sendable {
     @discardableResult
     package mutating func check(
         id: UInt64,
-        previous: SHA256.Digest,
-        hash: SHA256.Digest,
-        computed: SHA256.Digest
+        previous: PortableSHA256.Digest,
+        hash: PortableSHA256.Digest,
+        computed: PortableSHA256.Digest
     ) -> Bool {
         let fits = id > self.last && previous == self.head && hash == computed
         if !fits, self.firstBad == nil {
@@ -57,8 +57,8 @@ package struct HistoryChain: Hashable, Sendable {
     @discardableResult
     package mutating func check(_ row: ChainedRow) -> Bool {
         guard row.link.revision == row.link.id >> 3,
-            let previous = SHA256.Digest(hex: row.previousHash),
-            let hash = SHA256.Digest(hex: row.hash)
+            let previous = PortableSHA256.Digest(hex: row.previousHash),
+            let hash = PortableSHA256.Digest(hex: row.hash)
         else {
             self.refuse(row.link.id)
             self.rows += 1

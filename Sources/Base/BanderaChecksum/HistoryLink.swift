@@ -56,9 +56,9 @@ package struct HistoryLink: Hashable, Sendable {
 
     /// The row's hash when it follows the row with the hash `previous`.
     package func hash(
-        after previous: SHA256.Digest,
-        by function: HashFunction = SHA256.hash
-    ) -> SHA256.Digest {
+        after previous: PortableSHA256.Digest,
+        by function: HashFunction = PortableSHA256.hash
+    ) -> PortableSHA256.Digest {
         Self.hash(
             by: function,
             after: previous,
@@ -83,7 +83,7 @@ package struct HistoryLink: Hashable, Sendable {
     /// the highest first; texts as their length, written like a number, and their bytes.
     package static func hash(
         by function: HashFunction,
-        after previous: SHA256.Digest,
+        after previous: PortableSHA256.Digest,
         id: UInt64,
         revision: UInt64,
         organization: Span<UInt8>,
@@ -96,7 +96,7 @@ package struct HistoryLink: Hashable, Sendable {
         reason: Span<UInt8>,
         before: Span<UInt8>,
         new after: Span<UInt8>
-    ) -> SHA256.Digest {
+    ) -> PortableSHA256.Digest {
         var row: [UInt8] = []
         let texts = before.count + after.count + reason.count + actor.count + subject.count
         row.reserveCapacity(texts + 512)
@@ -118,9 +118,9 @@ package struct HistoryLink: Hashable, Sendable {
     }
 }
 
-/// Computes the SHA-256 of bytes: `SHA256.hash`, or that of a library, which uses the processor's
+/// Computes the SHA-256 of bytes: `PortableSHA256.hash`, or that of a library, which uses the processor's
 /// own instructions for it.
-package typealias HashFunction = @Sendable (Span<UInt8>) -> SHA256.Digest
+package typealias HashFunction = @Sendable (Span<UInt8>) -> PortableSHA256.Digest
 
 extension [UInt8] {
     fileprivate mutating func append(number: UInt64) {

@@ -1,4 +1,4 @@
-extension SHA256 {
+extension PortableSHA256 {
     /// The 32 bytes of a digest.
     package struct Digest: Hashable, Sendable, CustomStringConvertible {
         /// How many bytes a digest has.

@@ -1,4 +1,4 @@
-public import Flags
+public import BanderaValues
 
 /// What clocks show in a place: how far they are ahead of UTC, and when that changes.
 public struct TimeZoneRules: Equatable, Sendable {

@@ -1,4 +1,4 @@
-public import Flags
+public import BanderaValues
 
 /// A date as people write it: `2026-12-24`, `2026-12-24 18:00`, or RFC 3339 with its offset.
 public struct WrittenTime: Equatable, Sendable {

@@ -1,4 +1,4 @@
-internal import Flags
+internal import BanderaValues
 
 /// When clocks change in every year, as POSIX writes it: `CST6CDT,M3.2.0,M11.1.0`.
 struct YearlyRule: Equatable, Sendable {

@@ -1,4 +1,4 @@
-internal import Flags
+internal import BanderaValues
 package import Markup
 
 /// A text in every language; in documents an object, or one text for all of them.

@@ -1,3 +1,4 @@
+internal import BanderaCrypto
 internal import CBanderaOpenSSL
 
 /// Ed25519 signatures of who a context is about.

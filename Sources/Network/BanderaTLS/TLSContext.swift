@@ -1,3 +1,4 @@
+internal import BanderaCrypto
 internal import CBanderaOpenSSL
 
 /// A checked, immutable TLS set-up (certificates, policy, protocol) shared by connections.

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BanderaClient
+internal import BanderaCrypto
 internal import BanderaTLS
 internal import FoundationEssentials
 internal import LocalCluster

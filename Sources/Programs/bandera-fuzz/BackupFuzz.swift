@@ -7,7 +7,7 @@ internal import BanderaChecksum
 enum BackupFuzz {
     static func run(_ input: [UInt8]) {
         let lines = Array("bandera backup 1\n".utf8) + input + [UInt8(ascii: "\n")]
-        let header = lines + Array("\(SHA256.hash(lines.span).hex)\n".utf8)
+        let header = lines + Array("\(PortableSHA256.hash(lines.span).hex)\n".utf8)
         for file in [input, header + input] { try? BackupReader(bytes: file).read(passphrase: nil) }
     }
 }

@@ -1,6 +1,6 @@
-internal import Assistants
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import MCP
 
 /// Lines of the Model Context Protocol, up to the request that a tool sends to the cluster.
 enum MCPFuzz {

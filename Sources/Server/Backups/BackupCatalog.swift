@@ -1,4 +1,4 @@
-package import Flags
+package import BanderaValues
 
 /// The scheduled backups of one cluster in a destination.
 ///

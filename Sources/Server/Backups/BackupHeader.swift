@@ -1,5 +1,5 @@
-internal import BanderaTLS
-package import Flags
+internal import BanderaCrypto
+package import BanderaValues
 
 /// The three lines that start a backup file: the format, a JSON object, and their SHA-256.
 package struct BackupHeader: Equatable, Sendable {

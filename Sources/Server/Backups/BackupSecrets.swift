@@ -1,4 +1,4 @@
-internal import Flags
+internal import BanderaValues
 
 /// Reads the files with the secrets of backups.
 ///

@@ -1,4 +1,4 @@
-package import Flags
+package import BanderaValues
 internal import WebClient
 
 /// The part `backup` of a node's configuration.

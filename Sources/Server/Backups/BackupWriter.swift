@@ -1,5 +1,5 @@
 internal import BanderaChecksum
-internal import BanderaTLS
+internal import BanderaCrypto
 
 /// Receives the bytes of a backup file, which becomes visible only with `commit`.
 package protocol BackupOutput: AnyObject {

@@ -1,4 +1,4 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 
 /// Protects the chunks of one file.
 ///

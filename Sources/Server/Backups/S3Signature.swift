@@ -1,5 +1,5 @@
-internal import BanderaTLS
-internal import Flags
+internal import BanderaCrypto
+internal import BanderaValues
 
 /// Signs requests with AWS Signature Version 4, including their bodies.
 ///

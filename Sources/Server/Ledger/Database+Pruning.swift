@@ -50,7 +50,7 @@ extension Database {
             arguments: [
                 organization, rows.count, lastID,
                 // A damaged hash fails verification; it must not stop the node.
-                (SHA256.Digest(hex: try last.text("hash")) ?? .zero).hex,
+                (PortableSHA256.Digest(hex: try last.text("hash")) ?? .zero).hex,
                 try first.integer("time_ms"), try last.integer("time_ms"),
             ]
         )

@@ -14,7 +14,7 @@ struct HistoryHeads {
     struct Head {
         var rows: Int64
         var lastID: UInt64
-        var hash: SHA256.Digest
+        var hash: PortableSHA256.Digest
         /// `hash` as it is written, made once for the row that ends here and the one that follows.
         var hex: String
 
@@ -22,7 +22,7 @@ struct HistoryHeads {
             rows: 0,
             lastID: 0,
             hash: .zero,
-            hex: SHA256.Digest.zero.hex
+            hex: PortableSHA256.Digest.zero.hex
         )
     }
 
@@ -46,7 +46,7 @@ struct HistoryHeads {
     mutating func advance(
         _ organization: String,
         to id: UInt64,
-        _ hash: SHA256.Digest,
+        _ hash: PortableSHA256.Digest,
         _ hex: String
     ) {
         let rows = self.heads[organization]?.rows ?? 0
@@ -117,7 +117,7 @@ extension HistoryHeads.Head {
     /// Reads a row of `history_heads` or `history_cuts`.
     init(_ row: Row) throws {
         let hex = try row.text("hash")
-        guard let hash = SHA256.Digest(hex: hex) else {
+        guard let hash = PortableSHA256.Digest(hex: hex) else {
             throw DatabaseError(resultCode: .SQLITE_CORRUPT, message: "no hash: \(hex.prefix(80))")
         }
         self.init(

@@ -13,7 +13,7 @@ struct HistoryStatement: ~Copyable {
     /// batches: texts that only look the same are equal, and what other rows and columns say is there.
     private let firstOfToday: Revision
 
-    init(_ database: Database, hash: @escaping HashFunction = SHA256.hash) throws {
+    init(_ database: Database, hash: @escaping HashFunction = PortableSHA256.hash) throws {
         // Nothing may throw once a part is there.
         let firstOfToday = try LedgerSchema.firstOfEpochs(database)
         let row = try RowStatement(
@@ -145,11 +145,11 @@ extension RowStatement {
     /// The hash of the row whose values have been given, but for the hashes.
     fileprivate borrowing func historyHash(
         by function: HashFunction,
-        after previous: SHA256.Digest,
+        after previous: PortableSHA256.Digest,
         _ id: UInt64,
         _ revision: Revision,
         _ time: Timestamp
-    ) -> SHA256.Digest {
+    ) -> PortableSHA256.Digest {
         let bytes = self.bytes.span
         return HistoryLink.hash(
             by: function,

@@ -12,7 +12,7 @@ package struct HistoryVerification: Hashable, Sendable {
     /// when all is well.
     package let firstBad: UInt64?
     /// The hash of the last of these rows: equal on all nodes that have recorded the same revision.
-    package let head: SHA256.Digest
+    package let head: PortableSHA256.Digest
     /// How many rows a name was taken out of.
     package let erased: UInt64
     /// How many of `rows` were pruned.
@@ -120,8 +120,9 @@ private struct HistoryCheck {
         // Unsafe: SQLite's own copies of the texts, which stay until the next row.
         let previous =
             unsafe rows.text(11).isEmpty
-            ? self.chain.head : SHA256.Digest(hex: unsafe Span(_unsafeElements: rows.text(11)))
-        let said = SHA256.Digest(hex: unsafe Span(_unsafeElements: rows.text(12)))
+            ? self.chain.head
+            : PortableSHA256.Digest(hex: unsafe Span(_unsafeElements: rows.text(11)))
+        let said = PortableSHA256.Digest(hex: unsafe Span(_unsafeElements: rows.text(12)))
         if !self.namesRowBefore(rows, id) { self.chain.refuse(id) }
         let old = SharedText.whole(
             unsafe Span(_unsafeElements: rows.text(9)),

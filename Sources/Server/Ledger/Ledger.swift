@@ -50,7 +50,7 @@ package final class Ledger: Sendable {
         path: String,
         identity: LedgerIdentity,
         limits: LedgerLimits = LedgerLimits(),
-        hash: @escaping HashFunction = SHA256.hash
+        hash: @escaping HashFunction = PortableSHA256.hash
     ) throws(LedgerError) -> Ledger {
         var configuration = Configuration()
         configuration.label = "bandera.ledger"

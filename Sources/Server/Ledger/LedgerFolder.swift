@@ -73,7 +73,7 @@ package struct LedgerFolder: Sendable {
 
     /// Opens the ledger; call `recover` first.
     package func open(
-        hash: @escaping HashFunction = SHA256.hash
+        hash: @escaping HashFunction = PortableSHA256.hash
     ) throws(LedgerError) -> Ledger {
         try Ledger.open(
             path: self.ledgerPath,

@@ -10,7 +10,7 @@ struct LedgerTransaction {
     private let database: Database
     private let hash: HashFunction
 
-    init(_ database: Database, hash: @escaping HashFunction = SHA256.hash) {
+    init(_ database: Database, hash: @escaping HashFunction = PortableSHA256.hash) {
         self.database = database
         self.hash = hash
     }

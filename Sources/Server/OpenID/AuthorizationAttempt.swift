@@ -1,4 +1,4 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 
 /// One run of the authorization code flow.
 ///

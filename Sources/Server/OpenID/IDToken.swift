@@ -1,5 +1,5 @@
-internal import BanderaTLS
-package import Flags
+internal import BanderaCrypto
+package import BanderaValues
 internal import WebClient
 
 /// A person whom a provider has authenticated.

@@ -1,5 +1,4 @@
-package import Flags
-internal import Gateway
+package import BanderaValues
 internal import Synchronization
 internal import WebClient
 

@@ -1,5 +1,5 @@
-internal import BanderaTLS
-internal import Flags
+internal import BanderaCrypto
+internal import BanderaValues
 
 /// A JSON object from a provider; members of an unexpected type count as absent.
 struct ProviderDocument: Sendable {

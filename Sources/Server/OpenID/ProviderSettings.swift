@@ -1,4 +1,4 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 internal import Flags
 package import WebClient
 

@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import BanderaCrypto
 internal import BanderaTLS
 package import BanderaWire
 package import Flags

@@ -65,7 +65,7 @@ import Testing
         // A row whose own hash was made right: the next one names the old hash.
         var forged = Self.rows(5)
         forged[2].link.actor = "eve"
-        let previous = try #require(SHA256.Digest(hex: forged[2].previousHash))
+        let previous = try #require(PortableSHA256.Digest(hex: forged[2].previousHash))
         forged[2].hash = forged[2].link.hash(after: previous).hex
         #expect(self.check(forged).firstBad == forged[3].link.id)
 
@@ -92,7 +92,7 @@ import Testing
     }
 
     private static func rows(_ count: UInt64) -> [ChainedRow] {
-        var head = SHA256.Digest.zero
+        var head = PortableSHA256.Digest.zero
         return (0..<count).map { index in
             let link = HistoryLink(
                 id: (index + 1) << 3,

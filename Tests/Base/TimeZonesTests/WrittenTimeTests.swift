@@ -1,4 +1,4 @@
-import Flags
+import BanderaValues
 import Testing
 import TimeZones
 

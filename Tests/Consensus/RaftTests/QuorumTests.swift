@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Raft
+import RepositoryTestKit
 import Testing
 
 @Suite("Quorums")
@@ -126,13 +127,7 @@ struct PublishedQuorumCase {
 
 /// Where the published suites are.
 enum SuiteFolder {
-    static let path: String? = {
-        if let path = ProcessInfo.processInfo.environment["BANDERA_SUITES"] { return path }
-        var parts = #filePath.split(separator: "/")
-        parts.removeLast(3)
-        let path = "/" + parts.joined(separator: "/") + "/../shared/suites"
-        return FileManager.default.fileExists(atPath: path) ? path : nil
-    }()
+    static let path = Repository.suites
 
     static func read(_ name: String) throws -> String {
         let bytes = try Data(contentsOf: URL(filePath: (self.path ?? "") + "/" + name))

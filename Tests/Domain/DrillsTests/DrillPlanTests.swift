@@ -1,5 +1,5 @@
+import BanderaValues
 import Drills
-import Flags
 import Markup
 import Testing
 

@@ -1,5 +1,5 @@
+internal import BanderaValues
 internal import Drills
-internal import Flags
 
 /// Reports such as real drills give.
 enum DrillReportFixture {

@@ -1,6 +1,7 @@
 import BanderaReleases
 import FlagStore
 import Flags
+import PropertyTestKit
 
 /// Commands as a crowd of clients would send them: mostly right, sometimes wrong, often repeated.
 struct RandomCommands {

@@ -1,5 +1,7 @@
 import Flags
 import FoundationEssentials
+import PropertyTestKit
+import RepositoryTestKit
 import Testing
 
 @Suite struct BucketTests {
@@ -35,9 +37,9 @@ import Testing
         }
     }
 
-    @Test(.enabled(if: Suites.folder != nil, "set BANDERA_SUITES or provide ../shared/suites"))
+    @Test(.enabled(if: Repository.suites != nil, "set BANDERA_SUITES or provide ../shared/suites"))
     func everyCaseOfThePublishedSuiteHashesAsPublished() throws {
-        let folder = try #require(Suites.folder)
+        let folder = try #require(Repository.suites)
         let file = folder + "/murmur3/murmur3-custom-uuids.csv"
         let contents = try #require(FileManager.default.contents(atPath: file))
         var cases = 0
@@ -81,17 +83,4 @@ import Testing
         }
         #expect((1_800...2_200).contains(inside))
     }
-}
-
-/// Where the data files of other projects are.
-enum Suites {
-    /// `BANDERA_SUITES`, else `../shared/suites` beside the repository; `nil` where neither exists.
-    static let folder: String? = {
-        let named = ProcessInfo.processInfo.environment["BANDERA_SUITES"]
-        let repository = URL(filePath: #filePath)
-            .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-        let beside = repository.deletingLastPathComponent().path + "/shared/suites"
-        let candidate = named ?? beside
-        return FileManager.default.fileExists(atPath: candidate) ? candidate : nil
-    }()
 }

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from cluster import HOST, NODES, wait_until
 
-FILES = {f"/{path.name}": path for path in Path(__file__).parents[3].glob("Sources/Web/BrowserSDK/Files/*.js")}
+FILES = {f"/{path.name}": path for path in Path(__file__).parents[3].glob("Sources/SDK/Browser/*.js")}
 URLS = [f"http://{node}" for node in NODES]
 
 START = """async (options) => {

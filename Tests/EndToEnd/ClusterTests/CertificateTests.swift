@@ -1,5 +1,6 @@
 import BanderaClient
 import BanderaClientProtocol
+import BanderaCrypto
 import BanderaTLS
 import Flags
 import Glibc

@@ -1,4 +1,5 @@
 import BanderaClient
+import BanderaCrypto
 import BanderaTLS
 import Flags
 import LocalCluster

@@ -1,25 +1,18 @@
-import FoundationEssentials
+import RepositoryTestKit
 import Testing
 import bandera_sim
 
 @Suite("The mutants")
 struct MutantTableTests {
-    private static let root = URL(filePath: #filePath).deletingLastPathComponent()
-        .deletingLastPathComponent().deletingLastPathComponent()
-
     /// The text of a target's file, whatever folder of the target it is in.
     private func source(_ file: String) throws -> String {
-        let parts = file.split(separator: "/").map(String.init)
-        let folder = Self.root.appending(path: "Sources/\(parts[0])").path
-        let paths = try FileManager.default.subpathsOfDirectory(atPath: folder)
-        let found = paths.filter { $0 == parts[1] || $0.hasSuffix("/" + parts[1]) }
+        let parts = file.split(separator: "/")
+        let found = try Repository.files(
+            in: Repository.folder(of: parts[0]),
+            suffix: "/" + parts[1]
+        )
         #expect(found.count == 1, "\(file)")
-        return try self.text("Sources/\(parts[0])/\(found.first ?? parts[1])")
-    }
-
-    private func text(_ path: String) throws -> String {
-        let bytes = try Data(contentsOf: Self.root.appending(path: path))
-        return String(decoding: bytes, as: UTF8.self)
+        return try Repository.text(#require(found.first))
     }
 
     @Test("Every patch still applies: its text occurs once, and no two overlap")
@@ -65,22 +58,5 @@ struct MutantTableTests {
                 try PatchedSource.apply(mutants, to: text, of: "f")
             }
         }
-    }
-
-    @Test("The simulator's part of the package is found, and nothing else")
-    func subset() throws {
-        let manifest = try self.text("Package.swift")
-        let subset = try #require(PackageSubset(of: manifest, for: "bandera-sim"))
-        for name in [
-            "Raft", "RaftStorage", "Replica", "Simulation", "CBanderaProtobufC", "bandera-sim",
-        ] {
-            #expect(subset.targets.contains(name))
-        }
-        for name in ["Node", "Ledger", "bandera", "RaftTests"] {
-            #expect(!subset.targets.contains(name))
-        }
-        #expect(subset.manifest.contains("swift-argument-parser"))
-        #expect(!subset.manifest.contains("https://github.com/apple/swift-nio"))
-        #expect(PackageSubset(of: manifest, for: "nothing") == nil)
     }
 }

@@ -2,6 +2,7 @@ import BanderaClient
 import BanderaClientProtocol
 import BanderaWire
 import Flags
+import PropertyTestKit
 import Testing
 
 /// Node and SDK agree: a ruleset that came through a watch, message by message and byte by byte,

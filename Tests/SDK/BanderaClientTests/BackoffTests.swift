@@ -1,4 +1,5 @@
 import BanderaClient
+import PropertyTestKit
 import Testing
 
 @Suite struct BackoffTests {

@@ -1,5 +1,6 @@
 import BanderaClient
 import BanderaWire
+import PropertyTestKit
 import Testing
 
 @Suite struct CallPlanTests {

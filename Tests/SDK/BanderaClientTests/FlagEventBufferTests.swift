@@ -1,5 +1,6 @@
 import BanderaClient
 import Flags
+import PropertyTestKit
 import Testing
 
 @Suite struct FlagEventBufferTests {

@@ -3,6 +3,7 @@ import BanderaClientProtocol
 import BanderaUsage
 import BanderaWire
 import Flags
+import PropertyTestKit
 import Testing
 
 /// Observations on their way through the outbox, the wire and a node's queue into log entries.

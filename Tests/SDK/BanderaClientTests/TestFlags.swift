@@ -51,21 +51,6 @@ func makeChange(
     )
 }
 
-/// A generator that a test can repeat from its seed (Steele, Lea, Flood: SplitMix64).
-struct SeededGenerator: RandomNumberGenerator {
-    private var state: UInt64
-
-    init(seed: UInt64) { self.state = seed }
-
-    mutating func next() -> UInt64 {
-        self.state &+= 0x9e37_79b9_7f4a_7c15
-        var mixed = self.state
-        mixed = (mixed ^ (mixed >> 30)) &* 0xbf58_476d_1ce4_e5b9
-        mixed = (mixed ^ (mixed >> 27)) &* 0x94d0_49bb_1331_11eb
-        return mixed ^ (mixed >> 31)
-    }
-}
-
 /// A segment of one user, as it is after `revision`.
 func makeSegment(_ key: String, revision: UInt64, users: [String] = ["ana"]) -> Segment {
     Segment(

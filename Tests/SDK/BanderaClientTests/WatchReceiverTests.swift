@@ -1,6 +1,7 @@
 import BanderaClient
 import BanderaClientProtocol
 import Flags
+import PropertyTestKit
 import Testing
 
 @Suite struct WatchReceiverTests {

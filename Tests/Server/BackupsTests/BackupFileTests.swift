@@ -1,5 +1,5 @@
 import BanderaChecksum
-import Flags
+import BanderaValues
 import Testing
 
 @testable import Backups

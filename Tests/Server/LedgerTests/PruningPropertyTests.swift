@@ -32,7 +32,9 @@ import Testing
             }
             let time = wanderer.log.store.time.advanced(by: -86_400_000)
             let lines = try pruned.oldUsage(of: organization, before: time)
-            wanderer.log.prune(.pruneUsage(organization, time, SHA256.hash(lines.utf8.span).hex))
+            wanderer.log.prune(
+                .pruneUsage(organization, time, PortableSHA256.hash(lines.utf8.span).hex)
+            )
             wanderer.log.prune(.pruneHistory(organization, end))
             records += wanderer.log.pending
             try wanderer.log.record(in: pruned)

@@ -95,7 +95,7 @@ import Testing
             resolution: .day
         )
         for (read, left) in [(other, own), (own, "")] {
-            wanderer.log.prune(.pruneUsage("acme", now, SHA256.hash(read.utf8.span).hex))
+            wanderer.log.prune(.pruneUsage("acme", now, PortableSHA256.hash(read.utf8.span).hex))
             try wanderer.log.record(in: ledger)
             #expect(try ledger.oldUsage(of: "acme", before: now) == left)
             #expect(try ledger.visitUsage(all, rowsMax: 10_000) { _ in } == left.isEmpty)

@@ -1,4 +1,5 @@
 import BanderaClientProtocol
+import BanderaCrypto
 import BanderaTLS
 import BanderaWire
 import FlagStore

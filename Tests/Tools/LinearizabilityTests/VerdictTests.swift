@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Linearizability
+import RepositoryTestKit
 import Testing
 
 @Suite("Published histories")
@@ -7,12 +8,12 @@ struct VerdictTests {
     @Test(
         "All 58 histories get the verdict they were published with",
         .enabled(
-            if: Suites.folder != nil,
+            if: Repository.suites != nil,
             "needs the suites: set BANDERA_SUITES, or put them at ../shared/suites"
         )
     )
     func verdicts() throws {
-        let folder = try #require(Suites.folder) + "/linearizability"
+        let folder = try #require(Repository.suites) + "/linearizability"
         let table = try String(contentsOfFile: folder + "/verdicts.tsv", encoding: .utf8)
         var checked = 0
         var refuted = 0
@@ -28,18 +29,4 @@ struct VerdictTests {
         #expect(checked == 58)
         #expect(refuted > 0 && refuted < checked, "\(refuted) of \(checked) refuted")
     }
-}
-
-/// The files that other projects published.
-private enum Suites {
-    static let folder: String? = {
-        let named = ProcessInfo.processInfo.environment["BANDERA_SUITES"]
-        let folder =
-            named
-            ?? URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-            .appendingPathComponent("shared/suites").path
-        let table = folder + "/linearizability/verdicts.tsv"
-        return FileManager.default.fileExists(atPath: table) ? folder : nil
-    }()
 }

@@ -1,3 +1,4 @@
+import BanderaValues
 import BanderaWire
 import Gateway
 import NIOCore

@@ -1,3 +1,4 @@
+import BanderaValues
 import Gateway
 import Testing
 

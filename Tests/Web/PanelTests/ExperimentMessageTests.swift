@@ -1,4 +1,5 @@
 import Foundation
+import RepositoryTestKit
 import Testing
 
 @testable import Panel
@@ -11,8 +12,7 @@ struct ExperimentMessageTests {
         "Experiments/Text/ExperimentSizing",
     ])
     func everyRefusalIsTranslated(_ file: String) throws {
-        let path = URL(filePath: #filePath).appending(path: "../../../Sources/\(file).swift")
-        let code = try String(contentsOf: path.standardized, encoding: .utf8).replacing(
+        let code = try Repository.text("Sources/Domain/\(file).swift").replacing(
             /\/\/.*/,
             with: ""
         )

@@ -1,4 +1,4 @@
-import BanderaTLS
+import BanderaCrypto
 import Flags
 import Testing
 import WebClient

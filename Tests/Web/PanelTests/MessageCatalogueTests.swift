@@ -1,6 +1,7 @@
 import FlagStore
 import Flags
 import Foundation
+import RepositoryTestKit
 import Testing
 
 @testable import Panel
@@ -47,15 +48,14 @@ struct MessageCatalogueTests {
     }
 
     @Test func everyLiteralOccursInTheSources() throws {
-        let root = URL(filePath: #filePath).appending(path: "../../../Sources").standardized.path
         var sources = ""
         for target in [
             "Flags", "FlagStore", "BanderaReleases", "Service", "TimeZones", "BanderaPatterns",
-            "Ledger", "Replica", "Node", "Panel", "Experiments",
+            "Ledger", "Replica", "Node", "Panel", "Experiments", "BanderaValues",
         ] {
-            for file in try FileManager.default.subpathsOfDirectory(atPath: "\(root)/\(target)")
-            where file.hasSuffix(".swift") && !file.contains("MessageCatalogue") {
-                sources += try String(contentsOfFile: "\(root)/\(target)/\(file)", encoding: .utf8)
+            for file in try Repository.files(in: Repository.folder(of: target), suffix: ".swift")
+            where !file.contains("MessageCatalogue") {
+                sources += try Repository.text(file)
             }
         }
         // Removes comments, and joins strings that continue on the next line.

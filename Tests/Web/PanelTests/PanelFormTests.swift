@@ -1,3 +1,4 @@
+import BanderaValues
 internal import BanderaWire
 internal import Gateway
 internal import Markup

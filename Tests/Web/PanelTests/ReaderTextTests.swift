@@ -1,8 +1,8 @@
 internal import Flags
 internal import Markup
-internal import PanelAssets
 internal import Testing
 internal import TimeZones
+internal import WebAssets
 internal import WireTestKit
 
 @testable internal import Panel

@@ -1,4 +1,4 @@
-internal import Flags
+internal import BanderaValues
 
 /// The clients that a drill has in each region.
 package struct DrillLoad: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import Flags
+package import BanderaValues
 
 /// What a drill measures and can be judged by; a drill passes when no limit is exceeded.
 package enum DrillMeasure: String, CaseIterable, Codable, Sendable {

@@ -1,4 +1,4 @@
-package import Flags
+package import BanderaValues
 
 /// A drill as a file describes it: which nodes fail how, under which load, and what must hold.
 package struct DrillPlan: Sendable {

@@ -1,4 +1,4 @@
-package import Flags
+package import BanderaValues
 
 /// One fault of a drill: which nodes fail, how, when and for how long.
 package struct DrillStep: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import Flags
+package import BanderaValues
 
 /// What a drill found: read by programs, and shown on a terminal or as a page.
 ///

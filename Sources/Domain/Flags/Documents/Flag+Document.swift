@@ -30,15 +30,4 @@ extension Value {
         }
         return .object(fields.sorted { $0.name < $1.name })
     }
-
-    /// Whether it is null, or empty.
-    var isNothing: Bool {
-        switch self {
-        case .null: true
-        case .bool, .number: false
-        case .string(let text): text.isEmpty
-        case .array(let elements): elements.isEmpty
-        case .object(let fields): fields.isEmpty
-        }
-    }
 }

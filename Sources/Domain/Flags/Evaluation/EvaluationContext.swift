@@ -158,24 +158,3 @@ extension EvaluationContext {
         return true
     }
 }
-
-extension [Value.Field] {
-    /// The fields in the order of their names; of several with one name the last.
-    func sortedByName() -> [Value.Field] {
-        var isSorted = true
-        for index in self.indices.dropFirst() where self[index - 1].name >= self[index].name {
-            isSorted = false
-        }
-        if isSorted { return self }
-        var unique: [Value.Field] = []
-        unique.reserveCapacity(self.count)
-        let ordered = self.enumerated().sorted { one, other in
-            (one.element.name, one.offset) < (other.element.name, other.offset)
-        }
-        for (_, field) in ordered {
-            if unique.last?.name == field.name { unique.removeLast() }
-            unique.append(field)
-        }
-        return unique
-    }
-}

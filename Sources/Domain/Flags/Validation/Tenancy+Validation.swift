@@ -26,27 +26,6 @@ extension Organization {
     }
 }
 
-extension EnvironmentID {
-    /// Requires both parts to be 1 through 64 of `a-z 0-9 -`.
-    public func validate() throws(FlagsError) {
-        try TextRules.checkTenant(self.organization, "the organization's id")
-        try TextRules.checkTenant(self.environment, "the environment's id")
-    }
-
-    /// Reads `organization/environment`.
-    public init(parsing text: String) throws(FlagsError) {
-        let parts = text.split(separator: "/", omittingEmptySubsequences: false)
-        guard parts.count == 2 else {
-            throw FlagsError(
-                .invalidName,
-                "\(TextRules.quoted(text)) is not organization/environment"
-            )
-        }
-        self.init(organization: String(parts[0]), environment: String(parts[1]))
-        try self.validate()
-    }
-}
-
 extension Environment {
     /// Requires a valid id, a bounded name, and no more approvals than there are people.
     public func validate() throws(FlagsError) {

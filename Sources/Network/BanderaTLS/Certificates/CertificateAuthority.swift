@@ -1,3 +1,4 @@
+internal import BanderaCrypto
 internal import CBanderaOpenSSL
 
 /// The certificate authority of one cluster: issues the certificates of its members.

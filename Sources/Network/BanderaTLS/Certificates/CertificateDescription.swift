@@ -1,3 +1,4 @@
+internal import BanderaCrypto
 internal import CBanderaOpenSSL
 
 /// What a certificate says, for `certificates show` and for warnings about its expiry.

@@ -1,3 +1,4 @@
+internal import BanderaCrypto
 internal import CBanderaOpenSSL
 
 /// Reads PEM texts and files into OpenSSL's objects.

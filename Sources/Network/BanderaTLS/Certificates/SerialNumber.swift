@@ -1,3 +1,4 @@
+internal import BanderaCrypto
 internal import BanderaPlatform
 internal import CBanderaOpenSSL
 

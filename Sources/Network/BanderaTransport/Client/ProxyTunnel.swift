@@ -1,4 +1,4 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 internal import NIOCore
 
 /// A proxy that opens a tunnel to where it is asked to (RFC 9110, section 9.3.6).

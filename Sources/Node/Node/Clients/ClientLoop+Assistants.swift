@@ -1,8 +1,8 @@
-internal import Assistants
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Gateway
+internal import MCP
 internal import Service
 
 /// Requests of coding assistants. Like pages of the panel, they run in tasks, off the event loop.

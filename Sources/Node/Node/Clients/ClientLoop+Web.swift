@@ -1,13 +1,13 @@
-internal import Assistants
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import BrowserSDK
 internal import FlagStore
 internal import Flags
 internal import Gateway
+internal import MCP
 internal import Panel
 internal import Replica
 internal import Service
+internal import WebAssets
 
 /// Requests that came over HTTP: the same methods, rights and quotas as those of the binary protocol.
 extension ClientLoop: GatewayService {

@@ -1,3 +1,4 @@
+internal import BanderaValues
 internal import Gateway
 internal import Logging
 internal import NIOCore

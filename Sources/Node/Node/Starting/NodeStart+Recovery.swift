@@ -1,4 +1,5 @@
 internal import BanderaChecksum
+internal import BanderaCrypto
 internal import BanderaTLS
 internal import BanderaTransport
 internal import BanderaWire
@@ -138,8 +139,8 @@ extension NodeStart {
 
     /// The history's hashes by libcrypto, which uses the processor's own instructions for them.
     private static let historyHash: HashFunction = { bytes in
-        let digest = BanderaTLS.SHA256.digest(bytes)
-        guard let hash = BanderaChecksum.SHA256.Digest(digest.span) else {
+        let digest = SHA256.digest(bytes)
+        guard let hash = PortableSHA256.Digest(digest.span) else {
             preconditionFailure("a SHA-256 of other than 32 bytes")
         }
         return hash

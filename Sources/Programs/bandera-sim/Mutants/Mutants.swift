@@ -87,7 +87,7 @@ extension BanderaSim {
 
         private func root() throws -> String {
             if let path = self.packagePath { return path }
-            let parts = #filePath.split(separator: "/").dropLast(4)
+            let parts = #filePath.split(separator: "/").dropLast(5)
             let compiled = "/" + parts.joined(separator: "/")
             for root in [compiled, "."] where Folder.exists(root + "/Package.swift") { return root }
             throw ValidationError("no Package.swift: name the repository with --package-path")

@@ -1,4 +1,4 @@
-/// A copy of the sources that the simulator is made of, with every mutant in it.
+/// A copy of the sources, with every mutant in it.
 struct MutationCopy {
     let root: String
     let folder: String
@@ -8,44 +8,38 @@ struct MutationCopy {
 
     /// Copies what changed since the last time, and patches it.
     func prepare() throws {
+        // Mutants may well cause warnings.
         let manifest = try self.text("Package.swift")
-        guard let subset = PackageSubset(of: manifest, for: "bandera-sim") else {
-            throw Folder.Failure(description: "Package.swift has no target bandera-sim")
-        }
-        try Folder.write(Array(subset.manifest.utf8), to: self.folder + "/Package.swift")
-        let patched = Set(MutantTable.all.flatMap { $0.patches.map(\.file) })
+            .replacing("treatAllWarnings(as: .error)", with: "treatAllWarnings(as: .warning)")
+        try Folder.write(Array(manifest.utf8), to: self.folder + "/Package.swift")
+        var unpatched = Set(MutantTable.all.flatMap { $0.patches.map(\.file) })
         var written: Set<String> = []
-        var found: Set<String> = []
-        for target in subset.targets {
-            let source = "Sources/\(target)"
-            for name in try Folder.files(in: "\(self.root)/\(source)") where !name.isDocumentation {
-                let path = "\(source)/\(name)"
-                let file = "\(target)/\(name.split(separator: "/").last ?? "")"
-                found.insert(file)
-                let text =
-                    patched.contains(file)
-                    ? Array(
-                        try PatchedSource.apply(
-                            MutantTable.all,
-                            to: try self.text(path),
-                            of: file
-                        ).utf8
-                    ) : try Folder.read("\(self.root)/\(path)")
-                try Folder.write(text, to: "\(self.folder)/\(path)")
-                written.insert(path)
-            }
-            if patched.contains(where: { $0.hasPrefix(target + "/") }) {
-                let path = "\(source)/Mutation.swift"
-                let text = Array(MutantTable.switchSource.utf8)
-                try Folder.write(text, to: "\(self.folder)/\(path)")
-                written.insert(path)
-            }
+        func write(_ bytes: [UInt8], to name: String) throws {
+            try Folder.write(bytes, to: "\(self.folder)/Sources/\(name)")
+            written.insert(name)
         }
-        for file in patched.sorted() where !found.contains(file) {
+        for name in try Folder.files(in: self.root + "/Sources") where !name.hasSuffix(".md") {
+            // The layer, the target, and the path in it.
+            let parts = name.split(separator: "/")
+            let file = "\(parts.dropFirst().first ?? "")/\(parts[parts.count - 1])"
+            guard unpatched.remove(file) != nil else {
+                try write(try Folder.read("\(self.root)/Sources/\(name)"), to: name)
+                continue
+            }
+            let text = try self.text("Sources/\(name)")
+            try write(
+                Array(try PatchedSource.apply(MutantTable.all, to: text, of: file).utf8),
+                to: name
+            )
+            try write(
+                Array(MutantTable.switchSource.utf8),
+                to: "\(parts[0])/\(parts[1])/Mutation.swift"
+            )
+        }
+        if let file = unpatched.min() {
             throw Folder.Failure(description: "\(file) is not part of bandera-sim")
         }
-        for name in try Folder.files(in: "\(self.folder)/Sources")
-        where !written.contains("Sources/\(name)") {
+        for name in try Folder.files(in: self.folder + "/Sources") where !written.contains(name) {
             try Folder.remove("\(self.folder)/Sources/\(name)")
         }
     }
@@ -56,7 +50,8 @@ struct MutationCopy {
     /// found the bug.
     func build() throws {
         let arguments = [
-            "swift", "build", "-c", "release", "--product", "bandera-sim", "--package-path",
+            "env", "BANDERA_TARGETS=bandera-sim", "swift", "build", "-c", "release", "--product",
+            "bandera-sim", "--package-path",
             self.folder, "-Xswiftc", "-assert-config", "-Xswiftc", "Debug",
         ]
         let log = self.folder + "/build.log"
@@ -75,9 +70,4 @@ struct MutationCopy {
         }
         return text
     }
-}
-
-extension String {
-    /// Whether a file of a target says something to people only.
-    fileprivate var isDocumentation: Bool { self.contains(".docc/") || self.hasSuffix(".md") }
 }

@@ -1,7 +1,7 @@
 package import BanderaClientProtocol
 internal import BanderaTLS
 internal import BanderaTransport
-package import Flags
+internal import Flags
 
 extension AdministrationClient {
     /// When the certificate expires that a node presents on a new connection.

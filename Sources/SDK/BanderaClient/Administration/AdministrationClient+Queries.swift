@@ -1,5 +1,5 @@
 package import BanderaClientProtocol
-package import Flags
+internal import Flags
 
 /// What can be asked about segments, releases, history, usage and the caller.
 extension AdministrationClient {

@@ -1,5 +1,5 @@
 package import BanderaClientProtocol
-package import Flags
+internal import Flags
 
 extension AdministrationClient {
     /// Deletes an organization's history up to a revision; returns the revision of the last step.

@@ -1,5 +1,5 @@
 package import BanderaClientProtocol
-package import Flags
+internal import Flags
 
 /// What every node of a cluster has recorded at one revision, side by side.
 package struct ClusterVerification: Sendable {

@@ -1,4 +1,4 @@
-package import Flags
+internal import Flags
 
 /// Which session and sequence each write goes out with, so that a repetition is applied once.
 ///

@@ -1,4 +1,4 @@
-package import Flags
+internal import Flags
 
 /// What a write is told beside what to do.
 package struct WriteTerms: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import Flags
+internal import Flags
 internal import Synchronization
 
 /// The cluster's time, for the dates of flags: this machine's clock, corrected by what nodes say.

@@ -1,5 +1,5 @@
 internal import BanderaPlatform
-package import Flags
+internal import Flags
 
 /// Reads the system clock quickly, to evaluate the start and end dates of flags.
 package enum CoarseSystemClock {

@@ -1,6 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-package import Flags
+internal import Flags
 
 /// The last ruleset that a client received, or its last values for several contexts, as the bytes of a file.
 ///

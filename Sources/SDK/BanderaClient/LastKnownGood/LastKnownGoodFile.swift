@@ -1,4 +1,4 @@
-package import Flags
+internal import Flags
 
 /// Reads and replaces the last-known-good file.
 ///

@@ -1,5 +1,5 @@
 package import BanderaClientProtocol
-package import Flags
+internal import Flags
 internal import Synchronization
 
 /// Records what the user of a client without rules does, from any thread.

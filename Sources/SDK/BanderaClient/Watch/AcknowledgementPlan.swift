@@ -1,5 +1,5 @@
 package import BanderaClientProtocol
-package import Flags
+internal import Flags
 
 /// Decides when to tell the node how far the client has got.
 ///

@@ -1,6 +1,5 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 internal import Flags
-internal import Gateway
 internal import WebClient
 
 /// E-mail as in RFC 5322.

@@ -1,4 +1,4 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 package import Flags
 package import WebClient
 

@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import BanderaCrypto
 package import BanderaTLS
 package import BanderaWire
 package import FlagStore

@@ -1,4 +1,4 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 package import Flags
 
 /// The text of a session cookie or one-time link: a revision, a period, and 256 random bits.

@@ -1,4 +1,4 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 package import BanderaWire
 package import FlagStore
 package import Flags

@@ -1,3 +1,5 @@
+internal import BanderaValues
+
 /// What the API says of itself, to everybody.
 package enum APIPages {
     /// The page or the OpenAPI document that a request asks for; `nil` for everything else.

@@ -1,4 +1,4 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 
 /// Tags that stay the same exactly while a text does.
 enum EntityTag {

@@ -91,23 +91,4 @@ extension WebAddress {
         return "/" + self.path.map(Self.encode).joined(separator: "/") + "?"
             + Self.encode(query: rest + [(name, value)])
     }
-
-    /// Writes parameters as they stand behind the question mark.
-    package static func encode(query: [(name: String, value: String)]) -> String {
-        query.map { "\(Self.encode($0.name))=\(Self.encode($0.value))" }.joined(separator: "&")
-    }
-
-    /// Writes all but letters, digits and `-._~` with percent signs.
-    package static func encode(_ text: String) -> String {
-        var encoded = ""
-        for byte in text.utf8 {
-            switch byte {
-            case 0x30...0x39, 0x41...0x5A, 0x61...0x7A, 0x2D, 0x2E, 0x5F, 0x7E:
-                encoded.unicodeScalars.append(UnicodeScalar(byte))
-            default:
-                encoded += (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
-            }
-        }
-        return encoded
-    }
 }

@@ -16,7 +16,7 @@ package enum OFREPRouter {
 
     /// Whether an address can have a ticket in it.
     package static func fits(_ ticket: String) -> Bool {
-        ticket.utf8.count <= GatewayLimits.addressBytesMax - 256
+        ticket.utf8.count <= WebAddress.bytesMax - 256
     }
 
     /// The ticket in the address of an event stream; `nil` for another address.

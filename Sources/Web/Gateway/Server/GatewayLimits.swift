@@ -21,7 +21,6 @@ package enum GatewayLimits {
     /// The method, the address and all headers.
     static let headBytesMax = 64 << 10
     static let headerFieldsMax = 100
-    static let addressBytesMax = 16 << 10
     /// How much an answer may have.
     package static let answerBytesMax = 16 << 20
     /// How long the head of a connection's first request may take, and the pause after an answer.

@@ -1,3 +1,4 @@
+internal import BanderaCrypto
 internal import BanderaPlatform
 package import BanderaTLS
 internal import Flags

@@ -1,4 +1,5 @@
-internal import BanderaTLS
+internal import BanderaCrypto
+internal import BanderaValues
 package import BanderaWire
 
 /// Refuses secrets that are not where they belong: servers, proxies and browsers write addresses down.

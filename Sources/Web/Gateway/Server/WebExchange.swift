@@ -1,4 +1,5 @@
-internal import BanderaTLS
+internal import BanderaCrypto
+internal import BanderaValues
 internal import BanderaWire
 internal import NIOCore
 internal import NIOHTTP1
@@ -115,7 +116,7 @@ final class WebExchange: ChannelInboundHandler {
                 Status(
                     code: .invalidArgument,
                     message:
-                        "the address is longer than \(GatewayLimits.addressBytesMax) bytes or has "
+                        "the address is longer than \(WebAddress.bytesMax) bytes or has "
                         + "characters that are not encoded as UTF-8 with percent signs"
                 )
             )

@@ -1,3 +1,4 @@
+package import BanderaValues
 package import NIOHTTP1
 
 /// One HTTP request with its whole body.

@@ -1,6 +1,6 @@
 internal import FlagStore
 internal import Flags
-internal import Sheets
+internal import Spreadsheets
 
 /// A table of companies, compared with those that an organization has.
 struct CompanyImport {

@@ -3,7 +3,7 @@ internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Sheets
+internal import Spreadsheets
 
 /// Creates and updates companies from a CSV file; rows with errors are skipped.
 struct ImportCompaniesAction: PanelAction {

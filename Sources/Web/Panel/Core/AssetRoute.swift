@@ -1,5 +1,6 @@
+internal import BanderaValues
 package import Gateway
-internal import PanelAssets
+internal import WebAssets
 
 /// Serves the shared files at addresses that change with them, so that browsers can keep them.
 package enum AssetRoute {

@@ -1,3 +1,4 @@
+internal import BanderaValues
 package import BanderaWire
 internal import Gateway
 

@@ -1,4 +1,4 @@
-internal import BanderaTLS
+internal import BanderaCrypto
 internal import BanderaWire
 internal import Gateway
 internal import Markup

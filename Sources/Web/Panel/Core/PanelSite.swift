@@ -3,8 +3,8 @@ internal import FlagStore
 internal import Flags
 package import Gateway
 internal import Markup
-internal import PanelAssets
 internal import Service
+internal import WebAssets
 
 /// Answers one request below `/panel`.
 package struct PanelSite: Sendable {

@@ -2,7 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
-internal import PanelAssets
+internal import WebAssets
 
 /// How an organization's pages look.
 struct PanelBrand {

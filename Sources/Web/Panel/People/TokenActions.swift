@@ -1,5 +1,5 @@
 internal import BanderaClientProtocol
-internal import BanderaTLS
+internal import BanderaCrypto
 internal import FlagStore
 internal import Flags
 internal import Markup

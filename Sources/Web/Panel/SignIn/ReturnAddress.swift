@@ -1,3 +1,4 @@
+internal import BanderaValues
 internal import Gateway
 
 /// The page that opens after signing in: always one of the panel.

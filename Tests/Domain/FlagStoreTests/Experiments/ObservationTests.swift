@@ -1,5 +1,6 @@
 import FlagStore
 import Flags
+import PropertyTestKit
 import Testing
 
 @Suite struct ObservationTests {

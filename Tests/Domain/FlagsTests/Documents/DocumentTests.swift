@@ -1,5 +1,6 @@
 import Flags
 import FoundationEssentials
+import PropertyTestKit
 import Testing
 
 @Suite struct DocumentTests {

@@ -1,4 +1,5 @@
 import Flags
+import PropertyTestKit
 import Testing
 
 @Suite("What holds for every flag and every context")

@@ -1,4 +1,5 @@
 import Flags
+import PropertyTestKit
 import Testing
 
 @Suite("Percentages and weights")

@@ -1,4 +1,5 @@
 import Flags
+import PropertyTestKit
 
 extension Scenario {
     static func clause(

@@ -1,4 +1,5 @@
 import Flags
+import PropertyTestKit
 
 /// Generated flags and segments of one environment, and contexts to evaluate them for.
 struct Scenario {

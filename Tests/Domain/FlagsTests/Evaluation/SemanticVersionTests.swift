@@ -1,5 +1,6 @@
 import Flags
 import FoundationEssentials
+import RepositoryTestKit
 import Testing
 
 @Suite("Versions in clauses")
@@ -18,7 +19,7 @@ struct SemanticVersionTests {
     }
 
     private func rows(_ name: String) throws -> [[String]] {
-        let folder = try #require(Suites.folder)
+        let folder = try #require(Repository.suites)
         let contents = try #require(
             FileManager.default.contents(atPath: "\(folder)/semver/\(name).csv")
         )
@@ -29,7 +30,7 @@ struct SemanticVersionTests {
 
     @Test(
         "The published lists are ordered and refused as published",
-        .enabled(if: Suites.folder != nil, "set BANDERA_SUITES or provide ../shared/suites")
+        .enabled(if: Repository.suites != nil, "set BANDERA_SUITES or provide ../shared/suites")
     )
     func published() throws {
         for row in try self.rows("valid-semantic-versions") {

@@ -1,6 +1,6 @@
 import BanderaClient
 import BanderaClientProtocol
-import BanderaTLS
+import BanderaCrypto
 import Flags
 import LocalCluster
 import Testing

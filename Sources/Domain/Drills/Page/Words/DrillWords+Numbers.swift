@@ -1,4 +1,4 @@
-internal import Flags
+internal import BanderaValues
 internal import Markup
 
 extension DrillWords {

@@ -1,0 +1,56 @@
+extension JSONWriter {
+    /// Writes variations as an array of `name` and `value`.
+    public mutating func variations(_ variations: [Variation]) {
+        self.beginArray()
+        for index in variations.indices {
+            self.raw(#"{"name":"#, isElement: true)
+            self.string(variations[index].name)
+            self.raw(#","value":"#, isElement: false)
+            self.value(variations[index].value)
+            self.endObject()
+        }
+        self.endArray()
+    }
+
+    /// Writes a flag: its fields in order, by their names.
+    ///
+    /// Without those that the first release does not have, where there is nothing: as it was hashed then.
+    public mutating func flag(_ flag: Flag) {
+        self.beginObject()
+        for field in Flag.Field.inOrder {
+            flag.write(field, to: &self, isSparse: Flag.Field.later.contains(field))
+        }
+        self.endObject()
+    }
+
+    /// Writes an object of some of a thing's fields; a sparse one without null and what is empty.
+    public mutating func members<Item: Fielded>(
+        _ fields: [Item.Field],
+        of item: Item,
+        isSparse: Bool = false
+    ) {
+        self.beginObject()
+        for field in fields { item.write(field, to: &self, isSparse: isSparse) }
+        self.endObject()
+    }
+
+    package mutating func member(
+        _ name: StaticString,
+        _ variations: [Variation],
+        _ isSparse: Bool = false
+    ) {
+        if isSparse, variations.isEmpty { return }
+        self.plainName(name)
+        self.variations(variations)
+    }
+
+    package mutating func member(_ name: StaticString, _ phase: ExperimentPhase?, _ isSparse: Bool)
+    {
+        self.member(name, phase?.document ?? .null, isSparse)
+    }
+
+    /// Writes flags with all their fields.
+    package mutating func member(_ name: StaticString, _ flags: [Flag]) {
+        self.members(name, flags) { flag, json in json.flag(flag) }
+    }
+}

@@ -1,0 +1,56 @@
+internal import ArgumentParser
+
+/// The command-line program.
+struct Bandera: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "bandera",
+        abstract: "Run and manage Bandera, a multi-region cluster for feature flags and releases.",
+        discussion: """
+            \(HelpTopic.settings.text)
+
+            The output is a table on a terminal and JSON otherwise. Use -o table|json to choose.
+
+            Commands that change something accept --dry-run. Most of them also accept --reason, \
+            which is recorded in the history, and --if-revision, which prevents overwriting a \
+            change that somebody else made.
+
+            \(HelpTopic.exitStatus.text)
+
+            Shell completion: bandera --generate-completion-script bash|zsh|fish
+            """,
+        version: ProgramVersion.text,
+        subcommands: [
+            NodeCommand.self, DemoCommand.self, CertificatesCommand.self, ClusterCommand.self,
+            NotificationCommand.self,
+            DrillCommand.self,
+            FlagCommand.self, EvaluateCommand.self, SegmentCommand.self, ReleaseCommand.self,
+            ExperimentCommand.self, ProposalCommand.self,
+            AlertCommand.self, OrganizationCommand.self, EnvironmentCommand.self,
+            PlanCommand.self, CompanyCommand.self, MemberCommand.self, TokenCommand.self,
+            WhoAmICommand.self, ApplyCommand.self, DiffCommand.self, ExportCommand.self,
+            HistoryCommand.self, AuditCommand.self, UsageCommand.self, MetricsCommand.self,
+            OverviewCommand.self, PanelCommand.self, MCPCommand.self,
+            ExampleCommand.self, ExplainCommand.self, ManPagesCommand.self, VersionCommand.self,
+        ]
+    )
+
+    /// Runs the command and exits with its status.
+    fileprivate static func runAndExit() async {
+        do {
+            var command = try Self.parseAsRoot()
+            if var asynchronous = command as? any AsyncParsableCommand {
+                try await asynchronous.run()
+            } else {
+                try command.run()
+            }
+        } catch {
+            let ending = Ending(error, for: Self.self)
+            StandardStreams.output(ending.output)
+            StandardStreams.error(ending.complaint)
+            ProgramExit.exit(ending.status)
+        }
+    }
+}
+
+/// Runs the command that the arguments of the process name, and exits with its status.
+package func runCommandLine() async { await Bandera.runAndExit() }

@@ -1,0 +1,69 @@
+internal import ArgumentParser
+internal import FoundationEssentials
+
+/// The declaration of a command, as the argument parser exports it.
+struct CommandDescription: Decodable {
+    /// An option, a flag or a positional argument.
+    struct Parameter: Decodable {
+        let kind: String
+        let names: [Name]?
+        let valueName: String?
+        let abstract: String?
+        let discussion: String?
+        let defaultValue: String?
+        let allValues: [String]?
+        let isOptional: Bool
+        let isRepeating: Bool
+        let shouldDisplay: Bool
+
+        var isPositional: Bool { self.kind == "positional" }
+
+        /// The names of an option, with their hyphens.
+        var spellings: [String] {
+            (self.names ?? []).map { ($0.kind == "long" ? "--" : "-") + $0.name }
+        }
+
+        /// The description, the possible values and the default.
+        var sentences: [String] {
+            let sentences: [String?] = [
+                self.abstract, self.discussion,
+                self.allValues.flatMap {
+                    $0.isEmpty ? nil : "Values: \($0.joined(separator: ", "))."
+                },
+                self.defaultValue.flatMap { $0.isEmpty ? nil : "Default: \($0)." },
+                self.isRepeating ? "Can be repeated." : nil,
+            ]
+            return sentences.compactMap(\.self)
+        }
+    }
+
+    /// One spelling of an option.
+    struct Name: Decodable {
+        let kind: String
+        let name: String
+    }
+
+    private struct Export: Decodable {
+        let command: CommandDescription
+    }
+
+    let commandName: String
+    let abstract: String?
+    let discussion: String?
+    private let shouldDisplay: Bool?
+    private let arguments: [Parameter]?
+    private let subcommands: [CommandDescription]?
+
+    /// The parameters that the help shows.
+    var parameters: [Parameter] { (self.arguments ?? []).filter(\.shouldDisplay) }
+
+    /// The subcommands that the help shows.
+    var children: [CommandDescription] {
+        (self.subcommands ?? []).filter { $0.shouldDisplay != false && $0.commandName != "help" }
+    }
+
+    /// The whole program.
+    static func program() throws -> CommandDescription {
+        try JSONDecoder().decode(Export.self, from: Data(Bandera._dumpHelp().utf8)).command
+    }
+}

@@ -1,0 +1,56 @@
+internal import BanderaClientProtocol
+internal import BanderaCrypto
+internal import BanderaTLS
+internal import Flags
+
+/// Prints the result of a change.
+enum WriteRendering {
+    /// A sentence; for a dry run, the changes and the revision that they were checked at.
+    static func document(_ answer: WriteAnswer) -> Document {
+        guard let differences = answer.differences else {
+            return Document(text: self.sentence(answer), json: answer)
+        }
+        let note = "dry run: nothing was changed; checked at revision \(answer.revision)"
+        return Document(text: "\(DifferenceRendering.text(differences))\n\(note)", json: answer)
+    }
+
+    /// A new token and its secret.
+    static func document(_ answer: TokenAnswer) -> Document {
+        let secret = "secret (shown only once and not stored): \(answer.secret.text)"
+        return Document(text: "\(self.sentence(answer.change))\n\(secret)", json: answer)
+    }
+
+    /// What was done, in the past tense.
+    static func sentence(_ answer: WriteAnswer) -> String {
+        let (kind, name) = (answer.kind, answer.name)
+        let object =
+            ["release", "experiment"].contains(kind)
+            ? "the \(kind) of flag \(name)" : "\(kind) \(name)"
+        if kind == "proposal", answer.action == "approve" {
+            return "approved proposal \(name), revision \(answer.revision)"
+        }
+        let place = answer.environment.map { " in \($0)" } ?? ""
+        guard !answer.isProposal else {
+            return
+                "proposed to \(answer.action) \(object)\(place): others can approve it with 'bandera "
+                + "proposal approve \(answer.revision)'"
+        }
+        return "\(self.pastTense(answer.action)) \(object)\(place), revision \(answer.revision)"
+    }
+
+    /// An action in the past tense, such as `created`.
+    static func pastTense(_ action: String) -> String {
+        switch action {
+        case "put": "saved"
+        case "add", "start", "abort", "reopen": "\(action)ed"
+        case "skip": "skipped a step of"
+        case "approve": "approved a step of"
+        case "stop": "stopped"
+        case "reject": "rejected"
+        case "override": "changed the overrides of"
+        case "rollout": "changed the rollout of"
+        case "rollback", "emergency-rollback": "rolled back"
+        default: "\(action)d"
+        }
+    }
+}
