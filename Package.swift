@@ -109,16 +109,24 @@ let layers: KeyValuePairs<String, [Target]> = [
     "Web": [
         .target(name: "CWebAssets"),
         library(
+            "Doors",
+            """
+            BanderaClientProtocol BanderaTransport BanderaValues BanderaWire FlagStore Flags NIOCore
+            Service
+            """
+        ),
+        library(
             "Gateway",
             """
             BanderaClientProtocol BanderaCrypto BanderaPlatform BanderaTLS BanderaUsage
-            BanderaValues BanderaWire Flags NIOCore NIOHTTP1 NIOHTTP2 NIOPosix Service
+            BanderaValues BanderaWire Doors FlagStore Flags NIOCore NIOHTTP1 NIOHTTP2 NIOPosix
+            Service
             """
         ),
-        library("MCP", "BanderaClientProtocol BanderaWire Flags Gateway Service"),
+        library("MCP", "BanderaClientProtocol BanderaWire Doors Flags Gateway NIOCore Service"),
         library(
             "WebAssets",
-            "BanderaCrypto BanderaValues CWebAssets CZlib Gateway",
+            "BanderaCrypto BanderaValues BanderaWire CWebAssets CZlib Gateway",
             exclude: ["Panel", "Shop"]
         ),
         library(
@@ -135,8 +143,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Node",
             """
             Backups BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport
-            BanderaUsage BanderaValues BanderaWire CSendRing Drills Experiments FlagStore Flags
-            Gateway Ledger Logging MCP Markup NIOCore NIOPosix Notifications OpenID Panel
+            BanderaUsage BanderaValues BanderaWire CSendRing Doors Drills Experiments FlagStore
+            Flags Gateway Ledger Logging MCP Markup NIOCore NIOPosix Notifications OpenID Panel
             PeerProtocol Raft RaftStorage Replica Service ServiceLifecycle TimeZones WebAssets
             WebClient
             """
@@ -283,8 +291,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "GatewayTests",
             """
-            BanderaClientProtocol BanderaValues BanderaWire Flags Gateway NIOCore NIOEmbedded
-            NIOHTTP1 Service
+            BanderaClientProtocol BanderaValues BanderaWire Doors FlagStore Flags Gateway NIOCore
+            NIOEmbedded NIOHTTP1 Service
             """
         ),
         tests("MCPTests", "Flags MCP"),

@@ -94,6 +94,22 @@ struct ArchitectureTests {
         }
     }
 
+    @Test("The client loop names no door")
+    func theClientLoopNamesNoDoor() throws {
+        let doors = self.graph.sources.filter { $0.layer == "Web" && $0.name != "Doors" }.map(
+            \.name
+        )
+        let files = try #require(self.graph.target("Node")).files()
+            .filter { $0.path.contains("/ClientLoop") }
+        #expect(files.count > 1, "the sources were not found")
+        for file in files {
+            #expect(Set(file.imports.map(\.module)).isDisjoint(with: doors), "\(file.path)")
+            for name in ["BinaryDoor", "ServerCall", "ServerConnection", "TransportService"] {
+                #expect(!file.text.contains(name), "\(file.path) names \(name)")
+            }
+        }
+    }
+
     @Test("The top level holds nothing else")
     func topLevelIsShort() throws {
         // Package.resolved is written by the build and ignored by git.

@@ -57,19 +57,12 @@ enum NodeLimits {
     static let behindRetryMilliseconds: UInt32 = 1_000
     /// How often a watch without changes is told how far the log has got.
     static let bookmarkInterval = TimeAmount.seconds(10)
-    /// Answers that clients of one loop follow, how often they are looked at, and how long one may take; after
-    /// this time they are also asked for again when the state is the same.
-    static let followedAnswersMax = 2_000
-    /// What one organization may have of them.
-    static let followedAnswersPerOrganizationMax = 200
-    static let followInterval = TimeAmount.milliseconds(50)
-    static let followTimeout = TimeAmount.seconds(2)
+    /// How often subscribers are notified without a write.
+    static let subscriberInterval = TimeAmount.seconds(2)
     /// Calls that wait for releases on one loop, in all and of one organization, and how often they are checked.
     static let waitersMax = 2_000
     static let waitersPerOrganizationMax = 200
     static let waiterInterval = TimeAmount.milliseconds(250)
-    /// How long the panel waits for one call.
-    static let panelCallTimeout = TimeAmount.seconds(10)
     /// How long something long rests between two of its parts, so that the loop reads its sockets.
     static let turnPause = TimeAmount.microseconds(20)
     /// Watches whose right is checked before other calls are served.

@@ -4,10 +4,12 @@ package import Gateway
 
 /// The modules for web pages and the example shop, embedded in the program.
 package enum BrowserFiles {
+    static let folders = ["sdk", "shop"]
+
     /// Each file and its entity tag, by path.
     private static let files = {
         var files: [String: (file: PanelAssets.File, tag: String)] = [:]
-        for folder in ["sdk", "shop"] {
+        for folder in BrowserFiles.folders {
             for (name, file) in EmbeddedFiles.files(in: folder) {
                 let path = name == "shop.html" ? folder : "\(folder)/\(name)"
                 files[path] = (file, String(SHA256.hex(file.body).prefix(32)))

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Doors
 internal import Service
 
 /// Answers that take longer than others should wait.
@@ -37,11 +38,5 @@ extension Status {
             reason: "OVERLOADED",
             retryAfterMilliseconds: NodeLimits.recordReadRetryMilliseconds
         )
-    )
-
-    static let answersStopped = Status(
-        code: .unavailable,
-        message: "this node is stopping; ask another",
-        detail: ErrorDetail(reason: "SHUTTING_DOWN")
     )
 }

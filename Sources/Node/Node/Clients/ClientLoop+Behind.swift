@@ -1,6 +1,6 @@
 internal import BanderaClientProtocol
-internal import BanderaTransport
 internal import BanderaWire
+internal import Doors
 internal import Flags
 internal import Replica
 internal import Service
@@ -24,7 +24,10 @@ extension ClientLoop {
     /// Refuses the watch of a client that has flags; they may be newer than those here.
     func checkCurrent(for request: WatchRequest) throws(Status) {
         // A client that watches values says what it has, but always begins with all of them.
-        guard self.isBehind, request.hasBasis || request.from > .zero else { return }
-        throw .nodeBehind(retryAfter: NodeLimits.behindRetryMilliseconds)
+        if request.hasBasis || request.from > .zero { try self.checkCurrent() }
+    }
+
+    func checkCurrent() throws(Status) {
+        if self.isBehind { throw .nodeBehind(retryAfter: NodeLimits.behindRetryMilliseconds) }
     }
 }

@@ -8,12 +8,6 @@ internal import Service
 
 /// Answers calls with what `Service` finds, and waits for what that needs.
 extension ClientLoop {
-    /// Finds the method, checks the caller's right to it, and answers.
-    ///
-    /// - Parameters:
-    ///   - name: what is called, as far as it is known before the request is read.
-    ///   - read: reads the request, and packs it as it goes into the log if it is a write.
-    ///   - watch: opens a watch, which each transport does in its own way.
     func dispatch(
         _ call: any ServiceCall,
         method name: String,
@@ -65,8 +59,7 @@ extension ClientLoop {
             if error.code == .permissionDenied || error.code == .unauthenticated {
                 self.metrics.count { $0.denied += 1 }
                 self.surroundings.usage.denied(
-                    known?.counted(name, of: organization, at: format)
-                        ?? CallCount(actor: "anonymous", organization: "", method: name, count: 1)
+                    known?.counted(name, of: organization, at: format) ?? .anonymous(name)
                 )
             }
             call.refuse(error)
@@ -76,6 +69,14 @@ extension ClientLoop {
     /// Who makes a call, as the replicated state and the clock are now.
     func caller(of call: any ServiceCall) throws(Status) -> Caller {
         try self.caller(of: call, in: self.store)
+    }
+
+    func authorize(_ asked: MethodCall, by caller: Caller) throws(Status) {
+        try self.surroundings.access.check(caller, makes: asked, in: self.store)
+    }
+
+    func countUnauthenticated(method: String) {
+        self.surroundings.usage.denied(.anonymous(method))
     }
 
     private func caller(of call: any ServiceCall, in store: FlagStore) throws(Status) -> Caller {
@@ -196,19 +197,13 @@ extension ClientLoop {
     }
 }
 
-extension MethodCall {
-    /// Reads the request of a method, or says to its caller that it cannot be read.
-    init(reading body: [UInt8], of name: String) throws(Status) {
-        guard let method = ClientMethod(rawValue: name) else {
-            throw Status(code: .unimplemented, message: "this node has no method \(name)")
-        }
-        do throws(WireError) {
-            try self.init(method, body)
-        } catch {
-            throw Status(code: .invalidArgument, message: "the request cannot be read: \(error)")
-        }
+extension CallCount {
+    fileprivate static func anonymous(_ method: String) -> CallCount {
+        CallCount(actor: "anonymous", organization: "", method: method, count: 1)
     }
+}
 
+extension MethodCall {
     /// The organization that the request names, as the caller wrote it; may be empty.
     var namedOrganization: String { self.question(own: .platform).organization }
 }

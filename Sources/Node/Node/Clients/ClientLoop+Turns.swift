@@ -1,5 +1,6 @@
 internal import BanderaTLS
 internal import BanderaTransport
+internal import Doors
 internal import NIOCore
 internal import Replica
 

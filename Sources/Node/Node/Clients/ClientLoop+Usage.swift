@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
+internal import Doors
 internal import FlagStore
 internal import Flags
-internal import Gateway
 internal import Service
 
 /// Usage and observations that applications report.
@@ -20,11 +20,11 @@ extension ClientLoop {
         }
     }
 
-    /// Counts an application's OFREP evaluation of one flag as an exposure.
+    /// Counts an application's evaluation of one flag as an exposure, if its door asks for that.
     func expose(_ request: EvaluateRequest, _ call: any ServiceCall, _ caller: Caller) {
         guard !caller.authority.role.isHuman,
             self.store.flag(request.environment, request.key)?.compiled.phase != nil,
-            (call as? WebCall)?.dialect is OFREPDialect
+            (call as? any ExposingCall)?.isExposure == true
         else { return }
         var report = UsageReport(environment: request.environment, start: self.now)
         let exposure = UnitEvent(exposureTo: request.key.rawValue)

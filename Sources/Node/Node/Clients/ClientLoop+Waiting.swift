@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Doors
 internal import Flags
-internal import Gateway
 internal import NIOCore
 internal import Service
 
@@ -27,9 +27,9 @@ extension ClientLoop {
             own < NodeLimits.waitersPerOrganizationMax
         else { throw .tooManyWaiters }
         var time = TimeAmount.milliseconds(milliseconds)
-        if let web = call as? WebCall {
-            guard web.isOpen else { return }
-            web.hold(for: time)
+        if let held = call as? any HoldableCall {
+            guard held.isOpen else { return }
+            held.hold(for: time)
         } else {
             time = .milliseconds(min(milliseconds, max(0, call.millisecondsRemaining / 2)))
         }
@@ -51,9 +51,7 @@ extension ClientLoop {
                 // The token may have been revoked since.
                 let caller = try self.caller(of: waiter.call)
                 try self.surroundings.access.check(caller, makes: .waitForRelease(waiter.request))
-                guard !self.isBehind else {
-                    throw .nodeBehind(retryAfter: NodeLimits.behindRetryMilliseconds)
-                }
+                try self.checkCurrent()
                 let progress = try waiter.request.progress(in: self.store)
                 if progress.outcome == .timedOut, now < waiter.deadline {
                     self.waiters.append(waiter)

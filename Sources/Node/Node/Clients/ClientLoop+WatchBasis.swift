@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaTransport
 internal import BanderaWire
+internal import Doors
 internal import FlagStore
 internal import Flags
 internal import Logging

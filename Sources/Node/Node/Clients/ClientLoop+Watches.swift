@@ -1,6 +1,6 @@
 internal import BanderaClientProtocol
-internal import BanderaTransport
 internal import BanderaWire
+internal import Doors
 internal import FlagStore
 internal import Flags
 internal import NIOCore
@@ -111,27 +111,15 @@ extension ClientLoop {
         }
     }
 
-    func acknowledged(_ watch: WatchConnections.Watch, _ message: ByteBuffer) {
-        do throws(WireError) {
-            let acknowledgement = try unsafe message.withReading { bytes throws(WireError) in
-                unsafe try WatchAcknowledgement.decode(bytes, using: self.arena)
-            }
-            if inPlace(&self.hub, { $0.hasDeliveries }) { self.hub.now = self.now }
-            self.hub.acknowledge(watch.slot, revision: acknowledgement.revision)
-            if let committed = watch.pushes?.advance(to: acknowledgement.revision) {
-                let delay = UInt64(acknowledgement.delayMilliseconds) * 1_000_000
-                self.metrics.pushes.record(since: committed + delay)
-            }
-            (watch.client as? ServerCall)?.grantCredit(1)
-        } catch {
-            watch.client?.call.refuse(
-                Status(
-                    code: .invalidArgument,
-                    message: "the acknowledgement cannot be read: \(error)"
-                )
-            )
-            self.endWatch(watch)
+    func acknowledge(_ progress: WatchAcknowledgement, of call: any ServiceCall) -> Bool {
+        guard let watch = call.userState as? WatchConnections.Watch else { return false }
+        if inPlace(&self.hub, { $0.hasDeliveries }) { self.hub.now = self.now }
+        self.hub.acknowledge(watch.slot, revision: progress.revision)
+        if let committed = watch.pushes?.advance(to: progress.revision) {
+            let delay = UInt64(progress.delayMilliseconds) * 1_000_000
+            self.metrics.pushes.record(since: committed + delay)
         }
+        return watch.client != nil
     }
 
     func endWatch(_ watch: WatchConnections.Watch) {
@@ -143,31 +131,9 @@ extension ClientLoop {
         self.updateWatching()
     }
 
-    /// The call has credit again.
-    func resumeWatch(of call: ServerCall) {
+    func resumeWatch(of call: any ServiceCall) {
         guard let watch = call.userState as? WatchConnections.Watch else { return }
         self.hub.resume(watch.slot)
         self.scheduleTurn()
-    }
-
-    /// The connection takes more bytes again.
-    func resumeWatches(of connection: ServerConnection) {
-        for watch in WatchConnections.watches(on: connection) { self.hub.resume(watch.slot) }
-        self.scheduleTurn()
-    }
-
-    /// The node stops: watches move to another one.
-    func endWatches(of connection: ServerConnection) {
-        for watch in WatchConnections.watches(on: connection) {
-            let client = watch.client
-            self.endWatch(watch)
-            client?.call.refuse(
-                Status(
-                    code: .unavailable,
-                    message: "this node is stopping; go on at another from the last revision",
-                    detail: ErrorDetail(reason: "SHUTTING_DOWN")
-                )
-            )
-        }
     }
 }

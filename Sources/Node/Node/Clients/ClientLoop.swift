@@ -1,51 +1,18 @@
 internal import BanderaClientProtocol
-internal import BanderaTLS
-internal import BanderaTransport
 internal import BanderaWire
+internal import Doors
 internal import FlagStore
 internal import Flags
 internal import Logging
 internal import NIOCore
-internal import Panel
 internal import PeerProtocol
 internal import Raft
 internal import Replica
 internal import Service
 
-/// Serves the client port on one event loop: it owns its connections and watches, answers reads
-/// from the state last published to it, and hands writes to the consensus loop in batches.
-final class ClientLoop: TransportService {
-    /// What all client loops of a node share.
-    struct Surroundings: Sendable {
-        let cluster: String
-        let local: Member
-        let incarnation: UInt64
-        let access: AccessPolicy
-        let web: NodeConfiguration.Web?
-        let requestLog: RequestLog
-        let signIn: SignInSettings
-        let signInRate = SignInRateLimit()
-        let certificates: NodeCertificates
-        let ledger: LedgerThread
-        let answers: AnswerThread
-        let downloads: BackupDownloads
-        let usage: UsageCounter
-        let notifier: Notifier
-        let signals: SignalCollector
-        let watches: WatchCounts
-        let metrics: NodeMetrics
-        let dataFolder: String
-        let time: ClusterTime
-        let startedAt: NIODeadline
-        let drills: DrillFaults?
-        let drillReports: DrillFolder?
-        let pageReads = TenantTurns(atOnce: NodeLimits.pageReadsPerOrganizationMax)
-        let pageUpdates = TenantTurns(atOnce: NodeLimits.pageReadsPerOrganizationMax)
-        /// Hands requests to the consensus loop.
-        let ask: @Sendable ([ConsensusRequest]) -> Void
-        let logger: Logger
-    }
-
+/// Hosts the doors of one event loop: it owns their watches, answers reads from the state last
+/// published to it, and hands writes to the consensus loop in batches.
+final class ClientLoop: DoorHost {
     let eventLoop: any EventLoop
     let surroundings: Surroundings
     let index: Int
@@ -58,8 +25,6 @@ final class ClientLoop: TransportService {
     var sink = WatchConnections()
     /// Sends the frames of one turn of the hub; `nil` where each needs its own system call.
     let ring = SendRing()
-    /// Memory for packing and unpacking one message at a time.
-    let arena = Arena()
     let metrics: ClientMetrics
     var commitTimes = CommitTimes()
     private var tasks: [RepeatedTask] = []
@@ -69,16 +34,11 @@ final class ClientLoop: TransportService {
     private(set) var isBehind = false
     /// Completes when what was counted is replicated, or cannot be.
     var lastUsage: EventLoopPromise<Void>?
-    /// Those that were logged.
-    private var refusedCertificates = KnownCauses()
     private var isWatching = false
-    /// Answers that clients of HTTP follow, by their calls.
-    var followed: [ObjectIdentifier: FollowedAnswer] = [:]
-    var isFollowing = false
     /// Calls that wait for releases.
     var waiters: [ReleaseWaiter] = []
-    /// Requests that the panel works on, by their calls.
-    var panelJobs: [ObjectIdentifier: PanelJob] = [:]
+    /// Tasks that wait for changes, by their calls.
+    var subscribers: [ObjectIdentifier: Subscriber] = [:]
     /// Whether the watch hub gets a turn by itself.
     var isTurnScheduled = false
     /// Where the consensus loop leaves its news.
@@ -161,7 +121,7 @@ final class ClientLoop: TransportService {
             if loop.index == 0, loop.surroundings.usage.isPressing { loop.postUsage() }
         }
         // Usage, clocks and the health of nodes change without a write.
-        self.repeats(every: NodeLimits.followTimeout) { $0.updatePages(of: nil) }
+        self.repeats(every: NodeLimits.subscriberInterval) { $0.notifySubscribers(of: nil) }
         self.repeats(every: NodeLimits.waiterInterval) { $0.checkWaiters() }
         // The nodes of a cluster that was started at once report at different times.
         let jitter = Int64.random(in: 0..<NodeLimits.usageInterval.nanoseconds)
@@ -231,7 +191,7 @@ final class ClientLoop: TransportService {
             if let time = delivery.committedAt {
                 self.commitTimes.record(publication.changes, at: time)
             }
-            self.updatePages(of: publication.organizations)
+            self.notifySubscribers(of: publication.organizations)
             // The answers of this turn go out before the fan-out, which may take long.
             if publication.changes.contains(where: \.isUrgent) {
                 self.sendUrgent()
@@ -247,7 +207,7 @@ final class ClientLoop: TransportService {
     /// Asks to be woken for publications exactly while somebody here waits for them.
     func updateWatching() {
         let watches = inPlace(&self.hub) { $0.count }
-        let isWatching = watches > 0 || !self.followed.isEmpty || !self.panelJobs.isEmpty
+        let isWatching = watches > 0 || !self.subscribers.isEmpty
         guard isWatching != self.isWatching else { return }
         self.isWatching = isWatching
         self.port?.setWatching(isWatching)
@@ -325,27 +285,6 @@ final class ClientLoop: TransportService {
         }
     }
 
-    // MARK: TransportService
-
-    func received(call: ServerCall, request: Request) {
-        self.collect()
-        self.dispatch(call, method: request.method) { _ throws(Status) in
-            (try MethodCall(reading: request.body, of: request.method), request.body)
-        } watch: { watch throws(Status) in
-            try self.watch(call, watch)
-        }
-    }
-
-    func received(call: ServerCall, message: ByteBuffer) {
-        guard let watch = call.userState as? WatchConnections.Watch else { return }
-        self.acknowledged(watch, message)
-    }
-
-    func cancelled(_ call: ServerCall) {
-        self.abandon(call)
-    }
-
-    /// Nobody waits for a call any more.
     func abandon(_ call: any ServiceCall) {
         if let ticket = call.userState as? PendingTicket {
             self.measureWrite(self.pendingCalls[ticket.id], nil)
@@ -361,29 +300,6 @@ final class ClientLoop: TransportService {
             ticket.leave()
         }
     }
-
-    func connectionRefused(_ reason: TransportError, from address: SocketAddress?) {
-        self.metrics.count { $0.handshakeFailures += 1 }
-        // What else fails is mostly somebody who only looks whether the port is open.
-        guard (reason.cause as? TLSError)?.code == .revoked,
-            self.refusedCertificates.isNews("\(reason)")
-        else { return }
-        self.surroundings.logger.warning(
-            "a client with a revoked certificate was refused",
-            metadata: [
-                "address": "\(address?.ipAddress ?? "unknown")", "reason": "\(reason)",
-            ]
-        )
-    }
-
-    func creditAvailable(_ call: ServerCall) { self.resumeWatch(of: call) }
-
-    func writabilityChanged(_ connection: ServerConnection) {
-        guard connection.isWritable else { return }
-        self.resumeWatches(of: connection)
-    }
-
-    func drainStarted(_ connection: ServerConnection) { self.endWatches(of: connection) }
 }
 
 @available(*, unavailable)

@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
+internal import Gateway
 internal import Logging
 internal import NIOCore
 internal import OpenID
@@ -42,12 +43,12 @@ extension PanelBridge {
 
     /// Makes a call in the node's own name on the event loop, and waits for its end.
     private func answer(
-        _ start: @escaping @Sendable (ClientLoop, PanelCall) -> Void
+        _ start: @escaping @Sendable (ClientLoop, TaskCall) -> Void
     ) async throws(Status) -> [UInt8] {
-        try await withCheckedContinuation { (continuation: PanelCall.Continuation) in
+        try await withCheckedContinuation { (continuation: TaskCall.Continuation) in
             self.bound.eventLoop.execute {
                 let loop = self.bound.value.loop
-                start(loop, PanelCall(Credentials(), on: loop, continuation))
+                start(loop, TaskCall(Credentials(), on: loop, continuation))
             }
         }.get()
     }

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Doors
 internal import FlagStore
 internal import Flags
 internal import Gateway
@@ -13,10 +14,12 @@ internal import TimeZones
 struct PanelBridge: PanelBackend {
     let bound: NIOLoopBound<(loop: ClientLoop, web: WebCall)>
     let surroundings: ClientLoop.Surroundings
-    /// Whether the audit log counts each call.
-    var countsReads = false
+    private let host: NIOLoopBound<any DoorHost>
+    private let tasks: NIOLoopBound<RequestTasks>
 
-    init(_ loop: ClientLoop, _ web: WebCall) {
+    init(_ loop: ClientLoop, _ web: WebCall, _ tasks: RequestTasks) {
+        self.host = NIOLoopBound(loop, eventLoop: loop.eventLoop)
+        self.tasks = NIOLoopBound(tasks, eventLoop: loop.eventLoop)
         self.bound = NIOLoopBound((loop, web), eventLoop: loop.eventLoop)
         self.surroundings = loop.surroundings
     }
@@ -41,11 +44,11 @@ struct PanelBridge: PanelBackend {
     }
 
     func admit(_ caller: Caller, isLive: Bool) async throws(Status) {
-        let share = ClientLoop.PanelShare(
-            organization: caller.authority.organization,
-            isLive: isLive
+        let share = RequestTasks.Share(
+            isLive ? .livePage : .page,
+            of: caller.authority.organization
         )
-        guard await self.onLoop({ $0.admit($1, to: share) }) else {
+        guard await self.onLoop({ self.tasks.value.admit($1, to: share) }) else {
             throw Status(
                 code: .unavailable,
                 message: "this organization has too many pages open on this node; try again",
@@ -87,21 +90,13 @@ struct PanelBridge: PanelBackend {
         _ request: [UInt8],
         as credentials: Credentials
     ) async throws(Status) -> [UInt8] {
-        guard !Task.isCancelled else { throw Status(code: .cancelled) }
-        let asked = try MethodCall(reading: request, of: method.rawValue)
-        return try await withCheckedContinuation { (continuation: PanelCall.Continuation) in
-            self.bound.eventLoop.execute {
-                let loop = self.bound.value.loop
-                loop.collect()
-                let call = PanelCall(credentials, on: loop, continuation)
-                call.isRepeated = !self.countsReads
-                loop.dispatch(call, method: method.rawValue) { _ throws(Status) in
-                    (asked, request)
-                } watch: { _ throws(Status) in
-                    preconditionFailure("the panel opens no watches")
-                }
-            }
-        }.get()
+        try await TaskCall.perform(
+            method,
+            request,
+            as: credentials,
+            isRepeated: true,
+            on: self.host
+        )
     }
 
     func records<Found: Sendable>(
@@ -152,8 +147,7 @@ struct PanelBridge: PanelBackend {
         let (stream, changes) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
         changes.yield()
         await self.onLoop { loop, web in
-            loop.panelJobs[ObjectIdentifier(web)]?.live = (organization, changes)
-            loop.updateWatching()
+            loop.subscribe(web, to: organization, changes)
         }
         return stream
     }
@@ -173,8 +167,8 @@ struct PanelBridge: PanelBackend {
     /// Sends the response; a stream gets it as the event `end`.
     func finish(with response: WebResponse) async {
         await self.onLoop { loop, web in
-            loop.panelJobs[ObjectIdentifier(web)] = nil
-            loop.updateWatching()
+            self.tasks.value.remove(web)
+            loop.unsubscribe(web)
             guard web.isWatching else { return web.respond(response) }
             let html = String(decoding: response.body, as: UTF8.self)
             web.send(

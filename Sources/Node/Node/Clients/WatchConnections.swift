@@ -1,6 +1,6 @@
 internal import BanderaClientProtocol
-internal import BanderaTransport
 internal import BanderaWire
+internal import Doors
 internal import Flags
 internal import Replica
 internal import Service
@@ -36,11 +36,6 @@ struct WatchConnections: WatchSink {
         }
     }
 
-    /// The watches of one connection, kept in its `userState`.
-    final class List {
-        fileprivate(set) var watches: [Watch] = []
-    }
-
     private var watches: [Watch?] = []
     /// What was handed to clients that acknowledge nothing.
     private var delivered: [(slot: WatcherSlot, revision: Revision)] = []
@@ -69,24 +64,14 @@ struct WatchConnections: WatchSink {
         )
         while self.watches.count <= slot.rawValue { self.watches.append(nil) }
         self.watches[slot.rawValue] = watch
-        if let connection = (client as? ServerCall)?.connection {
-            let list = connection.userState as? List ?? List()
-            list.watches.append(watch)
-            connection.userState = list
-        }
+        client.watchOpened()
         return watch
     }
 
     mutating func remove(_ watch: Watch) {
-        if let list = (watch.client as? ServerCall)?.connection.userState as? List {
-            list.watches.removeAll { $0 === watch }
-        }
+        watch.client?.watchEnded()
         watch.client = nil
         self.watches[watch.slot.rawValue] = nil
-    }
-
-    static func watches(on connection: ServerConnection) -> [Watch] {
-        (connection.userState as? List)?.watches ?? []
     }
 
     mutating func prepare(_ message: WatchMessage) -> WatchFrame { WatchFrame(message) }
@@ -104,43 +89,5 @@ struct WatchConnections: WatchSink {
     mutating func takeDelivered() -> [(slot: WatcherSlot, revision: Revision)] {
         defer { self.delivered.removeAll(keepingCapacity: true) }
         return self.delivered
-    }
-}
-
-/// Who is told what a watch is about.
-protocol WatchClient: AnyObject {
-    var call: any ServiceCall { get }
-    /// Whether the client says how far it has got; otherwise what it takes counts as processed.
-    var acknowledges: Bool { get }
-    /// Makes ready for the first frame, or says why the client cannot have any.
-    func prepare() throws(Status)
-    /// Whether the client took the frame.
-    func take(_ frame: WatchFrame, isForPeople: Bool) -> Bool
-    /// Sends something if nothing was sent since the last time, so that a connection that is gone is noticed, and
-    /// proxies keep one that is not.
-    func keepAlive()
-}
-
-extension ServerCall: WatchClient {
-    var call: any ServiceCall { self }
-    var acknowledges: Bool { true }
-
-    /// The transport does that.
-    func keepAlive() {}
-
-    func prepare() throws(Status) {
-        let frameBytesMax = self.connection.settings.frameBytesMax
-        guard frameBytesMax >= NodeLimits.watchFrameBytesMin else {
-            throw Status(
-                code: .failedPrecondition,
-                message: "this client takes frames of \(frameBytesMax) bytes, but a watch needs "
-                    + "\(NodeLimits.watchFrameBytesMin); raise frame_bytes_max in its settings"
-            )
-        }
-    }
-
-    func take(_ frame: WatchFrame, isForPeople: Bool) -> Bool {
-        guard self.connection.isWritable else { return false }
-        return self.sendPreparedFrame(frame.frame(isForPeople: isForPeople))
     }
 }

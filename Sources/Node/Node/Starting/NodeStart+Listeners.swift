@@ -44,11 +44,7 @@ extension NodeStart {
                 certificates.clientServer,
                 clientGroup,
                 self.clientLimits
-            ) { eventLoop in
-                guard let client = clients.first(where: { $0.loop.eventLoop === eventLoop })
-                else { preconditionFailure("a connection came on a foreign event loop") }
-                return client.loop.value
-            }
+            ) { clients.doors(on: $0).binary }
             self.warn(ifTrapped: listen.peer ?? local.peerAddress, peer)
             self.warn(ifTrapped: listen.client ?? local.clientAddress, client)
             return (peer, client)
@@ -74,11 +70,7 @@ extension NodeStart {
                     port: endpoint.port,
                     tls: certificates.webServer,
                     group: group
-                ) { eventLoop in
-                    guard let client = clients.first(where: { $0.loop.eventLoop === eventLoop })
-                    else { preconditionFailure("a connection came on a foreign event loop") }
-                    return client.loop.value
-                }
+                ) { clients.doors(on: $0).web }
             } isTaken: {
                 ($0 as? IOError)?.errnoCode == EADDRINUSE
             }
@@ -172,5 +164,14 @@ extension NodeStart {
         limits.keepAliveInterval = .seconds(2)
         limits.keepAliveTimeout = .seconds(2)
         return limits
+    }
+}
+
+extension [NodeStart.Client] {
+    fileprivate func doors(on eventLoop: any EventLoop) -> MountedDoors {
+        guard let client = self.first(where: { $0.loop.eventLoop === eventLoop }) else {
+            preconditionFailure("a connection came on a foreign event loop")
+        }
+        return client.doors.value
     }
 }

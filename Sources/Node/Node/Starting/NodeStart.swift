@@ -282,9 +282,10 @@ struct NodeStart {
         }.get()
     }
 
-    /// A client loop and the way to it.
+    /// A client loop, its doors and its mailbox.
     struct Client: Sendable {
         let loop: NIOLoopBound<ClientLoop>
+        let doors: NIOLoopBound<MountedDoors>
         let port: ClientPort
     }
 
@@ -304,6 +305,7 @@ struct NodeStart {
                 )
                 return Client(
                     loop: NIOLoopBound(loop, eventLoop: eventLoop),
+                    doors: NIOLoopBound(MountedDoors(on: loop), eventLoop: eventLoop),
                     port: loop.start()
                 )
             }.get()

@@ -1,9 +1,9 @@
 internal import BanderaValues
 
 /// What the API says of itself, to everybody.
-package enum APIPages {
+enum APIPages {
     /// The page or the OpenAPI document that a request asks for; `nil` for everything else.
-    package static func page(for request: WebRequest) -> WebResponse? {
+    static func page(for request: WebRequest) -> WebResponse? {
         guard request.verb == "GET" else { return nil }
         switch request.address.path.dropFirst(APIRouter.root.count) {
         case []:

@@ -1,9 +1,9 @@
-package import Flags
+internal import Flags
 
 /// Which pages of other origins may read answers (Fetch standard, section 3.3).
-package enum CrossOrigin {
-    /// What the answer to a request says, if the environment that it is about names the page's origin.
-    package static func headers(
+enum CrossOrigin {
+    /// The headers of a response, which allow the page's origin if the environment lists it.
+    static func headers(
         of request: WebRequest,
         for environment: Environment?
     ) -> [WebResponse.Field] {
@@ -18,14 +18,8 @@ package enum CrossOrigin {
         ]
     }
 
-    /// The answer to a browser that asks whether its page may send a request.
-    ///
-    /// - Parameter environment: the one that the address names. OFREP's addresses name none: there the answer to
-    ///   the request itself decides what the page may read, and nothing can be changed.
-    package static func preflight(
-        _ request: WebRequest,
-        for environment: Environment?
-    ) -> WebResponse {
+    /// The response to a CORS preflight, or to another `OPTIONS` request.
+    static func preflight(_ request: WebRequest, isAllowed: Bool) -> WebResponse {
         guard let origin = request.header("origin") else {
             let verbs = APIRouter.verbs(at: request.address)
             return WebResponse(
@@ -33,11 +27,7 @@ package enum CrossOrigin {
                 headers: verbs.isEmpty ? [] : [("allow", verbs.joined(separator: ", "))]
             )
         }
-        let isOFREP = request.address.path.starts(with: OFREPRouter.root)
-        let isAllowed = self.isAllowed(by: self.headers(of: request, for: environment))
-        guard isOFREP || isAllowed else {
-            return WebResponse(status: 403)
-        }
+        guard isAllowed else { return WebResponse(status: 403) }
         return WebResponse(
             status: 204,
             headers: self.allow(origin) + [
@@ -64,5 +54,12 @@ package enum CrossOrigin {
 
     private static func allow(_ origin: String) -> [WebResponse.Field] {
         [(self.allowed, origin), ("vary", "origin")]
+    }
+}
+
+extension WebCall {
+    /// Lets a browser hand the response to a page, if the environment lists its origin.
+    func allowPages(of environment: Environment?) {
+        self.headers += CrossOrigin.headers(of: self.request, for: environment)
     }
 }

@@ -40,4 +40,19 @@ package enum GatewayLimits {
     static let outboundBytesMax = 256 << 10
     /// What a browser keeps of a request ID, and what is accepted from a client.
     static let requestIDBytesMax = 64
+    /// Followed answers of one event loop, and of one organization there; the same for live pages.
+    static let followedAnswersMax = 2_000
+    static let followedAnswersPerOrganizationMax = 200
+    /// How long a client waits after an event loop had no room for its followed answer.
+    static let followRetryMilliseconds: UInt32 = 1_000
+    /// How often followed answers are checked.
+    static let followInterval = TimeAmount.milliseconds(50)
+    /// How long a followed answer may take; after this time it is also repeated if the state is the same.
+    static let followTimeout = TimeAmount.seconds(2)
+    /// How often a followed answer that does not change sends a heartbeat.
+    static let heartbeatInterval = TimeAmount.seconds(10)
+    /// Requests of one organization that run in tasks, on one event loop.
+    static let tasksPerOrganizationMax = 64
+    /// How long a task waits for one call.
+    static let taskCallTimeout = TimeAmount.seconds(10)
 }

@@ -1,12 +1,12 @@
 internal import BanderaCrypto
 internal import BanderaValues
-package import BanderaWire
+internal import BanderaWire
 
 /// Refuses secrets that are not where they belong: servers, proxies and browsers write addresses down.
-package enum SecretCheck {
+enum SecretCheck {
     private static let names = ["token", "access_token", "api_key", "apikey", "authorization"]
 
-    package static func check(_ request: WebRequest) throws(Status) {
+    static func check(_ request: WebRequest) throws(Status) {
         guard request.header("authorization") == nil || !request.token.isEmpty else {
             throw Status(
                 code: .unauthenticated,

@@ -1,13 +1,14 @@
 internal import BanderaClientProtocol
 package import BanderaTLS
 package import BanderaWire
+internal import Doors
 package import NIOCore
 package import Service
 
 /// One HTTP request that waits for its response.
 ///
 /// MUST only be used on its event loop. Once it is answered or cancelled, nothing that is sent reaches anybody.
-package final class WebCall: ServiceCall {
+package final class WebCall: HoldableCall, ExposingCall {
     package let request: WebRequest
     /// Names the request in the answer, and for who asks about it.
     package let requestID: String
@@ -19,6 +20,7 @@ package final class WebCall: ServiceCall {
     package var headers: [WebResponse.Field] = []
     /// The right that the address has in it.
     package var ticket: (text: String, purpose: Ticket.Purpose)?
+    package var isExposure = false
     package let deadline: NIODeadline
 
     /// That of the token in hexadecimal; `nil` without one.

@@ -1,14 +1,14 @@
-package import BanderaWire
+internal import BanderaWire
 internal import Flags
-package import Gateway
+internal import Gateway
 
 /// The Streamable HTTP transport, without sessions and without event streams.
-package enum MCPEndpoint {
+enum MCPEndpoint {
     /// The address on every node.
-    package static let path = ["mcp"]
+    static let path = ["mcp"]
 
     /// Rejects requests of web pages, and all verbs but `POST`.
-    package static func check(_ request: WebRequest) throws(Status) {
+    static func check(_ request: WebRequest) throws(Status) {
         // Comparing Origin with Host would not stop DNS rebinding, where both name the same site.
         guard request.header("origin") == nil else {
             throw Status(
@@ -20,7 +20,7 @@ package enum MCPEndpoint {
     }
 
     /// Answers the request of an authenticated caller.
-    package static func response(
+    static func response(
         to request: WebRequest,
         from server: MCPServer
     ) async -> WebResponse {
@@ -29,7 +29,7 @@ package enum MCPEndpoint {
     }
 
     /// Rejects a request before its body is parsed.
-    package static func response(to status: Status) -> WebResponse {
+    static func response(to status: Status) -> WebResponse {
         let code: RPCError.Code = status.httpStatus < 500 ? .invalidRequest : .server
         let error = RPCError(code, status.message, httpStatus: status.httpStatus)
         var response = self.response(with: RPCReply(id: .null, error: error))

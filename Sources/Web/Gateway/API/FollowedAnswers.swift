@@ -1,72 +1,76 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Doors
 internal import FlagStore
 internal import Flags
-internal import Gateway
 internal import NIOCore
 internal import Service
 
-/// Answers that go on: whoever asks for a stream of events at an address of the API gets the answer again each
-/// time that it has changed.
+/// The followed answers of one event loop.
 ///
-/// Asking again costs as much as the first time, so that it happens at most every `followInterval`.
-extension ClientLoop {
-    /// Whether the call asks for a stream of an answer, which has begun then.
-    func follows(_ call: WebCall) -> Bool {
-        let path = call.request.address.path
-        guard call.request.verb == "GET", path.last != "events",
-            call.request.header("accept")?.contains(ServerSentEvent.type) == true
-        else { return false }
-        guard self.followed.count < NodeLimits.followedAnswersMax else {
+/// A client that asks for an event stream at a URL of the API receives the response again whenever it
+/// changes. Each repetition costs as much as the first call, so it runs at most every `followInterval`.
+final class FollowedAnswers {
+    private let host: any DoorHost
+    private var followed: [ObjectIdentifier: FollowedAnswer] = [:]
+    private var isScheduled = false
+
+    init(host: any DoorHost) { self.host = host }
+
+    /// Whether a request asks to follow its response.
+    static func isAskedFor(_ request: WebRequest) -> Bool {
+        request.verb == "GET" && request.address.path.last != "events"
+            && request.header("accept")?.contains(ServerSentEvent.type) == true
+    }
+
+    func follow(_ call: WebCall) {
+        guard self.followed.count < GatewayLimits.followedAnswersMax else {
             call.refuse(
                 Status(
                     code: .unavailable,
                     message: "this node follows as many answers as it may; ask another node",
                     detail: ErrorDetail(
                         reason: "OVERLOADED",
-                        retryAfterMilliseconds: NodeLimits.behindRetryMilliseconds
+                        retryAfterMilliseconds: GatewayLimits.followRetryMilliseconds
                     )
                 )
             )
-            return true
+            return
         }
         let followed = FollowedAnswer(call)
         self.followed[ObjectIdentifier(call)] = followed
-        self.updateWatching()
         self.ask(again: followed)
         self.scheduleFollowing()
-        return true
     }
 
     func stopFollowing(_ call: WebCall) {
         guard let followed = self.followed.removeValue(forKey: ObjectIdentifier(call)) else {
             return
         }
-        self.abandon(followed)
-        self.updateWatching()
+        self.host.abandon(followed)
     }
 
     private func scheduleFollowing() {
-        guard !self.isFollowing, !self.followed.isEmpty else { return }
-        self.isFollowing = true
-        let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
-        self.eventLoop.scheduleTask(in: NodeLimits.followInterval) {
-            let loop = bound.value
-            loop.isFollowing = false
-            loop.collect()
-            for followed in loop.followed.values { loop.ask(again: followed) }
-            loop.scheduleFollowing()
+        guard !self.isScheduled, !self.followed.isEmpty else { return }
+        self.isScheduled = true
+        let bound = NIOLoopBound(self, eventLoop: self.host.eventLoop)
+        self.host.eventLoop.scheduleTask(in: GatewayLimits.followInterval) {
+            let answers = bound.value
+            answers.isScheduled = false
+            answers.host.collect()
+            for followed in answers.followed.values { answers.ask(again: followed) }
+            answers.scheduleFollowing()
         }
     }
 
-    /// Refuses a new one of an organization that follows as many as it may.
+    /// Counts a new answer against the limit of its organization.
     private func countFollowed(
         _ followed: FollowedAnswer,
         by organization: String
     ) throws(Status) {
         guard followed.organization == nil else { return }
         let count = self.followed.values.count { $0.organization == organization }
-        guard organization.isEmpty || count < NodeLimits.followedAnswersPerOrganizationMax else {
+        guard organization.isEmpty || count < GatewayLimits.followedAnswersPerOrganizationMax else {
             throw Status(
                 code: .resourceExhausted,
                 message:
@@ -80,17 +84,13 @@ extension ClientLoop {
     /// Answers the request once more, unless it still waits for an answer or nothing can have changed.
     private func ask(again followed: FollowedAnswer) {
         guard followed.web.isOpen else { return self.stopFollowing(followed.web) }
-        guard followed.isDue(at: self.store.applied, .now()) else { return }
-        self.dispatch(followed, method: "api/v1") { caller throws(Status) in
+        guard followed.isDue(at: self.host.store.applied, .now()) else { return }
+        self.host.dispatch(followed, method: "api/v1") { caller throws(Status) in
             try self.countFollowed(followed, by: caller.authority.organization)
             let found = try APIRouter.read(followed.web.request)
-            guard !self.isBehind else {
-                throw .nodeBehind(retryAfter: NodeLimits.behindRetryMilliseconds)
-            }
+            try self.host.checkCurrent()
             followed.packer = found.packer
             return (found.asked, [])
-        } watch: { _ throws(Status) in
-            preconditionFailure("a stream of events is not followed")
         }
         if !followed.web.isOpen { self.stopFollowing(followed.web) }
     }

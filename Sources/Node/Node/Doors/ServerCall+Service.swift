@@ -1,6 +1,7 @@
 package import BanderaTLS
 package import BanderaTransport
 package import BanderaWire
+package import Doors
 internal import NIOCore
 package import Service
 
@@ -21,7 +22,7 @@ extension ServerCall: ServiceCall {
 
     package var millisecondsRemaining: Int64 { self.timeRemaining.nanoseconds / 1_000_000 }
 
-    package var isWatching: Bool { !WatchConnections.watches(on: self.connection).isEmpty }
+    package var isWatching: Bool { !self.connection.watches.isEmpty }
 
     package var packer: any AnswerPacker { MessagePacker() }
 
@@ -44,4 +45,45 @@ extension ServerCall: ServiceCall {
     package func answer(evaluation body: [UInt8]) { self.end(.ok, body: body) }
 
     package func refuse(_ status: Status) { self.end(status) }
+}
+
+extension ServerCall: WatchClient {
+    package var call: any ServiceCall { self }
+    package var acknowledges: Bool { true }
+
+    package func watchOpened() {
+        let list = self.connection.userState as? WatchList ?? WatchList()
+        list.calls.append(self)
+        self.connection.userState = list
+    }
+
+    package func watchEnded() {
+        (self.connection.userState as? WatchList)?.calls.removeAll { $0 === self }
+    }
+
+    package func prepare() throws(Status) {
+        let frameBytesMax = self.connection.settings.frameBytesMax
+        guard frameBytesMax >= NodeLimits.watchFrameBytesMin else {
+            throw Status(
+                code: .failedPrecondition,
+                message: "this client takes frames of \(frameBytesMax) bytes, but a watch needs "
+                    + "\(NodeLimits.watchFrameBytesMin); raise frame_bytes_max in its settings"
+            )
+        }
+    }
+
+    package func take(_ frame: WatchFrame, isForPeople: Bool) -> Bool {
+        guard self.connection.isWritable else { return false }
+        return self.sendPreparedFrame(frame.frame(isForPeople: isForPeople))
+    }
+}
+
+/// The watches of one connection, kept in its `userState`.
+private final class WatchList {
+    var calls: [ServerCall] = []
+}
+
+extension ServerConnection {
+    /// The calls that are open watches.
+    var watches: [ServerCall] { (self.userState as? WatchList)?.calls ?? [] }
 }

@@ -1,35 +1,34 @@
+internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Doors
 internal import Flags
-internal import Gateway
 internal import NIOCore
 internal import Service
 
-/// A client of HTTP that is told what happens, as server-sent events.
+/// A watch that is sent as server-sent events.
 final class EventStream: WatchClient {
     let web: WebCall
-    private let format: EventFormat
+    private let encoding: WatchEncoding
     private let environment: EnvironmentID
-    /// What the stream begins with.
+    /// The first events of the stream.
     private let greeting: [UInt8]
     /// Whether something was sent since `keepAlive` was called last.
     private var hasSent = false
 
     init(
         _ web: WebCall,
-        in format: EventFormat,
+        in encoding: WatchEncoding,
         of environment: EnvironmentID,
         greeting: [UInt8] = []
     ) {
         self.web = web
-        self.format = format
+        self.encoding = encoding
         self.environment = environment
         self.greeting = greeting
     }
 
     var call: any ServiceCall { self.web }
     var acknowledges: Bool { false }
-
-    func prepare() throws(Status) {}
 
     func take(_ frame: WatchFrame, isForPeople: Bool) -> Bool {
         guard self.web.isWritable else { return false }
@@ -40,7 +39,7 @@ final class EventStream: WatchClient {
         }
         self.hasSent = true
         self.web.send(
-            frame.events(in: self.format, of: self.environment, isForPeople: isForPeople)
+            frame.bytes(in: self.encoding, of: self.environment, isForPeople: isForPeople)
         )
         return true
     }
@@ -51,4 +50,9 @@ final class EventStream: WatchClient {
         }
         self.hasSent = false
     }
+}
+
+extension WatchEncoding {
+    static let news = WatchEncoding { $0.events(in: .news, of: $1) }
+    static let refetch = WatchEncoding { $0.events(in: .refetch, of: $1) }
 }

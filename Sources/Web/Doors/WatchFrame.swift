@@ -1,46 +1,55 @@
-internal import BanderaClientProtocol
-internal import BanderaTransport
+package import BanderaClientProtocol
+package import BanderaTransport
 internal import BanderaWire
-internal import Flags
-internal import Gateway
-internal import NIOCore
+package import Flags
+package import NIOCore
 
-/// An event as it is sent to any number of watches: to people as it is, to applications without who made and
-/// changed things, which are often e-mail addresses.
+/// A form in which a door sends the messages of watches.
 ///
-/// Each form is encoded when the first watch takes it.
-final class WatchFrame {
+/// Frames cache their bytes by its identity.
+package final class WatchEncoding: Sendable {
+    fileprivate let encode: @Sendable (WatchMessage, EnvironmentID) -> [UInt8]
+
+    package init(_ encode: @escaping @Sendable (WatchMessage, EnvironmentID) -> [UInt8]) {
+        self.encode = encode
+    }
+}
+
+/// A message for any number of watches, encoded once in each form when the first watch takes it.
+///
+/// Applications receive it without the names of authors, which are often e-mail addresses.
+package final class WatchFrame {
     private let message: WatchMessage
     private var complete: PreparedFrame?
     private var nameless: PreparedFrame?
-    private var events: [EventKey: ByteBuffer] = [:]
+    private var encoded: [Form: ByteBuffer] = [:]
 
-    /// The forms in which clients of HTTP get it.
-    private struct EventKey: Hashable {
-        let format: EventFormat
+    private struct Form: Hashable {
+        let encoding: ObjectIdentifier
         let isForPeople: Bool
     }
 
-    init(_ message: WatchMessage) { self.message = message }
+    package init(_ message: WatchMessage) { self.message = message }
 
-    /// Everything up to here is known with it.
-    var revision: Revision { self.message.event.revision ?? .zero }
+    /// The revision that a client has after this frame.
+    package var revision: Revision { self.message.event.revision ?? .zero }
 
-    /// The events that say the same to clients of HTTP.
-    func events(
-        in format: EventFormat,
+    /// The message in a door's encoding.
+    package func bytes(
+        in encoding: WatchEncoding,
         of environment: EnvironmentID,
         isForPeople: Bool
     ) -> ByteBuffer {
-        let key = EventKey(format: format, isForPeople: isForPeople)
-        if let known = self.events[key] { return known }
+        let form = Form(encoding: ObjectIdentifier(encoding), isForPeople: isForPeople)
+        if let known = self.encoded[form] { return known }
         let message = isForPeople ? self.message : self.message.withoutNames
-        let made = ByteBuffer(bytes: message.events(in: format, of: environment))
-        self.events[key] = made
+        let made = ByteBuffer(bytes: encoding.encode(message, environment))
+        self.encoded[form] = made
         return made
     }
 
-    func frame(isForPeople: Bool) -> PreparedFrame {
+    /// The message in the binary protocol, which most watches use.
+    package func frame(isForPeople: Bool) -> PreparedFrame {
         if isForPeople {
             let frame = self.complete ?? PreparedFrame(message: self.message.encode())
             self.complete = frame

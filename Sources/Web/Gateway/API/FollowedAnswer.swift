@@ -1,20 +1,19 @@
 internal import BanderaTLS
 internal import BanderaWire
 internal import Flags
-internal import Gateway
 internal import NIOCore
 internal import Service
 
-/// One answer that a client of HTTP follows: it is asked for again and again, and sent when it is another.
+/// A request of the API that is repeated, and whose response is sent whenever it differs.
 final class FollowedAnswer: ServiceCall {
     let web: WebCall
     var packer: any AnswerPacker = MessagePacker()
     var userState: AnyObject?
-    /// Of whom it is one; `nil` until it is asked for, and empty for the platform's own.
+    /// The caller's organization; `nil` before the first call, and empty for the platform.
     var organization: String?
     private var tag = ""
     private var isAsked = false
-    /// What the state was when it was asked last, and when that was.
+    /// The revision and time of the last call.
     private var asked: (revision: Revision, time: NIODeadline)?
     private var sentAt = NIODeadline.now()
     /// How long the last answer took: a costly one is asked for less often.
@@ -25,7 +24,7 @@ final class FollowedAnswer: ServiceCall {
     var credentials: Credentials { self.web.credentials }
     var certificate: PeerCertificate? { nil }
     var answerBytesMax: Int { self.web.answerBytesMax }
-    var millisecondsRemaining: Int64 { NodeLimits.followTimeout.nanoseconds / 1_000_000 }
+    var millisecondsRemaining: Int64 { GatewayLimits.followTimeout.nanoseconds / 1_000_000 }
     var isWatching: Bool { true }
     var isRepeated: Bool { self.web.isWatching }
 
@@ -34,7 +33,7 @@ final class FollowedAnswer: ServiceCall {
         guard !self.isAsked, self.web.isWritable || !self.web.isWatching else { return false }
         if let asked {
             // An answer that takes long is asked for less often.
-            let least = asked.revision == revision ? NodeLimits.followTimeout : .zero
+            let least = asked.revision == revision ? GatewayLimits.followTimeout : .zero
             let rest = max(least, self.took * 20)
             guard now - asked.time >= rest else { return false }
         }
@@ -54,7 +53,7 @@ final class FollowedAnswer: ServiceCall {
         let tag = ServerSentEvent.tag(of: packed.body)
         let now = NIODeadline.now()
         guard tag != self.tag else {
-            if now - self.sentAt > NodeLimits.bookmarkInterval {
+            if now - self.sentAt > GatewayLimits.heartbeatInterval {
                 self.sentAt = now
                 self.web.send(ByteBuffer(bytes: ServerSentEvent.heartbeat))
             }

@@ -1,0 +1,103 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Doors
+internal import Flags
+internal import Gateway
+internal import NIOCore
+internal import NIOPosix
+internal import PeerProtocol
+internal import Replica
+internal import Service
+internal import Synchronization
+
+/// The paths for monitoring systems and load balancers.
+enum MonitoringPath: String {
+    case metrics, livez, readyz
+}
+
+/// Serves metrics and health probes.
+struct MonitoringDoor: WebDoor {
+    let loop: ClientLoop
+
+    func serves(_ path: [String]) -> Bool {
+        path.count == 1 && MonitoringPath(rawValue: path[0]) != nil
+    }
+
+    func answer(_ call: WebCall) {
+        guard let path = call.request.address.path.first.flatMap(MonitoringPath.init(rawValue:))
+        else {
+            return call.refuse(.noSuchPath)
+        }
+        do throws(Status) {
+            guard call.request.verb == "GET" else { throw .notAllowed(["GET", "HEAD"]) }
+            if path == .metrics { try self.authorizeScrape(call) }
+        } catch {
+            return call.refuse(error)
+        }
+        // Even liveness goes through the consensus loop: a node is useless if that loop hangs.
+        let pending = ClientLoop.PendingCall.nodes(call) { report in
+            let state = self.readiness(report)
+            switch path {
+            case .livez: call.respond(Self.response(200, "ok\n"))
+            case .readyz:
+                call.respond(Self.response(state == .ready ? 200 : 503, state.rawValue + "\n"))
+            case .metrics:
+                self.send(
+                    Scrape(node: self.loop.surroundings, report: report, readiness: state),
+                    to: call
+                )
+            }
+        }
+        self.loop.ask(pending) { .nodes($0) }
+    }
+
+    /// Metrics show the activity of all tenants together, so no tenant may read them.
+    private func authorizeScrape(_ call: WebCall) throws(Status) {
+        if let hash = self.loop.surroundings.web?.metricsTokenHash,
+            hash == call.credentials.tokenHash
+        {
+            return
+        }
+        guard try self.loop.caller(of: call).authority.permits(.manageCluster) else {
+            throw Status(
+                code: .permissionDenied,
+                message: "this token may not read /metrics; use the metrics token or an operator's"
+            )
+        }
+    }
+
+    private func readiness(_ report: NodesReport) -> Readiness.State {
+        guard let own = report.view(of: self.loop.surroundings.local.id)?.vitals else {
+            return .starting
+        }
+        let commit = report.view(of: own.leader)?.vitals?.commit
+        return self.loop.surroundings.metrics.readiness.withLock {
+            $0.observe(own.condition, applied: own.applied, leaderCommit: commit)
+        }
+    }
+
+    private func send(_ scrape: Scrape, to call: WebCall) {
+        let bound = NIOLoopBound(call, eventLoop: self.loop.eventLoop)
+        let text = NIOThreadPool.singleton.runIfActive(eventLoop: self.loop.eventLoop) {
+            scrape.render()
+        }
+        text.whenComplete { result in
+            guard case .success(let text) = result else {
+                return bound.value.refuse(.answersStopped)
+            }
+            bound.value.respond(Self.response(200, text, type: PrometheusText.contentType))
+        }
+    }
+
+    private static func response(
+        _ status: Int,
+        _ text: String,
+        type: String = "text/plain; charset=utf-8"
+    ) -> WebResponse {
+        WebResponse(
+            status: status,
+            headers: [("content-type", type), ("cache-control", "no-store")],
+            body: Array(text.utf8)
+        )
+    }
+}

@@ -1,0 +1,28 @@
+internal import Gateway
+internal import MCP
+internal import WebAssets
+
+/// The doors of one client loop, by the port that they listen on.
+struct MountedDoors {
+    let binary: BinaryDoor
+    let web: WebRouter
+
+    init(on loop: ClientLoop) {
+        let node = loop.surroundings
+        let tasks = RequestTasks()
+        self.binary = BinaryDoor(host: loop, metrics: loop.metrics, logger: node.logger)
+        self.web = WebRouter(
+            host: loop,
+            doors: [
+                APIDoor(host: loop),
+                OFREPDoor(host: loop),
+                MCPDoor(host: loop, tasks: tasks, version: ProductVersion.text),
+                PublishedDoor(host: loop),
+                PanelDoor(loop: loop, tasks: tasks),
+                MonitoringDoor(loop: loop),
+                FileDoor(),
+            ],
+            observe: node.requestLog.observe
+        )
+    }
+}

@@ -1,0 +1,21 @@
+internal import Gateway
+internal import Panel
+
+/// The panel at `/panel`.
+///
+/// Each request is rendered in a task, which reaches the node by a `PanelBridge`.
+struct PanelDoor: WebDoor {
+    let loop: ClientLoop
+    let tasks: RequestTasks
+
+    func serves(_ path: [String]) -> Bool { path.starts(with: PanelAddress.root) }
+
+    func answer(_ call: WebCall) {
+        if let file = AssetRoute.response(for: call.request) { return call.respond(file) }
+        let bridge = PanelBridge(self.loop, call, self.tasks)
+        let site = PanelSite(call.request, backend: bridge)
+        self.tasks.add(Task { await bridge.finish(with: await site.response()) }, for: call)
+    }
+
+    func cancelled(_ call: WebCall) { self.tasks.cancel(call) }
+}

@@ -1,0 +1,88 @@
+package import BanderaClientProtocol
+package import BanderaValues
+package import BanderaWire
+package import FlagStore
+package import NIOCore
+package import Service
+
+/// The process behind a door, on one event loop.
+///
+/// A door translates between one protocol and the methods of the service. The host authenticates,
+/// authorizes, counts and answers every call in the same way. MUST only be used on its event loop.
+package protocol DoorHost: AnyObject {
+    var eventLoop: any EventLoop { get }
+    /// The replicated state, as of the last `collect()`.
+    var store: FlagStore { get }
+    /// The cluster's time.
+    var now: Timestamp { get }
+
+    /// Brings `store` up to date; called before each request.
+    func collect()
+    /// Throws if the host is cut off from the cluster or behind it.
+    func checkCurrent() throws(Status)
+
+    /// Authenticates a call.
+    func caller(of call: any ServiceCall) throws(Status) -> Caller
+    /// Checks the permission for a method without calling it.
+    func authorize(_ asked: MethodCall, by caller: Caller) throws(Status)
+    /// Records in the audit log that a door rejected a caller before `dispatch`.
+    func countUnauthenticated(method: String)
+
+    /// Authenticates a call, reads its request, checks the permission, and answers.
+    ///
+    /// - Parameters:
+    ///   - name: the method's name in the audit log, until the request is read.
+    ///   - read: reads the request, and packs it as it goes into the log if it is a write.
+    ///   - watch: opens a watch with the door's own kind of `WatchClient`.
+    func dispatch(
+        _ call: any ServiceCall,
+        method name: String,
+        read: (Caller) throws(Status) -> (asked: MethodCall, packed: [UInt8]),
+        watch: (WatchRequest) throws(Status) -> Void
+    )
+    /// Stops all work for a call, and ends its watch.
+    func abandon(_ call: any ServiceCall)
+
+    /// Opens a watch that `dispatch` has authorized.
+    func watch(_ client: any WatchClient, _ request: WatchRequest) throws(Status)
+    /// Continues the watch of a call whose client takes frames again.
+    func resumeWatch(of call: any ServiceCall)
+    /// Records the progress of a client; `false` if the call has no open watch.
+    func acknowledge(_ progress: WatchAcknowledgement, of call: any ServiceCall) -> Bool
+}
+
+extension DoorHost {
+    /// Dispatches a call that is never a watch.
+    package func dispatch(
+        _ call: any ServiceCall,
+        method name: String,
+        read: (Caller) throws(Status) -> (asked: MethodCall, packed: [UInt8])
+    ) {
+        self.dispatch(call, method: name, read: read) { _ throws(Status) in
+            preconditionFailure("\(name) opens no watches")
+        }
+    }
+}
+
+/// A call whose deadline is the door's, not the client's, so that the host can extend it.
+package protocol HoldableCall: ServiceCall {
+    /// Whether the client still waits.
+    var isOpen: Bool { get }
+    /// Allows the answer to take longer by `time`.
+    func hold(for time: TimeAmount)
+}
+
+/// A call of a door whose clients may not report their own exposures to experiments.
+package protocol ExposingCall: ServiceCall {
+    /// Whether the evaluation of one flag counts as an exposure.
+    var isExposure: Bool { get }
+}
+
+extension Status {
+    /// The host is shutting down.
+    package static let answersStopped = Status(
+        code: .unavailable,
+        message: "this node is stopping; ask another",
+        detail: ErrorDetail(reason: "SHUTTING_DOWN")
+    )
+}

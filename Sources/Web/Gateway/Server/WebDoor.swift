@@ -1,0 +1,81 @@
+internal import BanderaValues
+package import BanderaWire
+package import Doors
+
+/// A door that serves some paths of the HTTP port, on one event loop.
+package protocol WebDoor {
+    /// Whether a path belongs to this door.
+    func serves(_ path: [String]) -> Bool
+    /// Answers a request, at once or later.
+    func answer(_ call: WebCall)
+    /// Whether the page that sends a CORS preflight may send its request; by default it may not.
+    func allowsOrigin(of request: WebRequest) -> Bool
+    /// Stops the door's own work for a call whose client has gone.
+    func cancelled(_ call: WebCall)
+}
+
+extension WebDoor {
+    package func allowsOrigin(of request: WebRequest) -> Bool { false }
+    package func cancelled(_ call: WebCall) {}
+}
+
+/// Hands each HTTP request of an event loop to the first door that serves its path.
+package final class WebRouter: GatewayService {
+    private let host: any DoorHost
+    private let doors: [any WebDoor]
+    private let observe: (WebCall) -> Void
+
+    /// - Parameter observe: sees each request whose URL is safe to log, before its door.
+    package init(host: any DoorHost, doors: [any WebDoor], observe: @escaping (WebCall) -> Void) {
+        self.host = host
+        self.doors = doors
+        self.observe = observe
+    }
+
+    package func received(_ call: WebCall) {
+        self.host.collect()
+        do throws(Status) {
+            try SecretCheck.check(call.request)
+        } catch {
+            return call.refuse(error)
+        }
+        self.observe(call)
+        let door = self.door(for: call)
+        if call.request.verb == "OPTIONS" {
+            let isAllowed = door?.allowsOrigin(of: call.request) ?? false
+            call.respond(CrossOrigin.preflight(call.request, isAllowed: isAllowed))
+        } else if let door {
+            door.answer(call)
+        } else {
+            call.refuse(.noSuchPath)
+        }
+    }
+
+    package func cancelled(_ call: WebCall) {
+        self.door(for: call)?.cancelled(call)
+        self.host.abandon(call)
+    }
+
+    package func writable(_ call: WebCall) { self.host.resumeWatch(of: call) }
+
+    package func stopping(_ call: WebCall) {
+        self.cancelled(call)
+        // Ends a stream, and sends a held call to another node.
+        call.refuse(.answersStopped)
+    }
+
+    private func door(for call: WebCall) -> (any WebDoor)? {
+        self.doors.first { $0.serves(call.request.address.path) }
+    }
+}
+
+@available(*, unavailable)
+extension WebRouter: Sendable {}
+
+extension Status {
+    /// No door has anything at the path.
+    package static let noSuchPath = Status(
+        code: .notFound,
+        message: "there is nothing here; see /api/v1"
+    )
+}
