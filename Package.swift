@@ -283,7 +283,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "ServiceTests",
             """
             BanderaClientProtocol BanderaCrypto BanderaTLS BanderaWire Experiments FlagStore Flags
-            PeerProtocol Raft Replica Service
+            Ledger PeerProtocol Raft Replica Service
             """
         ),
     ],

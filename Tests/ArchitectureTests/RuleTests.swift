@@ -80,6 +80,29 @@ struct RuleTests {
         #expect(try self.violations(text, in: "Raft") == [])
     }
 
+    @Test(
+        "A page that reaches beyond the caller's view is found",
+        arguments: [
+            "let store: FlagStore", "extension FlagStore {", "let read: (Ledger) -> Int",
+            "let view: AnonymousView", "let backend: any PanelBackend",
+        ]
+    )
+    func unlimitedPage(line: String) throws {
+        #expect(try self.violations(line, in: "Panel").count == 1)
+        #expect(try self.violations(line, in: "Node") == [])
+    }
+
+    @Test("A page may use the values of the store and of the record store")
+    func limitedPage() throws {
+        let text = """
+            internal import FlagStore
+            internal import Ledger
+
+            func row(_ flag: FlagStore.StoredFlag) throws(LedgerError) {}
+            """
+        #expect(try self.violations(text, in: "Panel") == [])
+    }
+
     @Test("A file of 601 lines is found, one of 600 is not")
     func longFile() throws {
         let allowed = String(repeating: "\n", count: SourceFile.linesMax)

@@ -41,6 +41,11 @@ struct SourceFile {
 
     /// The targets that may hand on what they import (`@_exported`).
     static let reexporting: Set<String> = ["BanderaClient", "BanderaPlatform", "Flags"]
+    /// The files of the panel that run before the caller is known.
+    static let panelEntrances = [
+        "Core/PanelBackend.swift", "Core/PanelContext.swift", "Core/PanelSite.swift",
+        "Core/LivePage.swift", "Branding/LogoRoute.swift", "SignIn/",
+    ]
     static let linesMax = 600
     static let functionLinesMax = 70
 
@@ -57,7 +62,23 @@ struct SourceFile {
     /// Every rule that the file breaks, as `path:line: what`.
     func violations(in target: Target, permitted: Set<String>) -> [String] {
         self.importViolations(target.name, permitted) + self.lengthViolations()
-            + self.wordViolations()
+            + self.wordViolations() + (target.name == "Panel" ? self.panelViolations() : [])
+    }
+
+    /// The panel reads through views that the service layer has limited to the caller.
+    private func panelViolations() -> [String] {
+        let precedesCaller = Self.panelEntrances.contains { self.path.contains($0) }
+        let whole = /\b(?:FlagStore\b(?!\.Stored)|FlagStoreContents\b|Ledger(?:Folder)?\b)/
+        let anonymous = /\b(?:AnonymousView|PanelBackend|SignInBackend|PanelState)\b/
+        let words = ["FlagStore", "Ledger", "AnonymousView", "Backend", "PanelState"]
+        return self.lines.enumerated().compactMap { index, line in
+            guard words.contains(where: { line.contains($0) }), ImportLine(line, number: 0) == nil,
+                let name = line.firstMatch(of: whole.wordBoundaryKind(.simple))
+                    ?? (precedesCaller
+                        ? nil : line.firstMatch(of: anonymous.wordBoundaryKind(.simple)))
+            else { return nil }
+            return "\(self.path):\(index + 1): \(name.output) is not limited to the caller"
+        }
     }
 
     private func importViolations(_ target: String, _ permitted: Set<String>) -> [String] {

@@ -1,9 +1,9 @@
 package import BanderaClientProtocol
-package import BanderaWire
-package import FlagStore
-package import Flags
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
 
-/// What a write would do.
+/// The effects that a write would have.
 package struct WriteRehearsal {
     package let previews: [WritePreview]
     package let warnings: [String]
@@ -15,7 +15,7 @@ extension WriteRequest {
     /// Applies the write to a copy of the state, on which further writes can follow.
     ///
     /// Unlike a dry run of the API, it waits for neither approvals nor the write quota.
-    package func rehearse(
+    func rehearse(
         on store: inout FlagStore,
         by caller: Caller,
         at now: Timestamp

@@ -34,12 +34,15 @@ struct PanelBridge: PanelBackend {
         }
     }
 
-    var access: AccessPolicy { self.surroundings.access }
-
     func state() async -> PanelState {
         await self.onLoop { loop, _ in
             loop.collect()
-            return PanelState(store: loop.store, now: loop.now, isBehind: loop.isBehind)
+            let view = AnonymousView(
+                of: loop.store,
+                access: loop.surroundings.access,
+                now: loop.now
+            )
+            return PanelState(view: view, isBehind: loop.isBehind)
         }
     }
 
@@ -57,31 +60,21 @@ struct PanelBridge: PanelBackend {
         }
     }
 
-    func authorize(_ call: MethodCall, by caller: Caller, in store: FlagStore) throws(Status) {
+    func authorize(_ call: MethodCall, for view: CallerView) throws(Status) {
         do {
-            try self.access.check(caller, makes: call, in: store)
+            try view.check(call)
         } catch {
-            self.countDenied(
-                type(of: call.request).method,
-                of: call.namedOrganization,
-                to: caller,
-                in: store
-            )
+            self.countDenied(type(of: call.request).method, of: call.namedOrganization, for: view)
             throw error
         }
-        if let read = caller.read(by: call, at: store.cluster.format) {
+        if let read = view.caller.read(by: call, at: view.format) {
             self.surroundings.usage.read(read)
         }
     }
 
-    func countDenied(
-        _ method: ClientMethod,
-        of organization: String,
-        to caller: Caller,
-        in store: FlagStore
-    ) {
+    func countDenied(_ method: ClientMethod, of organization: String, for view: CallerView) {
         self.surroundings.usage.denied(
-            caller.counted(method.rawValue, of: organization, at: store.cluster.format)
+            view.caller.counted(method.rawValue, of: organization, at: view.format)
         )
     }
 
@@ -100,15 +93,20 @@ struct PanelBridge: PanelBackend {
     }
 
     func records<Found: Sendable>(
-        of organization: String,
-        _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
+        of environment: EnvironmentID,
+        for view: CallerView,
+        _ read: @escaping @Sendable (EnvironmentRecords) throws(Status) -> Found
     ) async throws(Status) -> Found {
         // Open pages all read after the same commit, so they wait for their turn instead of failing.
-        try await self.surroundings.pageReads.take(of: organization) { await self.read(read) }.get()
+        try await self.surroundings.pageReads.take(of: environment.organization) {
+            await self.read { ledger throws(Status) in
+                try read(EnvironmentRecords(ledger, of: environment, for: view))
+            }
+        }.get()
     }
 
     private func read<Found: Sendable>(
-        _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
+        _ read: @escaping @Sendable (Ledger) throws(Status) -> Found
     ) async -> Result<Found, Status> {
         guard !Task.isCancelled else { return .failure(Status(code: .cancelled)) }
         return await withCheckedContinuation { continuation in
@@ -116,7 +114,7 @@ struct PanelBridge: PanelBackend {
             let job = LedgerThread.Read(atLeast: .zero) { ledger in
                 let result = Result { () throws(Status) -> Found in
                     guard let ledger else { throw .recordsClosed }
-                    return try Status.reading { () throws(LedgerError) in try read(ledger) }
+                    return try read(ledger)
                 }
                 continuation.resume(returning: result)
             }

@@ -1,8 +1,8 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// One alert, and how far its rollback has come in each region.
 struct AlertPage: PanelPage {

@@ -1,9 +1,9 @@
 internal import BanderaClientProtocol
 internal import Experiments
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// The alerts of an environment, newest first.
 struct AlertsPage: PanelPage {
@@ -148,10 +148,6 @@ struct AlertAcknowledgeAction: PanelAction {
 extension PanelView {
     /// The alerts of this environment, newest first.
     func alerts(includeAcknowledged: Bool) -> [Alert] {
-        self.store.alerts(
-            of: self.environment.organization,
-            includeAcknowledged: includeAcknowledged
-        )
-        .filter { $0.environment == self.environment }
+        self.store.alerts(in: self.environment, includeAcknowledged: includeAcknowledged)
     }
 }

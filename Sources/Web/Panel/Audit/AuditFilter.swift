@@ -1,5 +1,4 @@
 internal import BanderaClientProtocol
-internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Service
@@ -83,10 +82,9 @@ struct AuditFilter: PanelView {
     /// The form; `actors` are those of the entries that are shown.
     func html(actors: [String]) -> HTML {
         let seesAccess = self.context.may(.readAccess)
-        let members =
-            seesAccess
-            ? self.store.members(of: self.organization).prefix(PanelLimits.choicesMax).map(\.name)
-            : []
+        let members = self.store.members(of: self.organization).prefix(PanelLimits.choicesMax).map(
+            \.name
+        )
         let names = actors.compactMap {
             RecordedActor($0).actor.split(separator: "/").last.map(String.init)
         }

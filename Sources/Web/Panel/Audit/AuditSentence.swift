@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// One row of the history as a sentence: "**ana** turned on **new_search** “first half”".
 struct AuditSentence: PanelView {
@@ -90,8 +90,8 @@ extension AuditRow {
     }
 
     /// The current state of the row's flag; `nil` if it was deleted, or the row is not about a flag.
-    func flag(in store: FlagStore) -> Flag? {
-        guard self.kind == "flag", let flag = store.flag(self.place, FlagKey(self.subject))?.flag,
+    func flag(in store: CallerView) -> Flag? {
+        guard self.kind == "flag", let flag = store.flag(self.place, FlagKey(self.subject)),
             flag.createdRevision <= self.revision
         else { return nil }
         return flag

@@ -1,8 +1,8 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Returns the fields of one entry of the audit log to their earlier values.
 ///

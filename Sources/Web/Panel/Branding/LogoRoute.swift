@@ -22,18 +22,14 @@ enum LogoRoute {
     static func response(
         at path: [String],
         for request: WebRequest,
-        _ backend: any PanelBackend
+        _ backend: any SignInBackend
     ) async throws(Status) -> WebResponse {
-        let state = await backend.state()
-        let caller = try? backend.access.caller(
-            with: PanelVisit(request, backend.settings).credentials,
-            in: state.store,
-            now: state.now
-        )
-        guard path.count == 3, let organization = state.store.organization(path[1]),
-            ["", organization.id].contains(caller?.authority.organization)
-                || PanelBrand.organization(hosting: request, in: state.store)?.id
-                    == organization.id,
+        let anonymous = await backend.state().view
+        let session = PanelVisit(request, backend.settings).credentials.session
+        let hosted = anonymous.organization(hosting: request)
+        guard path.count == 3,
+            let organization = hosted?.id == path[1]
+                ? hosted : try? anonymous.view(session: session).organization(path[1]),
             let logo = EmbeddedLogo(url: organization.branding.logo), logo.fingerprint == path[2]
         else { throw Status(code: .notFound) }
         return WebResponse(

@@ -22,10 +22,7 @@ struct ChangeCommit: Sendable {
         let size = together ? PanelLimits.concurrentWritesMax : 1
         for start in stride(from: 0, to: writes.count, by: size) where progress.failure == nil {
             if writes.count > size, self.context.wantsFragment {
-                await self.context.backend.send(
-                    event: "progress",
-                    .number(Double(start) / Double(writes.count))
-                )
+                await self.context.report(progress: Double(start) / Double(writes.count))
             }
             await withThrowingTaskGroup(of: Revision.self) { group in
                 for write in writes[start...].prefix(size) {

@@ -22,14 +22,7 @@ struct ChangeFlow: PanelView {
         } catch {
             step = ChangeOutcome(context: self.context).failure(error)
         }
-        if step.status == 403 {
-            self.context.backend.countDenied(
-                .write,
-                of: self.environment.organization,
-                to: self.context.caller,
-                in: self.store
-            )
-        }
+        if step.status == 403 { self.context.countDeniedWrite() }
         return PanelFrame(context: self.context).response(
             title: step.title,
             step.html(in: self.context),

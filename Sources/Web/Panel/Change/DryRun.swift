@@ -1,13 +1,12 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Service
 
-/// What writes would do, found by applying them to a copy of the state.
+/// The effects of writes, found by applying them to a copy of the caller's view.
 struct DryRun {
     /// The state after all writes, as if they were approved.
-    private(set) var store: FlagStore
+    private(set) var store: CallerView
     /// One for each object that changes.
     private(set) var previews: [WritePreview] = []
     private(set) var warnings: [String] = []
@@ -24,7 +23,7 @@ struct DryRun {
             try Task.checkCancellation()
             // The limits of the wire protocol apply to forms, too.
             _ = try WriteRequest.decode(write.encode())
-            let trial = try write.rehearse(on: &self.store, by: context.caller, at: context.now)
+            let trial = try self.store.rehearse(write)
             guard !trial.previews.isEmpty else { continue }
             write.isProposal = trial.needsApproval
             self.writes.append(write)

@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
-internal import FlagStore
 internal import Flags
+internal import Service
 
 /// Consequences of a change of flags that its difference does not show.
 struct FlagCautions: PanelView {
@@ -15,8 +15,8 @@ struct FlagCautions: PanelView {
     }
 
     private func cautions(_ key: FlagKey) -> [String] {
-        guard let before = self.store.flag(self.environment, key)?.flag,
-            let after = self.run.store.flag(self.environment, key)?.flag
+        guard let before = self.store.flag(self.environment, key),
+            let after = self.run.store.flag(self.environment, key)
         else { return [] }
         var cautions: [String] = []
         if let end = after.end, end != before.end, end <= self.context.now {
@@ -44,10 +44,10 @@ struct FlagCautions: PanelView {
     }
 }
 
-extension FlagStore {
+extension CallerView {
     func hasPausedRelease(_ flag: Flag, in environment: EnvironmentID) -> Bool {
         flag.release != nil
-            && self.releases(in: environment, flag: flag.key, includeFinished: false)?.first?.state
+            && self.releases(in: environment, flag: flag.key, includeFinished: false).first?.state
                 == .paused
     }
 }

@@ -12,7 +12,7 @@ struct DrillList: PanelView {
 
     init(_ context: PanelContext) async {
         self.context = context
-        if context.may(.manageCluster) { self.drills = await context.backend.drills(named: nil) }
+        self.drills = await context.drills()
     }
 
     var html: HTML {

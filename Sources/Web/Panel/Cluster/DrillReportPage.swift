@@ -14,7 +14,7 @@ struct DrillReportPage: PanelPage {
         guard context.may(.manageCluster) else {
             throw Status(code: .permissionDenied, message: "only operators can read drill reports")
         }
-        guard let drill = await context.backend.drills(named: context.address.rest.joined())?.first
+        guard let drill = await context.drills(named: context.address.rest.joined())?.first
         else {
             throw Status(code: .notFound, message: "this node has no such drill report")
         }

@@ -2,6 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// The customers of an organization.
 struct CompaniesPage: PanelPage {

@@ -1,6 +1,6 @@
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Creates or changes a company.
 struct SaveCompanyAction: PanelAction {

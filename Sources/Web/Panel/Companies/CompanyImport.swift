@@ -1,5 +1,5 @@
-internal import FlagStore
 internal import Flags
+internal import Service
 internal import Spreadsheets
 
 /// A table of companies, compared with those that an organization has.
@@ -23,7 +23,7 @@ struct CompanyImport {
         uses: [CompanyColumn],
         decimalSign: DecimalSign?,
         into organization: String,
-        of store: FlagStore
+        of store: CallerView
     ) {
         self.table = table
         self.uses = uses

@@ -1,7 +1,7 @@
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// One company: the features that it gets, and its fields.
 struct CompanyPage: PanelPage {

@@ -1,5 +1,6 @@
 internal import FlagStore
 internal import Flags
+internal import Service
 
 /// The companies that match the filters of an address, found in one pass.
 struct CompanySearch {
@@ -15,15 +16,15 @@ struct CompanySearch {
         let (plan, region, key) = (
             context.parameter("plan"), context.parameter("region"), context.parameter("flag")
         )
-        let stored = context.store.flag(context.environment, FlagKey(key))
+        let compiled = view.compiledFlag(FlagKey(key))
         context.store.visitCompanies(of: context.environment.organization) { company in
             if !company.region.isEmpty { self.regions.insert(company.region) }
             guard region.isEmpty || company.region == region, search.matches(company.searchTexts)
             else { return }
             if !key.isEmpty {
-                guard let stored, !stored.flag.isArchived,
-                    FlagReach(stored, for: company.knownContext, in: view, now: context.now)
-                        .isAvailable(stored.flag)
+                guard let compiled, !compiled.flag.isArchived,
+                    FlagReach(compiled, for: company.knownContext, in: view, now: context.now)
+                        .isAvailable(compiled.flag)
                 else { return }
             }
             self.countsByPlan[company.plan, default: 0] += 1

@@ -60,7 +60,9 @@ struct CompanyTable: PanelView {
     private func flagCells(_ company: Company) -> HTML {
         let known = company.knownContext
         let available = self.flags.filter {
-            FlagReach($0, for: known, in: self.view, now: self.context.now).isAvailable($0.flag)
+            FlagReach($0.compiled, for: known, in: self.view, now: self.context.now).isAvailable(
+                $0.flag
+            )
         }
         let latest = available.prefix(1).map(\.flag.key.rawValue)
         return """

@@ -1,8 +1,8 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 internal import Spreadsheets
 
 /// Creates and updates companies from a CSV file; rows with errors are skipped.
@@ -70,7 +70,7 @@ struct ImportCompaniesAction: PanelAction {
     /// The dry run would refuse it too, but with the count of the row at which it stops.
     private func checkQuota(adding new: Int) throws {
         let quota = Int(self.context.organization?.quotas.companies ?? 0)
-        let room = max(0, quota - self.store.overview(of: self.environment.organization).companies)
+        let room = max(0, quota - self.store.size(of: self.environment.organization).companies)
         guard quota > 0, new > room else { return }
         let (added, left) = (self.companyCount(new), self.format.whole(room))
         throw InputError(

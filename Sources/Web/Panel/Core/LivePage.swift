@@ -1,5 +1,4 @@
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
@@ -11,10 +10,11 @@ internal import Service
 struct LivePage {
     let type: any PanelPage.Type
     let first: PanelContext
+    let backend: any PanelBackend
 
     /// Runs until the browser leaves, or the page can no longer be shown.
     func run() async -> WebResponse {
-        let (backend, address) = (self.first.backend, self.first.address)
+        let (backend, address) = (self.backend, self.first.address)
         var shown = ""
         for await _ in await backend.changes(of: address.environment.organization) {
             let start = ContinuousClock.now
@@ -43,12 +43,9 @@ struct LivePage {
 
     private func render() async throws -> (PanelContext, String) {
         try Task.checkCancellation()
-        let (backend, address) = (self.first.backend, self.first.address)
+        let (backend, address) = (self.backend, self.first.address)
         let context = try await PanelContext(self.first.request, at: address, backend)
-        try backend.access.check(
-            context.caller,
-            makes: address.section.method(in: address.environment)
-        )
+        try context.store.check(address.section.method(in: address.environment))
         let page = try await self.type.init(context)
         return (context, await PanelFrame(context: context).liveParts(of: page).text)
     }

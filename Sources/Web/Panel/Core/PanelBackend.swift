@@ -1,24 +1,16 @@
 package import BanderaClientProtocol
 package import BanderaWire
-package import FlagStore
 package import Flags
-package import Ledger
 package import Service
 package import TimeZones
 
-/// What the panel needs from a node to answer one request.
+/// The services of a node that answer one request of the panel.
 package protocol PanelBackend: SignInBackend {
-    /// Decides who a caller is, and what they may do.
-    var access: AccessPolicy { get }
-
-    /// The state that the node has applied.
-    func state() async -> PanelState
-
     /// Counts the request against the limit of its caller's organization.
     func admit(_ caller: Caller, isLive: Bool) async throws(Status)
 
     /// Checks the right to a method without calling it, and counts that for the audit log.
-    func authorize(_ call: MethodCall, by caller: Caller, in store: FlagStore) throws(Status)
+    func authorize(_ call: MethodCall, for view: CallerView) throws(Status)
 
     /// Calls a method of the service layer with a packed request, and returns the packed answer.
     func call(
@@ -27,22 +19,18 @@ package protocol PanelBackend: SignInBackend {
         as credentials: Credentials
     ) async throws(Status) -> [UInt8]
 
-    /// Reads the record store on one of its threads. The caller checks the rights.
+    /// Reads the records of an environment on one of the record store's threads.
     func records<Found: Sendable>(
-        of organization: String,
-        _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
+        of environment: EnvironmentID,
+        for view: CallerView,
+        _ read: @escaping @Sendable (EnvironmentRecords) throws(Status) -> Found
     ) async throws(Status) -> Found
 
     /// The latest drill reports, or the one with a name; `nil` if the node has no folder for them.
     func drills(named name: String?) async -> [SavedDrill]?
 
     /// Counts a refusal for the audit log.
-    func countDenied(
-        _ method: ClientMethod,
-        of organization: String,
-        to caller: Caller,
-        in store: FlagStore
-    )
+    func countDenied(_ method: ClientMethod, of organization: String, for view: CallerView)
 
     /// Updates a page in its turn, so that one organization's open pages cannot occupy the node.
     func inTurn<Found>(
@@ -61,21 +49,6 @@ package protocol PanelBackend: SignInBackend {
 
     /// A time zone by its IANA name; `nil` if the machine has no such zone.
     func timeZone(named name: String) -> TimeZoneRules?
-}
-
-/// A node's state at one moment.
-package struct PanelState: Sendable {
-    let store: FlagStore
-    /// The cluster's time.
-    let now: Timestamp
-    /// Whether the node is cut off from the cluster, or behind it.
-    let isBehind: Bool
-
-    package init(store: FlagStore, now: Timestamp, isBehind: Bool) {
-        self.store = store
-        self.now = now
-        self.isBehind = isBehind
-    }
 }
 
 extension PanelBackend {

@@ -1,20 +1,23 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Gateway
+internal import Ledger
 internal import Markup
 internal import Service
 internal import TimeZones
 
 /// One request of a person who has signed in, and the state that answers it.
 struct PanelContext: Sendable {
-    let backend: any PanelBackend
+    /// Private, because it also serves requests without a caller.
+    private let backend: any PanelBackend
     let request: WebRequest
     let visit: PanelVisit
     let address: PanelAddress
-    let caller: Caller
-    let state: PanelState
+    /// The part of the state that the caller may read.
+    let store: CallerView
+    /// Whether the node is cut off from the cluster, or behind it.
+    let isBehind: Bool
     let format: ReaderFormat
 
     /// Finds the caller, who must belong to the environment of the address.
@@ -27,16 +30,14 @@ struct PanelContext: Sendable {
         self.request = request
         self.address = address
         self.visit = PanelVisit(request, backend.settings)
-        self.state = await backend.state()
-        let (store, id) = (self.state.store, address.environment)
-        self.caller = try backend.access.caller(
-            with: self.visit.credentials,
-            in: store,
-            now: self.state.now
-        )
-        if !self.caller.authority.permits(.readFlags, in: id) {
+        let state = await backend.state()
+        let store = try state.view.view(session: self.visit.credentials.session)
+        self.store = store
+        self.isBehind = state.isBehind
+        let id = address.environment
+        if !store.caller.authority.permits(.readFlags, in: id) {
             // Refuses in the same words whether the environment exists or not.
-            try backend.authorize(PanelSection.flags.method(in: id), by: self.caller, in: store)
+            try backend.authorize(PanelSection.flags.method(in: id), for: store)
         }
         let organization = store.organization(id.organization)
         let isPlaceholder =
@@ -48,13 +49,12 @@ struct PanelContext: Sendable {
             language: self.visit.language(default: organization?.branding.locale ?? ""),
             region: self.visit.region,
             zone: zones.compactMap(backend.timeZone).first ?? .utc,
-            now: self.state.now
+            now: store.now
         )
     }
 
-    /// The state of all tenants: check `may` before reading more than the section's method shows.
-    var store: FlagStore { self.state.store }
-    var now: Timestamp { self.state.now }
+    var caller: Caller { self.store.caller }
+    var now: Timestamp { self.store.now }
     var environment: EnvironmentID { self.address.environment }
     /// `nil` in a cluster without organizations.
     var organization: Organization? { self.store.organization(self.environment.organization) }
@@ -66,6 +66,42 @@ struct PanelContext: Sendable {
     func ask<Request: MethodRequest>(_ request: Request) async throws(Status) -> Request.Answer {
         try await self.backend.ask(request, as: self.visit.credentials)
     }
+
+    /// Reads the records of this environment, or reuses the result of the same slow read.
+    func records<Found: Sendable>(
+        _ question: some Equatable & Sendable,
+        _ read: @escaping @Sendable (EnvironmentRecords) throws(LedgerError) -> Found
+    ) async throws(Status) -> Found {
+        try await self.backend.records(of: self.environment, for: self.store) {
+            records throws(Status) in
+            try records.reusing(question) { () throws(LedgerError) in try read(records) }
+        }
+    }
+
+    /// The latest drill reports, or the one with a name.
+    ///
+    /// - Returns: `nil` if the caller is no operator, or the node has no folder for them.
+    func drills(named name: String? = nil) async -> [SavedDrill]? {
+        self.may(.manageCluster) ? await self.backend.drills(named: name) : nil
+    }
+
+    /// Counts a rejected write for the audit log.
+    func countDeniedWrite() {
+        self.backend.countDenied(.write, of: self.environment.organization, for: self.store)
+    }
+
+    /// Sends the browser the completed share of a long change.
+    func report(progress: Double) async {
+        await self.backend.send(event: "progress", .number(progress))
+    }
+
+    /// Whether this organization has single sign-on.
+    var hasIdentityProvider: Bool {
+        self.backend.settings.providers[self.environment.organization] != nil
+    }
+
+    /// Whether the node knows the IANA name of a time zone.
+    func hasTimeZone(named name: String) -> Bool { self.backend.timeZone(named: name) != nil }
 
     /// A parameter of the address; empty if it is missing.
     func parameter(_ name: String) -> String { self.request.address.parameter(name) ?? "" }
@@ -83,10 +119,7 @@ struct PanelContext: Sendable {
     /// Whether the caller can open a section.
     func may(open section: PanelSection) -> Bool {
         (!section.needsEnvironment || self.store.hasEnvironment(self.environment))
-            && (try? self.backend.access.check(
-                self.caller,
-                makes: section.method(in: self.environment)
-            )) != nil
+            && self.store.permits(section.method(in: self.environment))
     }
 
     /// Where a right is needed: in the platform, the organization, or the environment.

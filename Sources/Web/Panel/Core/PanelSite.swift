@@ -1,5 +1,4 @@
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 package import Gateway
 internal import Markup
@@ -88,10 +87,11 @@ package struct PanelSite: Sendable {
         }
         try self.backend.authorize(
             address.section.method(in: address.environment),
-            by: context.caller,
-            in: context.store
+            for: context.store
         )
-        if self.isLive { return await LivePage(type: type, first: context).run() }
+        if self.isLive {
+            return await LivePage(type: type, first: context, backend: self.backend).run()
+        }
         let page = try await type.init(context)
         let name = context.parameter("download")
         guard !name.isEmpty else { return await PanelFrame(context: context).response(page) }
@@ -101,23 +101,17 @@ package struct PanelSite: Sendable {
 
     /// The first page of an organization: the named one, the caller's, or that of the host.
     private func home(of named: String?) async throws(Status) -> PanelAddress {
-        let state = await self.backend.state()
-        let store = state.store
-        let authority = try self.backend.access.caller(
-            with: self.visit.credentials,
-            in: store,
-            now: state.now
-        ).authority
+        let anonymous = await self.backend.state().view
+        let store = try anonymous.view(session: self.visit.credentials.session)
+        let authority = store.caller.authority
         var organization = named ?? authority.organization
         if organization.isEmpty {
             let first =
-                PanelBrand.organization(hosting: self.request, in: store)
+                anonymous.organization(hosting: self.request)
                 ?? store.organizations.first
             organization = first?.id ?? PanelAddress.none
         }
-        let all = store.environments(of: organization).map(\.id).filter {
-            authority.permits(.readFlags, in: $0)
-        }
+        let all = store.environments(of: organization).map(\.id)
         guard let first = all.first(where: \.isProduction) ?? all.first else {
             return PanelAddress(
                 EnvironmentID(organization: organization, environment: PanelAddress.none),

@@ -1,7 +1,7 @@
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// Anything that writes for the reader of a request: a page, a part of one, an action.
 protocol PanelView {
@@ -18,7 +18,7 @@ extension PanelContext: PanelView {
 }
 
 extension PanelView {
-    var store: FlagStore { self.context.store }
+    var store: CallerView { self.context.store }
     var environment: EnvironmentID { self.context.environment }
     var format: ReaderFormat { self.context.format }
 

@@ -1,6 +1,7 @@
 internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The editor of rules and their conditions, for flags and segments.
 struct RuleFields: PanelView {
@@ -17,9 +18,7 @@ struct RuleFields: PanelView {
     func list(_ rules: [HTML], blank: HTML) -> HTML {
         let segments =
             self.store.view(of: self.environment)?.segments(limit: PanelLimits.choicesMax) ?? []
-        let plans =
-            self.context.may(.readTenancy)
-            ? self.store.plans(of: self.environment.organization) : []
+        let plans = self.store.plans(of: self.environment.organization)
         return """
             <ol class="ruleset">\(rules)</ol>\(self.addButton(self.say("Rule", "Regla"), template: "new-rule", class: "button"))
             <template id="new-rule">\(blank)</template><template id="new-clause">\(self.clause(Self.blank))</template>

@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
+internal import Service
 
 /// Creates or changes a segment.
 struct SegmentSaveAction: PanelAction {

@@ -1,7 +1,7 @@
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// The segments of an environment, and the editor of one.
 struct SegmentsPage: PanelPage {
@@ -12,7 +12,7 @@ struct SegmentsPage: PanelPage {
 
     init(_ context: PanelContext) throws {
         self.context = context
-        self.segments = context.store.segments(in: context.environment) ?? []
+        self.segments = context.store.segments(in: context.environment)
         let first = context.parameter("new").isEmpty ? self.segments.first : nil
         self.chosen = try context.address.rest.first.map(context.segment(named:)) ?? first
     }

@@ -1,5 +1,6 @@
 internal import FlagStore
 internal import Flags
+internal import Service
 
 /// The automatic decision that raised an alert.
 struct AlertCause {
@@ -12,7 +13,7 @@ struct AlertCause {
     /// `nil` if a person raised the alert, or the store no longer keeps the decision.
     ///
     /// A decision does not record its revision, so it is found by its action and its time.
-    init?(_ alert: Alert, in store: FlagStore) {
+    init?(_ alert: Alert, in store: CallerView) {
         guard RecordedActor(alert.raisedBy).isCluster,
             let experiment = store.experiments(in: alert.environment).lazy.map(\.experiment).first(
                 where: {

@@ -1,9 +1,9 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Experiments
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The ways to end a running experiment; the recommended one comes first.
 struct ExperimentChoices: PanelView {
@@ -65,7 +65,7 @@ struct ExperimentChoices: PanelView {
     /// Users outside a release get the off variation, and several writes cannot be one proposal.
     func canRelease(_ name: String) -> Bool {
         self.experiment.plan.variations.dropFirst().contains { $0.variation == name }
-            && self.store.flag(self.environment, self.experiment.flag)?.flag.offVariation
+            && self.store.flag(self.environment, self.experiment.flag)?.offVariation
                 == self.experiment.control
             && self.store.environment(self.environment)?.approvals ?? 0 == 0
     }
@@ -135,7 +135,7 @@ struct ExperimentStopAction: PanelAction {
             let stopped = try DryRun([stop], in: self.context).store.flag(
                 self.environment,
                 experiment.flag
-            )?.flag
+            )
         else {
             throw InputError(
                 self.say(

@@ -1,8 +1,8 @@
 internal import BanderaClientProtocol
 internal import Experiments
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// A row of the history about an experiment or a guarded release.
 struct ExperimentEntry: PanelView {
@@ -16,7 +16,7 @@ struct ExperimentEntry: PanelView {
     /// `nil` once the store no longer keeps it.
     var experiment: Experiment? {
         UInt64(self.sentence.row.subject).flatMap {
-            self.store.experiment(Revision($0), of: self.sentence.row.organization)?.experiment
+            self.store.experiment(Revision($0), of: self.sentence.row.organization)
         }
     }
 

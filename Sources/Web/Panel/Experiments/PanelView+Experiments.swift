@@ -1,9 +1,9 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Experiments
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 extension PanelView {
     /// The sentences that the panel shares with the command line, with the reader's number format.
@@ -15,7 +15,7 @@ extension PanelView {
 
     /// An experiment of this environment, without the result if it runs.
     func storedExperiment(_ id: Revision) -> Experiment? {
-        let experiment = self.store.experiment(id, of: self.environment.organization)?.experiment
+        let experiment = self.store.experiment(id, of: self.environment.organization)
         return experiment?.environment == self.environment ? experiment : nil
     }
 

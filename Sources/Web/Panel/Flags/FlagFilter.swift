@@ -1,5 +1,6 @@
 internal import FlagStore
 internal import Flags
+internal import Service
 
 /// The flags of an environment that the parameters of an address select, last changed first.
 struct FlagFilter {

@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
+internal import Service
 
 /// Takes one change of a flag back, and keeps those that came after it.
 struct FlagUndoAction: PanelAction {

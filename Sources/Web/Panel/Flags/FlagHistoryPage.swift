@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// The changes of a flag, newest first.
 struct FlagHistoryPage: PanelPage {

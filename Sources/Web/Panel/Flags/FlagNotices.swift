@@ -1,7 +1,7 @@
 internal import BanderaReleases
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// What is in the way of changing a flag.
 struct FlagNotices: PanelView {
@@ -10,7 +10,7 @@ struct FlagNotices: PanelView {
 
     var html: HTML {
         let releases = self.link(.releases)
-        let proposals = self.store.proposals(in: self.environment, includeFinished: false) ?? []
+        let proposals = self.store.proposals(in: self.environment, includeFinished: false)
         let isProposed = proposals.contains {
             $0.subject == self.flag.key.rawValue && $0.segment == nil && $0.setting == nil
         }

@@ -2,6 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// The flags of an environment, searched and filtered by the server.
 struct FlagsPage: PanelPage {
@@ -96,7 +97,7 @@ struct FlagsPage: PanelPage {
 
     private var table: HTML {
         let flags = self.found.keys[self.pagination.range].compactMap {
-            self.store.flag(self.environment, $0)?.flag
+            self.store.flag(self.environment, $0)
         }
         let needs = self.needs(.release)
         return """

@@ -10,9 +10,9 @@ extension PanelView {
 
     /// The flag with a key, archived or not.
     func flag(named key: String) throws -> Flag {
-        guard let flag = self.store.flag(self.environment, FlagKey(key))?.flag else {
+        guard let flag = self.store.flag(self.environment, FlagKey(key)) else {
             var nearest = NearestName(to: key)
-            for stored in self.store.flags(in: self.environment) ?? [] {
+            for stored in self.store.view(of: self.environment)?.flags() ?? [] {
                 nearest.consider(stored.flag.key.rawValue)
             }
             let hint =

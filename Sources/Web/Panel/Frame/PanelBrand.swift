@@ -10,12 +10,6 @@ struct PanelBrand {
 
     init(_ organization: Organization?) { self.organization = organization }
 
-    /// The organization whose own host a request names.
-    static func organization(hosting request: WebRequest, in store: FlagStore) -> Organization? {
-        let host = (request.header("host") ?? "").prefix { $0 != ":" }.lowercased()
-        return store.organization(atHost: host)
-    }
-
     /// The name in the titles of pages: the organization's, if it has a logo or a host.
     var name: String {
         guard let organization = self.organization,

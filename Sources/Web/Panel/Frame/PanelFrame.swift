@@ -1,4 +1,3 @@
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
@@ -47,7 +46,7 @@ struct PanelFrame: PanelView {
         )
         return """
             <main id="main" class="\(page.style)" tabindex="-1" data-stream>\
-            <div id="behind">\(if: self.context.state.isBehind, .notice(.warn, behind))</div>
+            <div id="behind">\(if: self.context.isBehind, .notice(.warn, behind))</div>
             \(page.contents)
             </main>
             """
@@ -122,7 +121,6 @@ struct PanelFrame: PanelView {
         let here = self.context.address.section
         let section = PanelSection.navigation.contains(here) ? here : .flags
         return self.store.environments(of: self.environment.organization).map(\.id)
-            .filter { self.context.caller.authority.permits(.readFlags, in: $0) }
             .map {
                 self.choice(
                     PanelAddress($0, section).link,

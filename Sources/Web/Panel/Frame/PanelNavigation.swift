@@ -72,8 +72,8 @@ struct PanelNavigation: PanelView {
         return switch section {
         case .flags: store.view(of: id)?.unarchivedCount
         case .releases:
-            (store.releases(in: id, includeFinished: false)?.count ?? 0)
-                + (store.proposals(in: id, includeFinished: false)?.count ?? 0)
+            store.releases(in: id, includeFinished: false).count
+                + store.proposals(in: id, includeFinished: false).count
         case .experiments:
             store.experiments(in: id).count { $0.experiment.isRunning && !$0.experiment.isRelease }
         case .alerts: self.alerts(includeAcknowledged: false).count

@@ -1,4 +1,3 @@
-internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Service

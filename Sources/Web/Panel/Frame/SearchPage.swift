@@ -1,6 +1,7 @@
 internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Finds flags, segments, companies, actions and pages: the contents of the palette.
 struct SearchPage: PanelPage {
@@ -52,7 +53,7 @@ struct SearchPage: PanelPage {
         let exact = FlagKey(self.context.parameter("q").trimmed)
         let keys =
             [exact] + FlagFilter(self.context).keys.prefix(Self.entriesMax).filter { $0 != exact }
-        return keys.compactMap { self.store.flag(self.environment, $0)?.flag }.map { flag in
+        return keys.compactMap { self.store.flag(self.environment, $0) }.map { flag in
             let note = "\(self.flagWords.stateName(flag)), \(self.flagWords.percent(flag.rollout))"
             return (
                 FlagWords.icon(flag), flag.key.rawValue, note, self.link(.flags, flag.key.rawValue)
@@ -134,7 +135,7 @@ struct SearchPage: PanelPage {
 
     private var segments: [Entry] {
         guard !self.search.isEmpty else { return [] }
-        return self.first(of: self.store.segments(in: self.environment) ?? []) {
+        return self.first(of: self.store.segments(in: self.environment)) {
             [$0.key, $0.definition.name]
         }
         .map { (.sets, $0.key, "", self.link(.segments, $0.key)) }

@@ -1,6 +1,7 @@
 internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Creates or changes an environment.
 struct SaveEnvironmentAction: PanelAction {

@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Creates an organization with its first environments.
 struct CreateOrganizationAction: PanelAction {
@@ -146,7 +146,7 @@ extension PanelView {
 
     fileprivate func timeZone(in form: PanelForm, current: String) throws(InputError) -> String {
         let name = form["time_zone"]
-        if name.isEmpty || name == current || self.context.backend.timeZone(named: name) != nil {
+        if name.isEmpty || name == current || self.context.hasTimeZone(named: name) {
             return name
         }
         throw InputError(

@@ -1,6 +1,6 @@
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// All organizations of the cluster that match the search; only for those who manage the platform.
 struct OrganizationList: PanelView {

@@ -2,6 +2,7 @@ internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The alerts, approvals, paused releases and expiring tokens that wait for a person.
 struct AttentionList: PanelView {
@@ -15,7 +16,7 @@ struct AttentionList: PanelView {
         let id = context.environment
         self.context = context
         self.alerts = context.alerts(includeAcknowledged: false)
-        self.releases = context.store.releases(in: id, includeFinished: false) ?? []
+        self.releases = context.store.releases(in: id, includeFinished: false)
     }
 
     /// Running releases whose step lacks an approval.
@@ -34,7 +35,7 @@ struct AttentionList: PanelView {
             hidden += all.count - shown.count
         }
         add(self.unapproved, self.release)
-        add(self.store.proposals(in: self.environment, includeFinished: false) ?? [], self.proposal)
+        add(self.store.proposals(in: self.environment, includeFinished: false), self.proposal)
         add(self.alerts, self.alert)
         add(self.releases.filter { $0.state == .paused }, self.release)
         add(self.expiringTokens, self.token)
@@ -46,8 +47,7 @@ struct AttentionList: PanelView {
     }
 
     private var expiringTokens: [(id: String, left: Int64)] {
-        guard self.context.may(.readAccess) else { return [] }
-        return self.store.tokens(of: self.environment.organization)
+        self.store.tokens(of: self.environment.organization)
             .filter {
                 $0.revokedAt == nil && ["", self.environment.environment].contains($0.environment)
             }

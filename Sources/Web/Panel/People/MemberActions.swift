@@ -1,6 +1,5 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Markup
 internal import OpenID
@@ -53,7 +52,7 @@ struct AddMembersAction: PanelAction {
             )
         }
         let effect =
-            self.context.backend.settings.providers[organization] == nil
+            !self.context.hasIdentityProvider
             ? self.say(
                 "Each member needs a token to sign in. Create it next.",
                 "Cada miembro necesita un token para entrar. Créalo después."
@@ -99,7 +98,7 @@ struct ChangeRolesAction: PanelAction {
         }
         let writes = changes.map {
             WriteRequest(
-                command: Command.putMember($0.after).replacing(in: self.store),
+                command: self.store.replacement(of: $0.after),
                 basedOn: $0.before.revision
             )
         }

@@ -17,7 +17,7 @@ struct MemberList: PanelView {
     private var signedIn: [String: Timestamp] = [:]
 
     init(_ context: PanelContext, tokens: [AccessToken]) {
-        let (store, id, now) = (context.store, context.environment, context.now)
+        let (store, id) = (context.store, context.environment)
         let search = TextSearch(context.parameter("q"))
         self.context = context
         self.found = store.members(of: id.organization).filter {
@@ -25,15 +25,10 @@ struct MemberList: PanelView {
         }
         let others = store.environments(of: id.organization).map(\.id).filter { $0 != id }
         self.columns = ([id] + others).prefix(PanelLimits.roleColumnsMax).map(\.environment)
-        for token in tokens where store.authority(of: token, now: now) != nil {
+        for token in tokens where store.isValid(token) {
             self.tokens[token.member, default: 0] += 1
         }
-        for session in store.signIns(of: id.organization)
-        where !session.isLink
-            && context.backend.access.caller(of: session, in: store, now: now) != nil
-        {
-            self.signedIn[session.actor] = session.openedAt
-        }
+        self.signedIn = store.sessionStarts(of: id.organization)
     }
 
     var csv: CSVTable {
@@ -123,7 +118,7 @@ struct MemberList: PanelView {
 
     private func credentials(of member: TeamMember) -> HTML {
         var ways =
-            self.context.backend.settings.providers[member.organization] == nil ? [] : ["SSO"]
+            self.context.hasIdentityProvider ? ["SSO"] : []
         if let count = self.tokens[member.name] {
             ways.append(self.count(count, ("token", "tokens"), ("token", "tokens")))
         }

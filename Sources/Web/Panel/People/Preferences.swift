@@ -52,7 +52,7 @@ struct Preferences: PanelView {
             decoding: form["zone"].utf8.prefix(PanelLimits.timeZoneBytesMax),
             as: UTF8.self
         )
-        let isKnown = zone.isEmpty || self.context.backend.timeZone(named: zone) != nil
+        let isKnown = zone.isEmpty || self.context.hasTimeZone(named: zone)
         if isKnown { cookies.append(visit.set(.timeZone, zone)) }
         return .redirect(
             to: self.link(.settings, query: [("unknown_zone", isKnown ? "" : zone)]),

@@ -1,6 +1,5 @@
 internal import BanderaClientProtocol
 internal import BanderaCrypto
-internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Service

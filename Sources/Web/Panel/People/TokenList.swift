@@ -1,6 +1,6 @@
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The table of an organization's tokens.
 struct TokenList: PanelView {
@@ -17,7 +17,7 @@ struct TokenList: PanelView {
         self.context = context
         self.hasAny = !tokens.isEmpty
         self.found = tokens.filter { token in
-            (showsAll || context.store.authority(of: token, now: context.now) != nil)
+            (showsAll || context.store.isValid(token))
                 && search.matches(
                     [token.id, token.member, token.role.rawValue, token.environment] + token.scopes
                 )

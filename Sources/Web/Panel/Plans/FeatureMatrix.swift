@@ -2,6 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// A table of flags by plans, or by one company, whose cells can be selected and overridden.
 struct FeatureMatrix: PanelView {
@@ -143,7 +144,12 @@ struct FeatureMatrix: PanelView {
         ReachWords(
             context: self.context,
             flag: stored.flag,
-            reach: FlagReach(stored, for: column.known, in: self.view, now: self.context.now),
+            reach: FlagReach(
+                stored.compiled,
+                for: column.known,
+                in: self.view,
+                now: self.context.now
+            ),
             own: stored.flag.override(at: self.level, subject: column.id)
         )
     }

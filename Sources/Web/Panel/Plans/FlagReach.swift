@@ -14,18 +14,18 @@ enum FlagReach: Equatable {
 
     /// Evaluates a flag for a context without a user; its empty fields count as unknown.
     init(
-        _ stored: FlagStore.StoredFlag,
+        _ compiled: CompiledFlag,
         for known: EvaluationContext,
         in view: EnvironmentView,
         now: Timestamp
     ) {
         // Only direct prerequisites are examined, which bounds the work for each cell.
-        let isBlocked = stored.flag.targeting.prerequisites.contains { prerequisite in
+        let isBlocked = compiled.flag.targeting.prerequisites.contains { prerequisite in
             guard let other = view.compiledFlag(prerequisite.flag) else { return true }
             return !prerequisite.variations.contains(other.flag.offVariation)
                 && !Self(evaluating: other, known, view, now).isAvailable(other.flag)
         }
-        self = isBlocked ? .nobody : Self(evaluating: stored.compiled, known, view, now)
+        self = isBlocked ? .nobody : Self(evaluating: compiled, known, view, now)
     }
 
     private init(

@@ -1,8 +1,8 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Sets or removes the overrides of the selected cells of a `FeatureMatrix`.
 struct GrantFeaturesAction: PanelAction {
@@ -31,7 +31,7 @@ struct GrantFeaturesAction: PanelAction {
         var writes: [WriteRequest] = []
         var subjects: Set<String> = []
         for cell in cells {
-            let flag = try self.existing(self.store.flag(self.environment, FlagKey(cell[0]))).flag
+            let flag = try self.existing(self.store.flag(self.environment, FlagKey(cell[0])))
             guard let command = self.command(grant, flag, level, subject: cell[1]) else { continue }
             writes.append(WriteRequest(command: command))
             subjects.insert(cell[1])

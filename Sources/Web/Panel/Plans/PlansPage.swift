@@ -1,7 +1,7 @@
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// What each plan includes.
 struct PlansPage: PanelPage {

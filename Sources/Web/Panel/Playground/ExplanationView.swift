@@ -1,7 +1,7 @@
 internal import BanderaClientProtocol
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 internal import TimeZones
 
 /// The cluster's explanation of a flag for the user in the parameters of an address.
@@ -62,8 +62,7 @@ struct ExplanationView: PanelView {
             region: given("region"),
             attributes: attributes
         )
-        guard self.context.may(.readTenancy),
-            let company = self.store.company(self.user.company, of: self.environment.organization)
+        guard let company = self.store.company(self.user.company, of: self.environment.organization)
         else { return }
         for (path, value) in [(\EvaluationContext.plan, company.plan), (\.region, company.region)]
         where self.user[keyPath: path].isEmpty && !value.isEmpty {

@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Says how many users a flag or a change reaches.
 struct ReachView: PanelView {
@@ -12,8 +13,7 @@ struct ReachView: PanelView {
 
     /// The counted users and the companies of the organization.
     private var totals: StoreOverview? {
-        self.context.may(.readTenancy)
-            ? self.store.overview(of: self.environment.organization) : nil
+        self.store.overview(of: self.environment.organization)
     }
 
     /// `about 31,000 users in 1,240 companies`; a percentage while no user was counted.
@@ -60,7 +60,7 @@ struct ReachView: PanelView {
             preview -> Change.Item? in
             if preview.kind == "segment" { return .segmentRemoved(preview.subject) }
             return preview.kind == "flag"
-                ? self.store.flag(self.environment, FlagKey(preview.subject)).map { .flag($0.flag) }
+                ? self.store.flag(self.environment, FlagKey(preview.subject)).map { .flag($0) }
                 : nil
         }.map { Change(revision: .zero, environment: self.environment, item: $0) }
         let edited = Set(run.previews.map(\.subject))
@@ -81,9 +81,9 @@ struct ReachView: PanelView {
             """
     }
 
-    private func effect(on key: FlagKey, _ after: FlagStore, isNamed: Bool) -> HTML {
-        guard let old = self.store.flag(self.environment, key)?.flag,
-            let new = after.flag(self.environment, key)?.flag
+    private func effect(on key: FlagKey, _ after: CallerView, isNamed: Bool) -> HTML {
+        guard let old = self.store.flag(self.environment, key),
+            let new = after.flag(self.environment, key)
         else { return "" }
         let sample = UserSample(self.context, for: [old, new])
         let pairs = Array(

@@ -1,5 +1,6 @@
 internal import FlagStore
 internal import Flags
+internal import Service
 
 /// Made-up users of an organization's companies, on whom flags are evaluated to estimate their reach.
 ///
@@ -70,14 +71,14 @@ struct UserSample {
         var (all, seen, next) = (flags, Set(flags.map(\.key)), 0)
         while next < all.count, all.count < Self.flagsMax {
             all += all[next].targeting.prerequisites.filter { seen.insert($0.flag).inserted }
-                .compactMap { context.store.flag(context.environment, $0.flag)?.flag }
+                .compactMap { context.store.flag(context.environment, $0.flag) }
             next += 1
         }
         return all
     }
 
     /// What a flag gives the users, from the first on, as far as the time allows.
-    func evaluate(_ key: FlagKey, in store: FlagStore) -> [Evaluation] {
+    func evaluate(_ key: FlagKey, in store: CallerView) -> [Evaluation] {
         guard let view = store.view(of: self.context.environment),
             let stored = view.compiledFlag(key)
         else { return [] }

@@ -15,7 +15,7 @@ struct ProposalsView: PanelView {
 
     init(_ context: PanelContext) {
         self.context = context
-        self.proposals = context.store.proposals(in: context.environment) ?? []
+        self.proposals = context.store.proposals(in: context.environment)
     }
 
     var open: HTML {
@@ -58,7 +58,7 @@ struct ProposalsView: PanelView {
                 self.say("Start a release: ", "Iniciar un lanzamiento: ")
                 + ReleaseWords(context: self.context).plan(plan)
         } else if case .stopExperiment(_, let key, let winner) = proposal.experimentCommand?.kind {
-            let report = self.store.flag(id, key)?.flag.experiment.map(
+            let report = self.store.flag(id, key)?.experiment.map(
                 GuardrailsView(context: self.context).reportLink
             )
             return self.tell(
@@ -67,7 +67,7 @@ struct ProposalsView: PanelView {
             )
         } else if let flag = proposal.flag {
             return view.lines(
-                self.store.flag(id, flag.key)?.flag.definition.document ?? .null,
+                self.store.flag(id, flag.key)?.definition.document ?? .null,
                 flag.document
             )
         } else if let segment = proposal.segment {

@@ -1,8 +1,8 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import BanderaWire
-internal import FlagStore
 internal import Flags
+internal import Service
 
 /// Approves, advances, pauses, resumes or aborts a release at the step that the reader saw.
 struct ReleaseControlAction: PanelAction {
@@ -14,7 +14,7 @@ struct ReleaseControlAction: PanelAction {
         guard let action = ReleaseAction(rawValue: form["do"]) else { throw Status.unreadableForm }
         let id = try form.revision("release")
         guard
-            let release = self.store.releases(in: self.environment, includeFinished: false)?.first(
+            let release = self.store.releases(in: self.environment, includeFinished: false).first(
                 where: { $0.id == id }),
             form["step"] == String(release.step)
         else {

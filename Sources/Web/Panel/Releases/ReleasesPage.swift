@@ -3,6 +3,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// Changes that wait for approval, running releases with their controls, and the timeline.
 struct ReleasesPage: PanelPage {
@@ -14,7 +15,7 @@ struct ReleasesPage: PanelPage {
 
     init(_ context: PanelContext) async {
         self.context = context
-        let all = context.store.releases(in: context.environment) ?? []
+        let all = context.store.releases(in: context.environment)
         self.releases = all.filter(\.isUnfinished) + all.filter { !$0.isUnfinished }
         let isGuarded = all.contains { $0.isUnfinished && $0.isGuarded }
         self.measurements =

@@ -1,7 +1,7 @@
 internal import BanderaReleases
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// A release that has not ended: its steps, what it waits for, and its controls.
 struct RunningRelease: PanelView {

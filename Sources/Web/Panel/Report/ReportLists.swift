@@ -1,8 +1,8 @@
 internal import BanderaReleases
-internal import FlagStore
 internal import Flags
 internal import Ledger
 internal import Markup
+internal import Service
 
 /// The features that a report names.
 ///
@@ -49,14 +49,14 @@ struct ReportLists: PanelView {
     }
 
     var next: HTML {
-        let releases = self.store.releases(in: self.environment, includeFinished: false) ?? []
+        let releases = self.store.releases(in: self.environment, includeFinished: false)
         return self.list(
             self.say("In progress today", "En curso hoy"),
             releases,
             otherwise: self.say("No release is running.", "No hay lanzamientos en curso.")
         ) { release in
             let rollout =
-                self.store.flag(self.environment, release.flag)?.flag.rollout
+                self.store.flag(self.environment, release.flag)?.rollout
                 ?? RolloutPercentage.none
             let share = self.flagWords.percent(rollout)
             let position = ReleaseWords(context: self.context).position(release)
@@ -68,7 +68,7 @@ struct ReportLists: PanelView {
     }
 
     private func feature(_ key: FlagKey) -> String {
-        let name = self.store.flag(self.environment, key)?.flag.name ?? ""
+        let name = self.store.flag(self.environment, key)?.name ?? ""
         return name.isEmpty ? key.rawValue : name
     }
 

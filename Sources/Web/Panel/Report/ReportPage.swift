@@ -1,8 +1,8 @@
-internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Ledger
 internal import Markup
+internal import Service
 
 /// The releases of a month or a quarter, on one printed page.
 struct ReportPage: PanelPage {

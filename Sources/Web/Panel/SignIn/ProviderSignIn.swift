@@ -40,10 +40,8 @@ struct ProviderSignIn {
         let identity = try await self.ask(organization) { provider, now in
             try await provider.identity(code: code, of: attempt, now: now)
         }
-        let state = await self.backend.state()
-        guard let member = state.store.member(identity.name, of: organization),
-            let caller = Caller(providerMember: member.actor, in: state.store)
-        else {
+        let state = await self.backend.state().view
+        guard let caller = state.caller(providerMember: identity.name, of: organization) else {
             self.backend.countDenied("anonymous", in: organization)
             throw SignInProblem.noMember(identity.name)
         }
@@ -82,15 +80,10 @@ struct ProviderSignIn {
             throw SignInProblem.noProvider
         }
         do {
-            return try await question(provider, await self.backend.state().now)
+            return try await question(provider, await self.backend.state().view.now)
         } catch let error as OpenIDError {
             self.backend.log(error, of: organization)
             throw SignInProblem.providerFailed
         }
     }
-}
-
-extension TeamMember {
-    /// The member's name in the history.
-    var actor: String { "member/\(self.organization)/\(self.name)" }
 }

@@ -6,7 +6,7 @@ internal import Service
 /// Sensitive changes need a recent sign-in, so that an unattended browser cannot make them.
 extension PanelView {
     /// The reader's session.
-    var session: SignIn? { self.store.signIn(secret: self.context.visit[.session]) }
+    var session: SignIn? { self.store.session(secret: self.context.visit[.session]) }
 
     /// Whether the reader has presented a credential in the last minutes.
     var isRecentlySignedIn: Bool { self.session.map { self.context.now < $0.recentUntil } ?? false }

@@ -1,10 +1,14 @@
 package import BanderaWire
 package import Flags
 package import OpenID
+package import Service
 
-/// What signing in needs from a node.
+/// The services of a node that need no caller.
 package protocol SignInBackend: Sendable {
     var settings: SignInSettings { get }
+
+    /// The state that the node has applied.
+    func state() async -> PanelState
 
     /// Waits until the node has applied everything that the cluster has committed.
     func catchUp() async throws(Status)
@@ -19,7 +23,19 @@ package protocol SignInBackend: Sendable {
     func log(_ error: OpenIDError, of organization: String)
 }
 
-/// What the node's configuration says about signing in.
+/// A node's state at one moment.
+package struct PanelState: Sendable {
+    let view: AnonymousView
+    /// Whether the node is cut off from the cluster, or behind it.
+    let isBehind: Bool
+
+    package init(view: AnonymousView, isBehind: Bool) {
+        self.view = view
+        self.isBehind = isBehind
+    }
+}
+
+/// The sign-in settings of the node's configuration.
 package struct SignInSettings: Sendable {
     /// Where the node listens, as `host:port`.
     let address: String

@@ -3,6 +3,7 @@ internal import Flags
 internal import Gateway
 internal import Markup
 internal import OpenID
+internal import Service
 
 /// The pages before a session: the form, and the steps of links and of single sign-on.
 struct SignInPage {
@@ -11,9 +12,9 @@ struct SignInPage {
     private let organization: Organization?
     private let language: Language
 
-    init(_ route: SignInRoute, _ store: FlagStore) {
+    init(_ route: SignInRoute, _ view: AnonymousView) {
         self.route = route
-        self.organization = PanelBrand.organization(hosting: route.request, in: store)
+        self.organization = view.organization(hosting: route.request)
         self.language = route.visit.language(default: self.organization?.branding.locale ?? "")
     }
 

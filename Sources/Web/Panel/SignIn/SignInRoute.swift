@@ -61,12 +61,12 @@ struct SignInRoute {
 
     var next: ReturnAddress { ReturnAddress(self.parameter("next")) }
 
-    func page() async -> SignInPage { SignInPage(self, await self.backend.state().store) }
+    func page() async -> SignInPage { SignInPage(self, await self.backend.state().view) }
 
     /// Another node may have issued a secret that this node has not applied yet.
     private func catchUp(with text: String) async throws(Status) {
         guard let secret = SignInSecret(text),
-            await self.backend.state().store.applied < secret.revision
+            await self.backend.state().view.applied < secret.revision
         else { return }
         try await self.backend.catchUp()
     }
@@ -76,12 +76,8 @@ struct SignInRoute {
     private func signIn(token: String) async throws -> WebResponse {
         let hash = SHA256.hex(Array(token.utf8))
         try await self.backend.catchUp()
-        let state = await self.backend.state()
-        let caller = try? self.backend.access.caller(
-            with: Credentials(tokenHash: hash),
-            in: state.store,
-            now: state.now
-        )
+        let state = await self.backend.state().view
+        let caller = try? state.caller(with: Credentials(tokenHash: hash))
         guard let caller, caller.authority.role.isHuman, caller.authority.scopes.isEmpty else {
             self.backend.countDenied(
                 caller?.actor ?? "anonymous",
@@ -101,7 +97,7 @@ struct SignInRoute {
 
     private func signIn(link code: String) async throws -> WebResponse {
         let link = try await self.link(code)
-        let now = await self.backend.state().now
+        let now = await self.backend.state().view.now
         do {
             return try await self.open(using: link.sha256, next: self.next) {
                 link.session($0, now: now)
@@ -115,9 +111,7 @@ struct SignInRoute {
 
     private func link(_ code: String) async throws -> SignIn {
         try await self.catchUp(with: code)
-        let state = await self.backend.state()
-        guard let link = state.store.signIn(secret: code), link.isLink,
-            self.backend.access.caller(of: link, in: state.store, now: state.now) != nil
+        guard let link = await self.backend.state().view.link(secret: code)
         else { throw SignInProblem.deadLink }
         return link
     }
@@ -154,8 +148,15 @@ struct SignInRoute {
 
     private func endSession() async throws(Status) {
         try await self.catchUp(with: self.visit[.session])
-        guard let session = await self.backend.state().store.signIn(secret: self.visit[.session])
+        guard let session = await self.backend.state().view.signIn(secret: self.visit[.session])
         else { return }
         _ = try await self.backend.commit(SignInChange(ends: session.sha256))
+    }
+}
+
+extension AnonymousView {
+    /// The organization whose own host a request names.
+    func organization(hosting request: WebRequest) -> Organization? {
+        self.organization(atHost: (request.header("host") ?? "").prefix { $0 != ":" }.lowercased())
     }
 }

@@ -2,6 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// Usage over time, and its breakdown.
 struct AnalyticsPage: PanelPage {

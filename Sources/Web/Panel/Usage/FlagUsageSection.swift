@@ -1,7 +1,7 @@
 internal import BanderaUsage
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The results of a flag by variation, as a table and as charts.
 ///

@@ -1,7 +1,7 @@
 internal import BanderaUsage
-internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The table of usage by flag, variation, company, plan or region.
 struct UsageBreakdown: PanelView {
@@ -94,7 +94,7 @@ struct UsageBreakdown: PanelView {
         case .flag:
             return
                 "<a href=\"\(self.link(changing: ["flag": name, "by": "variation"]))\">\(name)</a>"
-        case .company where self.context.may(.readTenancy):
+        case .company:
             let title = self.store.company(name, of: self.environment.organization)?.name ?? ""
             return "\(title.isEmpty ? name : title)"
         default: return "\(name)"

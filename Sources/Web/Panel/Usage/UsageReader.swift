@@ -6,13 +6,6 @@ internal import Service
 
 /// Reads the usage and the history of a request's environment from the record store.
 struct UsageReader: PanelView {
-    /// Identifies a read, so that a slow one can be reused.
-    private struct Key<Question: Equatable & Sendable>: Equatable, Sendable {
-        /// Has its revision, so a new environment with an old name is different.
-        let environment: Environment?
-        let question: Question
-    }
-
     /// The parameters of a summary.
     struct Question: Equatable, Sendable {
         var window: UsageWindow
@@ -26,12 +19,13 @@ struct UsageReader: PanelView {
 
     func summary(_ question: Question) async throws(Status) -> UsageSummary {
         let (store, environment) = (self.store, self.environment)
-        return try await self.read(.readUsage, question) { ledger throws(LedgerError) in
+        return try await self.context.records(question) { records throws(LedgerError) in
             var selection = question.window.selection(in: environment, flag: question.flag)
             selection.dimension = question.grouping.dimension
             let view = store.view(of: environment)
             var summary = UsageSummary(question.window)
-            let isCut = try ledger.visitUsage(selection, rowsMax: PanelLimits.usageRowsMax) { row in
+            let isCut = try records.visitUsage(selection, rowsMax: PanelLimits.usageRowsMax) {
+                row in
                 guard question.variation == nil || question.variation == row.variation else {
                     return
                 }
@@ -73,33 +67,14 @@ struct UsageReader: PanelView {
         in window: UsageWindow
     ) async throws(Status) -> [FlagKey: [Timestamp: UInt64]] {
         let selection = window.selection(in: self.environment)
-        return try await self.read(.readUsage, [window: keys]) { ledger throws(LedgerError) in
-            try ledger.evaluations(of: keys, selection)
+        return try await self.context.records([window: keys]) { records throws(LedgerError) in
+            try records.evaluations(of: keys, selection)
         }
     }
 
     func activations(since: Timestamp) async throws(Status) -> Activations {
-        let (store, environment) = (self.store, self.environment)
-        return try await self.read(.readHistory, since) { ledger throws(LedgerError) in
-            try ledger.activations(
-                in: environment,
-                since: since,
-                upTo: store,
-                rowsMax: PanelLimits.historyRowsMax
-            )
-        }
-    }
-
-    private func read<Found: Sendable>(
-        _ right: AccessAction,
-        _ question: some Equatable & Sendable,
-        _ read: @escaping @Sendable (Ledger) throws(LedgerError) -> Found
-    ) async throws(Status) -> Found {
-        guard self.context.may(right) else { throw Status(code: .permissionDenied) }
-        let key = Key(environment: self.store.environment(self.environment), question: question)
-        return try await self.context.backend.records(of: self.environment.organization) {
-            ledger throws(LedgerError) in
-            try ledger.slowReads.result(for: key) { () throws(LedgerError) in try read(ledger) }
+        try await self.context.records(since) { records throws(LedgerError) in
+            try records.activations(since: since, rowsMax: PanelLimits.historyRowsMax)
         }
     }
 }
