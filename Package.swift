@@ -451,8 +451,18 @@ func settings(safe: Bool) -> [SwiftSetting] {
         .enableUpcomingFeature("InternalImportsByDefault"),
         .enableUpcomingFeature("MemberImportVisibility"),
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
-        .treatAllWarnings(as: .error),
+        isDependency() ? .define("BANDERA_IS_DEPENDENCY") : .treatAllWarnings(as: .error),
     ] + (safe ? [.strictMemorySafety()] : [])
+}
+
+/// Whether an application has fetched this package, which deprecates the types that are public by accident.
+///
+/// The package uses these types itself, and SwiftPM suppresses warnings only in fetched packages. It reads
+/// their manifests at `/` while it resolves versions, and then in its folder of checkouts.
+func isDependency() -> Bool {
+    let folder = Context.packageDirectory.split(separator: "/").dropLast().suffix(2)
+    return Context.packageDirectory == "/" || folder == [".build", "checkouts"]
+        || folder == ["SourcePackages", "checkouts"]
 }
 
 /// Finds modules by name, in this package or in another.

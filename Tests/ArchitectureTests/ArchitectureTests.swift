@@ -110,6 +110,28 @@ struct ArchitectureTests {
         }
     }
 
+    @Test("A public type of Flags is part of the SDK, or deprecated for applications")
+    func nothingIsPublicByAccident() throws {
+        let sdk = """
+            Audience Clause ClauseOperator ContextValue Documented EnvironmentID Evaluation
+            EvaluationContext EvaluationErrorCode EvaluationReason ExperimentPhase FieldSet Fielded
+            Flag FlagDefinition FlagKey FlagLabels FlagStatus FlagsError ObjectField Override
+            OverrideLevel Prerequisite Resolution Revision RolloutPercentage Rule SegmentDefinition
+            Serve Split Target Targeting Timestamp Value Variation WeightedVariation
+            """
+        var found: [Substring] = []
+        for target in ["BanderaValues", "Flags"].compactMap(self.graph.target) {
+            for lines in try target.files().map(\.lines) {
+                for (before, line) in zip([""] + lines, lines)
+                where line.hasPrefix("public ") && before != "#endif" {
+                    let type = /(?:struct|enum|class|protocol|typealias) (\w+)/
+                    if let name = line.firstMatch(of: type)?.output.1 { found.append(name) }
+                }
+            }
+        }
+        #expect(found.sorted() == sdk.split(whereSeparator: \.isWhitespace).sorted())
+    }
+
     @Test("The top level holds nothing else")
     func topLevelIsShort() throws {
         // Package.resolved is written by the build and ignored by git.

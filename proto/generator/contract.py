@@ -112,7 +112,7 @@ def _options(options) -> dict:
 
 def _file(proto) -> File:
     docs = {
-        tuple(location.path): re.sub(r"^ ", "", location.leading_comments, flags=re.M).strip()
+        tuple(location.path): re.sub(r"^ ", "", location.leading_comments, flags=re.MULTILINE).strip()
         for location in proto.source_code_info.location
     }
     file = File(proto.name, [], [], [], set())

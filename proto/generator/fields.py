@@ -5,7 +5,7 @@ from itertools import groupby
 
 from contract import Kind, Message
 from names import camel, comment
-from properties import Contract, Property
+from properties import Contract, Property, heading
 from values import form, initial, member_name, same
 
 # How many fields fit into a `FieldSet`.
@@ -66,24 +66,24 @@ def names(contract: Contract, message: Message) -> list[str]:
     positions = [f"case .{one.name}: {position}" for position, one in enumerate(found)]
     return [
         f"extension {outer} {{",
-        "/// The fields by the names that documents have for them.",
+        "/// A field, with its name in documents as the raw value.",
         f"public enum {type}: String, CodingKey, ObjectField {{",
         *cases,
         "",
-        "/// All fields, made once.",
+        "/// All fields, in the order of documents.",
         f"public static let inOrder = {type}.allCases",
         "",
-        "/// Those that the first release did not have.",
+        "/// The fields that were added after the first release.",
         f"public static let later: FieldSet<{type}> = [{names}]",
         "",
-        "/// Its place among them.",
+        "/// The field's index in `inOrder`.",
         "public var position: Int {",
         "switch self {",
         *positions,
         "}",
         "}",
         "",
-        "/// The format level of the cluster from which on there is such a field.",
+        "/// The format level that introduced the field.",
         "public var format: UInt32 {",
         *level,
         "}",
@@ -132,7 +132,7 @@ def by_field(contract: Contract, message: Message) -> list[str]:
 
     lines = [
         f"extension {type}: Fielded {{",
-        "/// A field as it is in documents; null when there is nothing, and when it has no such field.",
+        "/// Returns a field's value in documents; null if the field is unset or not part of this type.",
         f"public func value(of field: {field}) -> Value {{",
         "switch field {",
         *(f"case .{one.name}: {value(one)}" for one in own),
@@ -140,7 +140,7 @@ def by_field(contract: Contract, message: Message) -> list[str]:
         "}",
         "}",
         "",
-        "/// Writes a field with its name, if it has such a field; a sparse object has none that is empty.",
+        "/// Writes a field and its name, if this type has it. `isSparse` omits empty fields.",
         f"public func write(_ field: {field}, to json: inout JSONWriter, isSparse: Bool) {{",
         "switch field {",
     ]
@@ -151,7 +151,7 @@ def by_field(contract: Contract, message: Message) -> list[str]:
         "}",
         "}",
         "",
-        "/// The fields that have other bytes than those of `other`.",
+        "/// Returns the fields whose bytes differ from those of `other`.",
         f"public func changes(since other: {type}) -> FieldSet<{field}> {{",
         "if self.parts === other.parts { return [] }",
         "var fields = " + ("self.definition.changes(since: other.definition)" if decided else f"FieldSet<{field}>()"),
@@ -205,9 +205,9 @@ def document(contract: Contract, message: Message) -> list[str]:
     return [
         f"extension {type}: Documented {{",
         f"static let fields: [{field}] = [{known}]",
-        "private static let names = Self.fields.map(\.rawValue)",
+        r"private static let names = Self.fields.map(\.rawValue)",
         "",
-        "/// Reads `document`; what has a default may be missing.",
+        "/// Creates a value from its document. Fields with a default may be missing.",
         "public init(document: Value) throws(FlagsError) {",
         f'try self.init(try DocumentReader(document, "{message.options["document"]}", Self.names))',
         "}",
@@ -234,15 +234,13 @@ def declared(contract: Contract, message: Message) -> list[str]:
     own = [one for one in reversed(properties) if one.name not in docs]
     if decided:
         inner = contract.swift_type(decided.name)
-        own.append(Property("definition", inner, None, "What people decided.", [], ""))
+        own.append(Property("definition", inner, None, "The fields that users can edit.", [], ""))
     parts = ", ".join(f"{one.name}: {one.name}" for one in own)
     lines = [
-        *comment(message.doc),
-        "///",
-        "/// Its parts are shared until they are changed: a copy costs one reference.",
+        *heading(message, "///", "/// The storage is copy-on-write: a copy costs one reference."),
         f"public struct {type}: Hashable, Sendable {{",
         *storage(own),
-        "/// Creates it from its parts, unchecked.",
+        "/// Creates a value without validating it.",
         f"public init({', '.join(parameters)}) {{",
     ]
     if decided:
@@ -253,7 +251,7 @@ def declared(contract: Contract, message: Message) -> list[str]:
             f"self.init(definition: {inner}({given}), {rest})",
             "}",
             "",
-            "/// Creates it from what people decided and what is known of that, unchecked.",
+            "/// Creates a value from a definition and its metadata, without validating them.",
             f"public init({said}) {{",
         ]
     lines += [f"self.parts = Parts({parts})", "}", ""]
@@ -296,13 +294,13 @@ def storage(parts: list[Property]) -> list[str]:
         f"self.parts = Parts({copies})",
         "}",
         "",
-        "/// Compares bytes: texts that only look the same differ.",
+        "/// Compares strings by their bytes, without Unicode normalization.",
         "public static func == (lhs: Self, rhs: Self) -> Bool {",
         "if lhs.parts === rhs.parts { return true }",
         "return " + " && ".join(tests),
         "}",
         "",
-        "/// Hashes all parts.",
+        "/// Hashes all fields.",
         "public func hash(into hasher: inout Hasher) {",
         *(f"hasher.combine(self.parts.{one.name})" for one in parts),
         "}",
@@ -317,11 +315,11 @@ def patch(contract: Contract, message: Message) -> list[str]:
     inner, field = contract.swift_type(patched.name), patched.options["fields"]
     known = {one.name: one for one in members(contract, patched)}
     lines = [
-        *comment(message.doc),
+        *heading(message),
         f"public struct {type}: Hashable, Sendable {{",
-        "/// What the fields become.",
+        "/// The new values.",
         f"public internal(set) var values = {inner}.nothing",
-        "/// Those that it sets.",
+        "/// The fields that the patch sets.",
         f"public internal(set) var fields: FieldSet<{field}> = []",
     ]
     own = [one for one in contract.properties(message) if one.name not in known]

@@ -37,3 +37,9 @@ def comment(doc: str) -> list[str]:
     parts = re.split(r"(?<=[a-z0-9`)]\.)\s+", " ".join(doc.split()), maxsplit=1)
     paragraphs = ["\n".join(textwrap.wrap(part, 88)) for part in parts if part]
     return [f"/// {line}".rstrip() for line in "\n\n".join(paragraphs).splitlines()]
+
+
+def deprecation() -> list[str]:
+    """Deprecates a declaration for applications; Package.swift sets the condition."""
+    message = "This type is not part of the SDK, and will become internal."
+    return ["#if BANDERA_IS_DEPENDENCY", f'@available(*, deprecated, message: "{message}")', "#endif"]

@@ -5,10 +5,11 @@ import sys
 from dataclasses import dataclass, replace
 
 from contract import Choice, Enum, Field, File, Kind, Message
-from names import camel, constant, lowered
+from names import camel, comment, constant, deprecation, lowered
 
 TYPE, CODEC, CASE, NOTHING = range(4)
 REQUIRED, EMPTY, NIL = range(3)
+PACKAGE, SDK, DEPRECATED = range(3)
 TEXTS = ["identifier", "text", "json"]
 NUMBERS = {
     Kind.TYPE_UINT32: "UInt32",
@@ -58,6 +59,17 @@ def stands_for(item: Field) -> str | None:
     is_moment = item.kind == Kind.TYPE_INT64 and item.name.endswith("_ms")
     type = item.options.get("type", "Timestamp" if is_moment else None)
     return None if type in NUMBERS.values() else type
+
+
+def access(message: Message) -> str:
+    """The access level of a message's Swift type."""
+    return "package" if message.options.get("exposure", PACKAGE) == PACKAGE else "public"
+
+
+def heading(message: Message, *notes: str) -> list[str]:
+    """The documentation comment and the attributes of a message's Swift type."""
+    isDeprecated = message.options.get("exposure") == DEPRECATED
+    return [*comment(message.doc), *notes, *(deprecation() if isDeprecated else [])]
 
 
 class Contract:

@@ -2,39 +2,48 @@
 
 from contract import Field, Kind, Message
 from names import comment
-from properties import EMPTY, NIL, VALUE_FIELD, Contract, Property, stands_for
+from properties import (
+    EMPTY,
+    VALUE_FIELD,
+    Contract,
+    Property,
+    access,
+    heading,
+    stands_for,
+)
 
 ENVIRONMENT_ID = "bandera.flags.v1.EnvironmentId"
 VALUE = "bandera.flags.v1.Value"
 
 
-def declaration(contract: Contract, message: Message, properties: list[Property], access: str) -> list[str]:
+def declaration(contract: Contract, message: Message, properties: list[Property]) -> list[str]:
     """The Swift type of a message."""
+    level = access(message)
     outer, _, type = contract.swift_type(message.name).rpartition(".")
     lines = [f"extension {outer} {{"] if outer else []
-    lines += [*comment(message.doc), f"{access} struct {type}: Hashable, Sendable {{"]
+    lines += [*heading(message), f"{level} struct {type}: Hashable, Sendable {{"]
     for one in properties:
-        lines += [*comment(one.doc), f"{access} var {one.name}: {one.type}"]
+        lines += [*comment(one.doc), f"{level} var {one.name}: {one.type}"]
     parameters = [
-        f"{one.name}: {one.type}" + (f" = {initial(one, access)}" if one.default else "")
+        f"{one.name}: {one.type}" + (f" = {initial(one, level)}" if one.default else "")
         for one in properties
     ]
-    lines += [""] + ["/// Creates it from its parts, unchecked."] * (access == "public")
-    lines += [f"{access} init({', '.join(parameters)}) {{"]
+    lines += [""] + ["/// Creates a value without validating it."] * (level == "public")
+    lines += [f"{level} init({', '.join(parameters)}) {{"]
     lines += [f"self.{one.name} = {one.name}" for one in properties]
-    lines += ["}", *equality(properties, access)]
+    lines += ["}", *equality(properties, level)]
     return lines + ["}", *(["}"] if outer else []), ""]
 
 
-def equality(properties: list[Property], access: str) -> list[str]:
+def equality(properties: list[Property], level: str) -> list[str]:
     """Compares by bytes, where Swift would take `é` and `e` with an accent for equal."""
     if not any(one.type.rstrip("?") in ("String", "[String]") for one in properties):
         return []
     tests = [same(one.type, f"lhs.{one.name}", f"rhs.{one.name}") for one in properties]
     return [
         "",
-        "/// Compares bytes: texts that only look the same differ.",
-        f"{access} static func == (lhs: Self, rhs: Self) -> Bool {{",
+        "/// Compares strings by their bytes, without Unicode normalization.",
+        f"{level} static func == (lhs: Self, rhs: Self) -> Bool {{",
         " && ".join(tests),
         "}",
     ]
@@ -64,15 +73,16 @@ def size(contract: Contract, message: Message) -> list[str]:
     ]
 
 
-def initial(one: Property, access: str) -> str:
+def initial(one: Property, level: str) -> str:
     """A parameter's default value."""
-    if one.default != ".empty" or access != "public":
+    if one.default != ".empty" or level != "public":
         return one.default
     return ".null" if one.type == "Value" else f"{one.type}()"
 
 
-def document(contract: Contract, message: Message, properties: list[Property], access: str) -> list[str]:
+def document(contract: Contract, message: Message, properties: list[Property]) -> list[str]:
     """How the type is written as a document, and read."""
+    level = access(message)
     members = [member(one) for one in properties]
     names = ", ".join(f'"{name}"' for name, _, _ in members)
     written = ", ".join(f'"{name}": {write}' for name, write, _ in members)
@@ -83,12 +93,12 @@ def document(contract: Contract, message: Message, properties: list[Property], a
         f"private static let names = [{names}]",
         "",
         *comment(f"An object of {listed}."),
-        f"{access} var document: Value {{",
+        f"{level} var document: Value {{",
         f".document([{written}])",
         "}",
         "",
-        "/// Reads `document`.",
-        f"{access} init(document: Value) throws(FlagsError) {{",
+        "/// Creates a value from its document.",
+        f"{level} init(document: Value) throws(FlagsError) {{",
         f'try self.init(try DocumentReader(document, "{message.options["document"]}", Self.names))',
         "}",
         "",
@@ -137,7 +147,7 @@ def form(
         if item.type_name == VALUE:
             return value, f'reader.value("{name}")'
         if isOptional:
-            return f"{value}.map(\.document) ?? .null", f'reader.itemIfAny("{name}")'
+            return rf"{value}.map(\.document) ?? .null", f'reader.itemIfAny("{name}")'
         if isOmitted:
             return f".documentIfAny({value})", f'reader.itemIfAny("{name}") ?? {type}()'
         return f"{value}.document", f'reader.item("{name}")'
@@ -195,4 +205,4 @@ def listed(item: Field, value: str, name: str, isOmitted: bool) -> tuple[str, st
         return f".texts({value})", f'reader.texts("{name}")'
     if isOmitted:
         return f".documents({value})", f'reader.items("{name}")'
-    return f".array({value}.map(\.document))", f'reader.items("{name}")'
+    return rf".array({value}.map(\.document))", f'reader.items("{name}")'

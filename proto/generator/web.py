@@ -116,7 +116,7 @@ def changes(contract: Contract, members: list[Field], wrap) -> list[Operation]:
         if payload.options.get("generated", TYPE) == CASE:
             said = ", ".join(f"{one.label}: {read(one)}" if one.label else read(one) for one in held)
         elif "document" in payload.options:
-            said = f"try reader.all()"
+            said = "try reader.all()"
         else:
             said = f"{contract.swift_type(payload.name)}({arguments(contract, payload)})"
         call = wrap(f".{camel(item.name)}({said})")

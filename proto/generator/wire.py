@@ -160,7 +160,7 @@ class Wire:
                 continue
             properties = self.contract.properties(message)
             if generated == TYPE and self.contract.module(message) == "BanderaClientProtocol":
-                body += declare(message, properties, "package")
+                body += declare(message, properties)
             body += self.codec(message, properties)
         for item in file.enums:
             body += self.enum(item)

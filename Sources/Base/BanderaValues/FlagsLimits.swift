@@ -1,4 +1,9 @@
-/// The limits of names, documents and times. The module `Flags` adds those of flags and tenants.
+/// The limits of names, documents and times.
+///
+/// The module `Flags` adds those of flags and tenants.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public enum FlagsLimits {
     /// UTF-8 bytes of an organization's or environment's id.
     public static let tenantBytesMax = 64

@@ -72,7 +72,7 @@ extension Command {
                 ? FormatLevel.first : FormatLevel.epochs
         case .startRelease(_, _, let plan):
             plan.guardrails.isEmpty ? FormatLevel.first : FormatLevel.epochs
-        case .tenancy: FormatLevel.epochs
+        case .tenancy(let command): command.format
         default: FormatLevel.first
         }
     }

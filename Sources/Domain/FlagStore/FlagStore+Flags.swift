@@ -233,19 +233,6 @@ extension Flag {
         _ authority: Authority,
         in environment: EnvironmentID
     ) throws(Refusal) {
-        self.name = definition.name
-        self.description = definition.description
-        self.enabled = definition.enabled
-        self.status = definition.status
-        self.rollout = definition.rollout
-        self.audience = definition.audience
-        self.start = definition.start
-        self.end = definition.end
-        self.variations = definition.variations
-        self.onVariation = definition.onVariation
-        self.offVariation = definition.offVariation
-        self.labels = definition.labels
-        self.clientSide = definition.clientSide
         func isKept(_ override: Override) -> Bool {
             !authority.permits(override.accessAction, in: environment)
         }
@@ -259,7 +246,9 @@ extension Flag {
                     + "that: ask somebody who may"
             )
         }
-        self.targeting = definition.targeting
+        var restored = definition
+        (restored.key, restored.salt, restored.bucketBy) = (self.key, self.salt, self.bucketBy)
+        self.definition = restored
         self.targeting.overrides.removeAll { override in
             isKept(override) || kept.contains { $0.hasPlace(of: override) }
         }

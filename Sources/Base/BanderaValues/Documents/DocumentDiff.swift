@@ -2,6 +2,9 @@
 ///
 /// Elements of arrays that name themselves (`id`, `key`, `name`, `level` and `subject`…) are compared
 /// with those of the same name, wherever they stand; other arrays are compared as a whole.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct DocumentDiff: Hashable, Sendable {
     /// One place where they differ.
     public struct Entry: Hashable, Sendable {

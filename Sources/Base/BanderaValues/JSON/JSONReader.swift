@@ -3,6 +3,9 @@
 /// Refused are names that an object has twice, numbers that are not finite, bytes that are not UTF-8,
 /// halves of surrogate pairs, anything behind the value, and what exceeds the bounds. An error says
 /// the line and the column, counted in bytes from 1.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct JSONReader {
     /// How much is read at most.
     public struct Bounds: Hashable, Sendable {

@@ -1,6 +1,9 @@
 /// Writes RFC 8259 JSON as UTF-8 into a byte array, without a tree in between.
 ///
 /// The caller keeps the order: `name` before each value of an object, every `begin` with its `end`.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct JSONWriter: Sendable {
     /// What has been written.
     public private(set) var bytes: [UInt8]

@@ -20,7 +20,7 @@ extension Release {
             self.token = token
         }
 
-        /// Compares bytes: texts that only look the same differ.
+        /// Compares strings by their bytes, without Unicode normalization.
         package static func == (lhs: Self, rhs: Self) -> Bool {
             lhs.step == rhs.step && lhs.actor.isSame(as: rhs.actor) && lhs.time == rhs.time
                 && lhs.token.isSame(as: rhs.token)
@@ -39,7 +39,7 @@ extension Release.Approval: Documented {
         ])
     }
 
-    /// Reads `document`.
+    /// Creates a value from its document.
     package init(document: Value) throws(FlagsError) {
         try self.init(try DocumentReader(document, "an approval", Self.names))
     }
@@ -125,7 +125,7 @@ package struct Release: Hashable, Sendable {
         self.startedWith = startedWith
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.environment == rhs.environment && lhs.flag == rhs.flag
             && lhs.plan == rhs.plan && lhs.state == rhs.state && lhs.step == rhs.step
@@ -161,7 +161,7 @@ extension Release: Documented {
         ])
     }
 
-    /// Reads `document`.
+    /// Creates a value from its document.
     package init(document: Value) throws(FlagsError) {
         try self.init(try DocumentReader(document, "a release", Self.names))
     }
@@ -282,7 +282,7 @@ package struct Proposal: Hashable, Sendable {
         self.experiment = experiment
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.environment == rhs.environment && lhs.kind.isSame(as: rhs.kind)
             && lhs.subject.isSame(as: rhs.subject) && lhs.action.isSame(as: rhs.action)
@@ -325,7 +325,7 @@ extension Proposal: Documented {
         ])
     }
 
-    /// Reads `document`.
+    /// Creates a value from its document.
     package init(document: Value) throws(FlagsError) {
         try self.init(try DocumentReader(document, "a proposal", Self.names))
     }

@@ -2,6 +2,9 @@
 ///
 /// What a call or a command asks for is decided where it is known: by the node for every method, and
 /// by the state machine again for every command, which may depend on what is there.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public enum AccessAction: String, Hashable, Sendable, CaseIterable {
     /// To know oneself, and where the nodes are.
     case introduceOneself

@@ -1,4 +1,7 @@
 /// What somebody may do, from most to least.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public enum Role: String, Hashable, Sendable, CaseIterable {
     /// Everything, in every organization, and the platform's own settings.
     case superAdmin = "super_admin"

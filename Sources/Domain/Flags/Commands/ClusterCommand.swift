@@ -1,6 +1,9 @@
 /// A change that concerns the cluster as a whole and no organization.
 ///
 /// One case of `Command` for all of them, so that programs that list its cases keep compiling.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct ClusterCommand: Hashable, Sendable {
     package enum Kind: Hashable, Sendable {
         /// By the leader: from here on all nodes write and judge by this format level.
@@ -29,6 +32,17 @@ public struct ClusterCommand: Hashable, Sendable {
         _ terms: CertificateRevocationTerms = CertificateRevocationTerms()
     ) -> ClusterCommand {
         ClusterCommand(.revokeCertificates(certificates, terms))
+    }
+
+    var place: EnvironmentID? { nil }
+    var organization: String { "" }
+    var leastAction: AccessAction { .manageCluster }
+
+    var summary: CommandSummary {
+        guard case .revokeCertificates(let certificates, _) = self.kind else {
+            return ("change", "cluster", "")
+        }
+        return ("revoke", "certificate", certificates.name)
     }
 
     /// Whether only nodes write it.

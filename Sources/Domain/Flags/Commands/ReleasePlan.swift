@@ -1,4 +1,7 @@
 /// What somebody does to a release that runs.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public enum ReleaseAction: String, Hashable, Sendable, CaseIterable {
     /// Approves the step that it is at.
     case approve
@@ -13,6 +16,9 @@ public enum ReleaseAction: String, Hashable, Sendable, CaseIterable {
 }
 
 /// One of a flag's dates.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public enum ScheduleEdge: String, Hashable, Sendable, CaseIterable {
     case start
     case end

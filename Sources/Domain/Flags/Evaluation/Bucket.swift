@@ -2,6 +2,9 @@
 ///
 /// `(murmur3_x86_32(salt "." unit) × 100000) >> 32`: a unit is in when its bucket is below the
 /// rollout's thousandths, so raising a percentage never moves a unit out.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct Bucket: Hashable, Comparable, Sendable {
     /// How many buckets there are.
     public static let count: UInt32 = 100_000

@@ -1,6 +1,9 @@
 /// A flag made ready for evaluation: immutable, shared, and evaluated without allocation.
 ///
 /// The order is design section 7.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public final class CompiledFlag: Sendable {
     /// The flag as it is stored, listed and pushed.
     public let flag: Flag

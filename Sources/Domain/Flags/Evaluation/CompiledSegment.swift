@@ -1,4 +1,7 @@
 /// A segment made ready for asking whether a context is in it: immutable and shared.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public final class CompiledSegment: Sendable {
     /// The segment as it is stored, listed and pushed.
     public let segment: Segment

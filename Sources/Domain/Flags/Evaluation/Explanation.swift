@@ -1,4 +1,7 @@
 /// How an evaluation came about, step by step.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct Explanation: Hashable, Sendable {
     /// One step of the evaluation order (design, section 7).
     public struct Step: Hashable, Sendable {

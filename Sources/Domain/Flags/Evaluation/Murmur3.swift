@@ -2,6 +2,9 @@
 /// concatenation.
 ///
 /// A value type, so that the state after a common prefix can be kept and continued many times.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct Murmur3: Sendable {
     private var state: UInt32
     /// Up to three bytes that do not make a block yet, little-endian.

@@ -2,6 +2,9 @@
 /// SDK evaluate with.
 ///
 /// A value: a copy is a consistent snapshot. Changes are applied in revision order.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct Ruleset: Sendable {
     /// The environment whose flags these are.
     public let environment: EnvironmentID

@@ -1,4 +1,7 @@
 /// What was done to a flag: the `action` column of its history.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public enum HistoryAction: String, Hashable, Sendable, Codable, CaseIterable {
     /// It is new.
     case create
@@ -57,6 +60,9 @@ public enum HistoryAction: String, Hashable, Sendable, Codable, CaseIterable {
 }
 
 /// A change as watchers are told of it: a flag or a segment as it is after `revision`.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct Change: Hashable, Sendable {
     /// What changed.
     public enum Item: Hashable, Sendable {
@@ -102,6 +108,9 @@ public struct Change: Hashable, Sendable {
 }
 
 /// One row of the history of anything that is not a flag, such as a segment, a company or a member.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct ObjectHistoryRow: Hashable, Sendable {
     /// What kind of thing a row is about.
     public enum Kind: String, Hashable, Sendable, CaseIterable {

@@ -32,7 +32,7 @@ extension FlagDefinition {
                 bytesMax: FlagsLimits.attributeNameBytesMax
             )
         }
-        try self.labels.check(FlagLabels.fields)
+        try self.check(Self.allFields)
         let complete = self.completed()
         try complete.checkVariations()
         try complete.targeting.validate(of: complete.key, complete.variations)
@@ -44,6 +44,11 @@ extension FlagDefinition {
         )
         return complete
     }
+
+    private static let allFields = FieldSet(FlagDefinition.fields)
+
+    /// Checks the named fields of a new flag or of a patch, each by itself.
+    func check(_ fields: FieldSet<Flag.Field>) throws(FlagsError) { try self.labels.check(fields) }
 
     private func checkVariations() throws(FlagsError) {
         try FlagsError.checking("variations") { () throws(FlagsError) in

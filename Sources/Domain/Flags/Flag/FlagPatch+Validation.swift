@@ -30,7 +30,7 @@ extension FlagPatch {
         if let companies = self.companies { try Flag.checkAudience(companies, "companies") }
         if let regions = self.regions { try Flag.checkAudience(regions, "regions") }
         if let variations = self.variations { try Flag.checkVariations(variations) }
-        try self.values.labels.check(self.fields)
+        try self.values.check(self.fields)
     }
 
     /// Checks fields that the patch names against fields that it may not name.

@@ -1,4 +1,7 @@
 /// What happened, counted.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct UsageCounts: Hashable, Sendable {
     /// The flag was evaluated.
     public var evaluations: UInt64 = 0
@@ -44,6 +47,9 @@ public struct UsageCounts: Hashable, Sendable {
 }
 
 /// By what usage is counted: each kind separately, never crossed, so that rows stay few.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public enum UsageDimension: String, Hashable, Sendable, CaseIterable {
     /// Everything together; its value is empty.
     case total
@@ -54,6 +60,9 @@ public enum UsageDimension: String, Hashable, Sendable, CaseIterable {
 }
 
 /// How long the periods are that usage is counted together in.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public enum UsageResolution: String, Hashable, Sendable, CaseIterable {
     case minute
     case hour
@@ -70,6 +79,9 @@ public enum UsageResolution: String, Hashable, Sendable, CaseIterable {
 }
 
 /// What a variation of a flag was used for, by one value of one dimension, in one minute.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct UsageRow: Hashable, Sendable {
     /// Where the flag lives.
     public var environment: EnvironmentID
@@ -110,6 +122,9 @@ public struct UsageRow: Hashable, Sendable {
 }
 
 /// Registers of a HyperLogLog of 1,024 that grew: who used a variation, to about 3 %.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct UsageSketch: Hashable, Sendable {
     /// Where the flag lives.
     public var environment: EnvironmentID
@@ -135,6 +150,9 @@ public struct UsageSketch: Hashable, Sendable {
 }
 
 /// Everything that one node has to report: one log entry every few seconds.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct UsageBatch: Hashable, Sendable {
     /// Who reports.
     public var node: UInt64
@@ -183,4 +201,7 @@ public struct UsageBatch: Hashable, Sendable {
 
 /// The name that release 591e845 has for counted calls.
 @available(*, deprecated, renamed: "CallCount")
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public typealias DeniedAttempt = CallCount

@@ -4,6 +4,9 @@
 /// `maximum`, `minLength`, `maxLength`, `minItems`, `maxItems`; `title`, `description`, `default`,
 /// `examples`, `$schema` and `$comment` say nothing about values. Any other keyword is refused by
 /// name: a schema never promises more than is checked.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
 public struct JSONSchema: Sendable {
     /// What `type` can name.
     enum Kind: String, CaseIterable {

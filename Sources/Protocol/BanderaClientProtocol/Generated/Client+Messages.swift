@@ -322,6 +322,10 @@ package struct WriteRequest: Hashable, Sendable {
     package var session: Revision
     /// Counts the session's writes from 1.
     package var sequence: UInt64
+    /// A change of the replicated state.
+    ///
+    /// The client encodes it once, and each node decodes and validates it when it applies the
+    /// log. Releases have published these cases, so new commands belong to `TenancyCommand`.
     package var command: Command
     /// Why, for the history.
     package var reason: String
@@ -353,7 +357,7 @@ package struct WriteRequest: Hashable, Sendable {
         self.isProposal = isProposal
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.session == rhs.session && lhs.sequence == rhs.sequence && lhs.command == rhs.command
             && lhs.reason.isSame(as: rhs.reason) && lhs.basedOn == rhs.basedOn
@@ -585,7 +589,7 @@ package struct OldRowsRequest: Hashable, Sendable {
         self.atLeast = atLeast
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.before == rhs.before
             && lhs.atLeast == rhs.atLeast
@@ -697,7 +701,7 @@ package struct OldUsageRequest: Hashable, Sendable {
         self.atLeast = atLeast
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.before == rhs.before
             && lhs.atLeast == rhs.atLeast
@@ -749,7 +753,7 @@ package struct OldUsageResponse: Hashable, Sendable {
         self.lines = lines
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.lines.isSame(as: rhs.lines)
     }
@@ -957,7 +961,7 @@ package struct WriteResponse: Hashable, Sendable {
         self.warnings = warnings
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.revision == rhs.revision && lhs.previews == rhs.previews
             && lhs.warnings.isSame(as: rhs.warnings)
@@ -1029,7 +1033,7 @@ package struct WritePreview: Hashable, Sendable {
         self.after = after
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.kind.isSame(as: rhs.kind) && lhs.subject.isSame(as: rhs.subject)
             && lhs.before == rhs.before && lhs.after == rhs.after
@@ -1202,7 +1206,7 @@ package struct ListFlagsRequest: Hashable, Sendable {
         self.after = after
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.includeArchived == rhs.includeArchived
             && lhs.atLeast == rhs.atLeast && lhs.isLinearizable == rhs.isLinearizable
@@ -1498,7 +1502,7 @@ package struct EvaluateRequest: Hashable, Sendable {
         self.signature = signature
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.key == rhs.key && lhs.context == rhs.context
             && lhs.region.isSame(as: rhs.region) && lhs.atLeast == rhs.atLeast
@@ -1601,7 +1605,7 @@ package struct EvaluateResponse: Hashable, Sendable {
         self.isFractional = isFractional
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.evaluation == rhs.evaluation && lhs.revision == rhs.revision && lhs.node == rhs.node
             && lhs.region.isSame(as: rhs.region) && lhs.routed == rhs.routed
@@ -1684,7 +1688,7 @@ package struct EvaluateAllRequest: Hashable, Sendable {
         self.signature = signature
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.context == rhs.context
             && lhs.atLeast == rhs.atLeast && lhs.isLinearizable == rhs.isLinearizable
@@ -1829,7 +1833,7 @@ package struct WatchRequest: Hashable, Sendable {
         self.signature = signature
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.from == rhs.from && lhs.hasBasis == rhs.hasBasis
             && lhs.context == rhs.context && lhs.epoch == rhs.epoch && lhs.isStrict == rhs.isStrict
@@ -2322,7 +2326,7 @@ package struct NodeStatus: Hashable, Sendable {
         self.snapshotReceivedBytes = snapshotReceivedBytes
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.name.isSame(as: rhs.name) && lhs.region.isSame(as: rhs.region)
             && lhs.zone.isSame(as: rhs.zone) && lhs.role == rhs.role && lhs.term == rhs.term
@@ -2429,7 +2433,7 @@ package struct StatusResponse: Hashable, Sendable {
         self.time = time
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.nodes == rhs.nodes && lhs.leader == rhs.leader && lhs.cluster.isSame(as: rhs.cluster)
             && lhs.answeredBy == rhs.answeredBy && lhs.logAppends == rhs.logAppends
@@ -2615,7 +2619,7 @@ package struct ClusterMember: Hashable, Sendable {
         self.priority = priority
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.name.isSame(as: rhs.name) && lhs.region.isSame(as: rhs.region)
             && lhs.zone.isSame(as: rhs.zone) && lhs.peerAddress.isSame(as: rhs.peerAddress)
@@ -2910,7 +2914,7 @@ package struct InjectResponse: Hashable, Sendable {
         self.compacted = compacted
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.node == rhs.node && lhs.process == rhs.process && lhs.snapshots == rhs.snapshots
             && lhs.finding.isSame(as: rhs.finding) && lhs.compacted == rhs.compacted
@@ -3028,7 +3032,7 @@ package struct RevokedCertificates: Hashable, Sendable {
         self.revision = revision
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.serial.isSame(as: rhs.serial) && lhs.holder.isSame(as: rhs.holder)
             && lhs.revokedAt == rhs.revokedAt && lhs.revokedBy.isSame(as: rhs.revokedBy)
@@ -3182,7 +3186,7 @@ package struct TopologyNode: Hashable, Sendable {
         self.clientAddress = clientAddress
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.name.isSame(as: rhs.name) && lhs.region.isSame(as: rhs.region)
             && lhs.zone.isSame(as: rhs.zone) && lhs.health == rhs.health
@@ -3352,7 +3356,7 @@ package struct TenancyRequest: Hashable, Sendable {
         self.company = company
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization)
             && lhs.companiesAfter.isSame(as: rhs.companiesAfter)
@@ -3565,7 +3569,7 @@ package struct WhoAmIResponse: Hashable, Sendable {
         self.expiresAt = expiresAt
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.actor.isSame(as: rhs.actor) && lhs.authority == rhs.authority
             && lhs.expiresAt == rhs.expiresAt
@@ -3669,7 +3673,7 @@ package struct SignInLinkResponse: Hashable, Sendable {
         self.expiresAt = expiresAt
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.origin.isSame(as: rhs.origin) && lhs.path.isSame(as: rhs.path)
             && lhs.actor.isSame(as: rhs.actor) && lhs.expiresAt == rhs.expiresAt
@@ -3741,7 +3745,7 @@ package struct SegmentsRequest: Hashable, Sendable {
         self.key = key
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
             && lhs.after.isSame(as: rhs.after) && lhs.key.isSame(as: rhs.key)
@@ -3982,7 +3986,7 @@ package struct StaleFlagsRequest: Hashable, Sendable {
         self.after = after
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.days == rhs.days && lhs.atLeast == rhs.atLeast
             && lhs.after.isSame(as: rhs.after)
@@ -4097,7 +4101,7 @@ package struct ScanKeysRequest: Hashable, Sendable {
         self.after = after
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
             && lhs.after.isSame(as: rhs.after)
@@ -4155,7 +4159,7 @@ package struct ScanKeysResponse: Hashable, Sendable {
         self.hasMore = hasMore
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.revision == rhs.revision && lhs.keys.isSame(as: rhs.keys) && lhs.hasMore == rhs.hasMore
     }
@@ -4320,7 +4324,7 @@ package struct CodeReferencesRequest: Hashable, Sendable {
         self.flag = flag
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
             && lhs.after.isSame(as: rhs.after) && lhs.flag.isSame(as: rhs.flag)
@@ -4445,7 +4449,7 @@ package struct RemovalListRequest: Hashable, Sendable {
         self.days = days
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
             && lhs.after.isSame(as: rhs.after) && lhs.days == rhs.days
@@ -4576,7 +4580,7 @@ package struct ReleaseWaitRequest: Hashable, Sendable {
         self.timeout = timeout
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.key == rhs.key && lhs.goal == rhs.goal
             && lhs.release == rhs.release && lhs.timeout.isSame(as: rhs.timeout)
@@ -4641,7 +4645,7 @@ package struct ReleaseWaitResponse: Hashable, Sendable {
         self.release = release
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.outcome == rhs.outcome && lhs.id == rhs.id && lhs.summary.isSame(as: rhs.summary)
             && lhs.release == rhs.release
@@ -4715,7 +4719,7 @@ package struct ReleasesRequest: Hashable, Sendable {
         self.after = after
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.flag.isSame(as: rhs.flag)
             && lhs.includeFinished == rhs.includeFinished && lhs.atLeast == rhs.atLeast
@@ -4850,7 +4854,7 @@ package struct ExperimentsRequest: Hashable, Sendable {
         self.after = after
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.flag.isSame(as: rhs.flag)
             && lhs.includeFinished == rhs.includeFinished && lhs.atLeast == rhs.atLeast
@@ -5109,7 +5113,7 @@ package struct AlertsRequest: Hashable, Sendable {
         self.after = after
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.environment.isSame(as: rhs.environment)
             && lhs.includeAcknowledged == rhs.includeAcknowledged && lhs.atLeast == rhs.atLeast
@@ -5285,7 +5289,7 @@ package struct AuditRequest: Hashable, Sendable {
         self.search = search
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.environment.isSame(as: rhs.environment)
             && lhs.kind.isSame(as: rhs.kind) && lhs.subject.isSame(as: rhs.subject)
@@ -5413,7 +5417,7 @@ package struct AuditRow: Hashable, Sendable {
         self.isErased = isErased
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.revision == rhs.revision
             && lhs.organization.isSame(as: rhs.organization)
@@ -5571,7 +5575,7 @@ package struct CallCountsRequest: Hashable, Sendable {
         self.atLeast = atLeast
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.since == rhs.since
             && lhs.until == rhs.until && lhs.actor.isSame(as: rhs.actor)
@@ -5654,7 +5658,7 @@ package struct HourlyCalls: Hashable, Sendable {
         self.isDenied = isDenied
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.start == rhs.start && lhs.last == rhs.last && lhs.actor.isSame(as: rhs.actor)
             && lhs.method.isSame(as: rhs.method) && lhs.count == rhs.count
@@ -5759,7 +5763,7 @@ package struct VerifyHistoryRequest: Hashable, Sendable {
         self.through = through
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.atLeast == rhs.atLeast
             && lhs.through == rhs.through
@@ -5839,7 +5843,7 @@ package struct VerifyHistoryResponse: Hashable, Sendable {
         self.pruned = pruned
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.revision == rhs.revision && lhs.rows == rhs.rows && lhs.firstBad == rhs.firstBad
             && lhs.head.isSame(as: rhs.head) && lhs.node == rhs.node && lhs.erased == rhs.erased
@@ -5919,7 +5923,7 @@ package struct UnitActivity: Hashable, Sendable {
         self.events = events
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.context == rhs.context && lhs.signature.isSame(as: rhs.signature)
             && lhs.start == rhs.start && lhs.events == rhs.events
@@ -5975,7 +5979,7 @@ package struct UnitEvent: Hashable, Sendable {
         self.thousandths = thousandths
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.name.isSame(as: rhs.name) && lhs.flag.isSame(as: rhs.flag)
             && lhs.variant.isSame(as: rhs.variant) && lhs.count == rhs.count
@@ -6084,7 +6088,7 @@ package struct UsageQuery: Hashable, Sendable {
         self.atLeast = atLeast
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.flag.isSame(as: rhs.flag) && lhs.from == rhs.from
             && lhs.to == rhs.to && lhs.resolution == rhs.resolution
@@ -6161,7 +6165,7 @@ package struct MetricsRequest: Hashable, Sendable {
         self.after = after
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.flag.isSame(as: rhs.flag)
             && lhs.atLeast == rhs.atLeast && lhs.after.isSame(as: rhs.after)
@@ -6275,7 +6279,7 @@ package struct OverviewRequest: Hashable, Sendable {
         self.atLeast = atLeast
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.atLeast == rhs.atLeast
     }

@@ -59,7 +59,7 @@ package struct StartBackupResponse: Hashable, Sendable {
         self.startedAt = startedAt
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.cluster.isSame(as: rhs.cluster)
             && lhs.version.isSame(as: rhs.version) && lhs.startedAt == rhs.startedAt

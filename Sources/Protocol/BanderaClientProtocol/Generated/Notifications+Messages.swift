@@ -75,7 +75,7 @@ package struct NotificationsResponse: Hashable, Sendable {
         self.warnings = warnings
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.revision == rhs.revision && lhs.channels == rhs.channels && lhs.senders == rhs.senders
             && lhs.incidents == rhs.incidents && lhs.deliveries == rhs.deliveries
@@ -160,7 +160,7 @@ package struct TestNotificationRequest: Hashable, Sendable {
         self.channel = channel
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.channel.isSame(as: rhs.channel)
     }
@@ -209,7 +209,7 @@ package struct TestNotificationResponse: Hashable, Sendable {
         self.warnings = warnings
     }
 
-    /// Compares bytes: texts that only look the same differ.
+    /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.delivery == rhs.delivery && lhs.warnings.isSame(as: rhs.warnings)
     }

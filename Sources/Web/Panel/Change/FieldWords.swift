@@ -6,47 +6,8 @@ internal import Service
 struct FieldWords: PanelView {
     let context: PanelContext
 
-    private static let labels: [String: (String, String)] = [
-        "accent_color": ("Accent colour", "Color de acento"),
-        "approvals": ("Approvals", "Aprobaciones"),
-        "archived": ("Archived", "Archivado"), "attribute": ("Attribute", "Atributo"),
-        "attributes": ("Attributes", "Atributos"), "branding": ("Branding", "Marca"),
-        "bucket_by": ("Split by", "Reparto por"),
-        "client_side": ("Available to browsers and apps", "Disponible para navegadores y apps"),
-        "companies": ("Companies", "Empresas"), "description": ("Description", "Descripción"),
-        "enabled": ("Turned on", "Encendido"), "end_date": ("Until", "Hasta"),
-        "environment": ("Environment", "Entorno"),
-        "environment_roles": ("Roles by environment", "Roles por entorno"),
-        "excluded": ("Excluded", "Excluidos"), "expires_at": ("Expires", "Vence"),
-        "flags": ("Flags", "Flags"),
-        "host": ("Host", "Dominio"), "id": ("ID", "ID"), "included": ("Members", "Miembros"),
-        "key": ("Key", "Clave"), "locale": ("Language", "Idioma"), "logo": ("Logo", "Logotipo"),
-        "member": ("Member", "Miembro"), "name": ("Name", "Nombre"),
-        "off_variation": ("Off variation", "Variación de apagado"),
-        "on_variation": ("On variation", "Variación de encendido"),
-        "overrides": ("Overrides", "Overrides"), "owner": ("Owner", "Responsable"),
-        "plan": ("Plan", "Plan"),
-        "prerequisites": ("Prerequisites", "Prerrequisitos"), "primary_color": ("Colour", "Color"),
-        "quotas": ("Quotas", "Cuotas"), "region": ("Region", "Región"), "role": ("Role", "Rol"),
-        "scopes": ("Scopes", "Alcances"),
-        "rollout_percentage": ("Percentage", "Porcentaje"), "rules": ("Rules", "Reglas"),
-        "schema": ("Schema", "Esquema"), "start_date": ("From", "Desde"),
-        "status": ("State", "Estado"),
-        "tags": ("Tags", "Etiquetas"), "target_companies": ("Companies", "Empresas"),
-        "target_plans": ("Plans", "Planes"), "target_regions": ("Regions", "Regiones"),
-        "target_roles": ("Roles", "Roles"),
-        "targets": ("Individual users", "Usuarios individuales"),
-        "temporary_until": ("Temporary until", "Temporal hasta"),
-        "time_zone": ("Time zone", "Zona horaria"),
-        "variations": ("Variations", "Variaciones"), "watches": ("Subscribers", "Suscriptores"),
-        "web_origins": ("Web origins", "Orígenes web"), "weights": ("Split", "Reparto"),
-        "writes_per_second": ("Writes per second", "Escrituras por segundo"),
-
-        // Incidents, recoveries and pruning.
-        "cause": ("Cause", "Causa"), "certificate": ("Certificate", "Certificado"),
-        "kind": ("Kind", "Tipo"),
-        "node": ("Node", "Nodo"), "resolved": ("Resolved", "Resuelto"),
-        "started_at": ("Since", "Desde"),
+    /// The labels of recoveries and of pruning, whose documents are not part of the contract.
+    private static let otherLabels: [String: (String, String)] = [
         "previous_id": ("Previous cluster", "Clúster anterior"),
         "kept": ("Last revision kept", "Última revisión conservada"),
         "resumed": ("First new revision", "Primera revisión nueva"),
@@ -54,7 +15,9 @@ struct FieldWords: PanelView {
         "before_ms": ("Before", "Antes de"),
     ]
 
-    func label(_ name: String) -> String { Self.labels[name].map { self.say($0.0, $0.1) } ?? name }
+    func label(_ name: String) -> String {
+        (Self.declaredLabels[name] ?? Self.otherLabels[name]).map { self.say($0.0, $0.1) } ?? name
+    }
 
     /// What a field loses and gains; of a list only those elements, unless their order changes.
     func difference(

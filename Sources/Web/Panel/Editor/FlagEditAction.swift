@@ -1,6 +1,5 @@
 internal import Flags
 internal import Markup
-internal import TimeZones
 
 /// Saves the editor of a flag, or only its slider.
 struct FlagEditAction: PanelAction {
@@ -13,7 +12,10 @@ struct FlagEditAction: PanelAction {
         var draft = flag.definition
         draft.rollout = try self.percentage(form["rollout"])
         if form.has("whole") {
-            try self.readDescription(form, into: &draft)
+            let fields = FlagFields(context: self.context, flag: flag)
+            try fields.readAbout(form, into: &draft)
+            try self.readVariations(form, into: &draft)
+            try fields.readSchedule(form, into: &draft)
             try self.readTargeting(form, into: &draft)
         }
         var change = try self.change(
@@ -31,13 +33,7 @@ struct FlagEditAction: PanelAction {
         return change
     }
 
-    private func readDescription(_ form: PanelForm, into flag: inout FlagDefinition) throws {
-        flag.name = form.exact("name")
-        flag.description = form.exact("description")
-        flag.labels.owner = form.exact("owner")
-        flag.labels.tags = form.texts("tags").sorted()
-        flag.labels.temporaryUntil = try self.moment("temporary_until", form)
-        flag.clientSide = form.has("client_side")
+    private func readVariations(_ form: PanelForm, into flag: inout FlagDefinition) throws {
         let isText = flag.variations.first?.value.kind == .string
         flag.variations = try form.groups("variation").map { row in
             let value =
@@ -49,8 +45,6 @@ struct FlagEditAction: PanelAction {
     }
 
     private func readTargeting(_ form: PanelForm, into flag: inout FlagDefinition) throws {
-        flag.start = try self.moment("start_date", form)
-        flag.end = try self.moment("end_date", form)
         for (name, path) in Audience.lists { flag.audience[keyPath: path] = form.texts(name) }
         flag.targeting.prerequisites = form.groups("prerequisite").map {
             Prerequisite(
@@ -102,10 +96,5 @@ struct FlagEditAction: PanelAction {
             )
         }
         return .split(Split(weights: weights, bucketBy: form.exact("\(name).by")))
-    }
-
-    private func moment(_ name: String, _ form: PanelForm) throws -> Timestamp? {
-        let text = form[name] == form["\(name).shown"] ? form["\(name).exact"] : form[name]
-        return text.isEmpty ? nil : try WrittenTime(parsing: text).moment(in: self.format.zone)
     }
 }

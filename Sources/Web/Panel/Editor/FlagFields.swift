@@ -2,7 +2,7 @@ internal import Flags
 internal import Markup
 internal import TimeZones
 
-/// The inputs for the parts of a flag; `FlagEditAction` reads them.
+/// The inputs for the parts of a flag; `FlagEditAction` reads those of lists and rules.
 struct FlagFields: PanelView {
     let context: PanelContext
     let flag: Flag
@@ -94,6 +94,27 @@ struct FlagFields: PanelView {
         \(self.moment("temporary_until", self.flag.labels.temporaryUntil))</div>
         <label><input type="checkbox" name="client_side"\(if: self.flag.clientSide, " checked")> \(self.label("client_side"))</label>
         """
+    }
+
+    /// Reads the inputs of `about`.
+    func readAbout(_ form: PanelForm, into flag: inout FlagDefinition) throws {
+        flag.name = form.exact("name")
+        flag.description = form.exact("description")
+        flag.labels.owner = form.exact("owner")
+        flag.labels.tags = form.texts("tags").sorted()
+        flag.labels.temporaryUntil = try self.moment("temporary_until", in: form)
+        flag.clientSide = form.has("client_side")
+    }
+
+    /// Reads the inputs of the step `schedule`.
+    func readSchedule(_ form: PanelForm, into flag: inout FlagDefinition) throws {
+        flag.start = try self.moment("start_date", in: form)
+        flag.end = try self.moment("end_date", in: form)
+    }
+
+    private func moment(_ name: String, in form: PanelForm) throws -> Timestamp? {
+        let text = form[name] == form["\(name).shown"] ? form["\(name).exact"] : form[name]
+        return text.isEmpty ? nil : try WrittenTime(parsing: text).moment(in: self.format.zone)
     }
 
     /// The input shows minutes, so the exact moment travels beside it.

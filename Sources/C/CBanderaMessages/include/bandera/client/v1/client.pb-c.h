@@ -312,6 +312,9 @@ struct  Bandera__V1__WriteRequest
   protobuf_c_boolean proposal;
   Bandera__V1__WriteRequest__CommandCase command_case;
   union {
+    /*
+     * Open a session for writes. Its ID is the revision of the answer (Raft dissertation, section 6.3).
+     */
     Bandera__V1__OpenSession *open_session;
     /*
      * Create or change an organization.
@@ -349,11 +352,17 @@ struct  Bandera__V1__WriteRequest
      * Remove a member and revoke their tokens.
      */
     Bandera__V1__RemoveMember *remove_member;
+    /*
+     * Create a token.
+     */
     Bandera__Flags__V1__AccessToken *create_token;
     /*
      * Revoke a token. This cannot be undone.
      */
     Bandera__V1__RevokeToken *revoke_token;
+    /*
+     * Restore a flag to an earlier revision.
+     */
     Bandera__V1__RestoreFlag *restore_flag;
     /*
      * Force a variation at a level: user, company, plan, organization or platform.
@@ -388,10 +397,16 @@ struct  Bandera__V1__WriteRequest
      */
     Bandera__V1__AcknowledgeAlert *acknowledge_alert;
     /*
-     * These three are written by nodes only.
+     * Written by the leader: a flag's start or end has passed.
      */
     Bandera__V1__RecordSchedule *record_schedule;
+    /*
+     * Written by the leader: the step of a release is complete.
+     */
     Bandera__V1__AdvanceRelease *advance_release;
+    /*
+     * Written by a node: the usage that it counted.
+     */
     Bandera__Flags__V1__UsageBatch *record_usage;
     /*
      * Remove a company.
@@ -416,7 +431,7 @@ struct  Bandera__V1__WriteRequest
     Bandera__Flags__V1__NotificationProgress *notification_progress;
     Bandera__Flags__V1__NodeIncident *incident;
     /*
-     * What else there is to change in an organization.
+     * Any other change in an organization.
      */
     Bandera__V1__TenancyCommand *tenancy;
     Bandera__V1__RevokeCertificates *revoke_certificates;
@@ -496,7 +511,7 @@ struct  Bandera__V1__TenancyCommand
      */
     Bandera__V1__StopExperiment *stop_experiment;
     /*
-     * By the leader.
+     * Written by the leader: a decision or a result of an experiment.
      */
     Bandera__Flags__V1__SteeringCommand *steer;
   };
