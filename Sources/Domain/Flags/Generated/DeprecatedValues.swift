@@ -366,7 +366,7 @@ public struct FlagPatch: Hashable, Sendable {
     /// Creates a patch that changes nothing.
     public init() {}
 
-    /// For people.
+    /// The display name.
     public var name: String? {
         get { self.fields.contains(.name) ? self.values.name : nil }
         set {
@@ -375,7 +375,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// For people; may have several lines.
+    /// The description, which can have several lines.
     public var description: String? {
         get { self.fields.contains(.description) ? self.values.description : nil }
         set {
@@ -384,7 +384,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// Whether the flag is switched on.
+    /// Whether the flag is turned on.
     public var enabled: Bool? {
         get { self.fields.contains(.enabled) ? self.values.enabled : nil }
         set {
@@ -393,7 +393,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// Where it stands in its life; not every step is legal.
+    /// The lifecycle status; not every transition is allowed.
     public var status: FlagStatus? {
         get { self.fields.contains(.status) ? self.values.status : nil }
         set {
@@ -501,7 +501,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// Who answers for it.
+    /// The person or team that is responsible for the flag.
     public var owner: String? {
         get { self.fields.contains(.owner) ? self.values.labels.owner : nil }
         set {
@@ -568,7 +568,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// Whether applications on users' devices may know it.
+    /// Whether browsers and mobile apps can see the flag.
     public var clientSide: Bool? {
         get { self.fields.contains(.clientSide) ? self.values.clientSide : nil }
         set {

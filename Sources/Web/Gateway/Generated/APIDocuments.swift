@@ -2398,23 +2398,23 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "What the creator of a flag decides.",
+        "description": "The fields of a flag that users can edit.",
         "properties": {
         "key": {
         "type": "string",
-        "description": "Unique within the environment."
+        "description": "The key, which is unique within the environment."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "description": {
         "type": "string",
-        "description": "For people; may have several lines."
+        "description": "The description, which can have several lines."
         },
         "enabled": {
         "type": "boolean",
-        "description": "Whether the flag is switched on."
+        "description": "Whether the flag is turned on."
         },
         "status": {
         "type": "string",
@@ -2425,41 +2425,41 @@ enum APIDocuments {
         "completed",
         "rolled_back"
         ],
-        "description": "Where it stands in its life: a new one is `draft` or `active`."
+        "description": "The lifecycle status; `draft` or `active` for a new flag."
         },
         "rollout_percentage": {
         "type": "number",
         "minimum": 0,
         "maximum": 100,
-        "description": "The share that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000."
+        "description": "The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000."
         },
         "target_plans": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of plans."
+        "description": "Plan IDs."
         },
         "target_roles": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Names of roles."
+        "description": "Role names."
         },
         "target_companies": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of companies."
+        "description": "Company IDs."
         },
         "target_regions": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of regions."
+        "description": "Region IDs."
         },
         "start_date": {
         "type": [
@@ -2480,37 +2480,37 @@ enum APIDocuments {
         "items": {
         "$ref": "#/components/schemas/Variation"
         },
-        "description": "Names are unique; a new flag without any has the Boolean pair `on` = true, `off` = false."
+        "description": "The values that the flag can serve, with unique names; by default `on` = true and `off` = false."
         },
         "on_variation": {
         "type": "string",
-        "description": "Names the variation that the rollout gives; of a new flag the first unless said."
+        "description": "The name of the variation that the rollout serves; by default the first."
         },
         "off_variation": {
         "type": "string",
-        "description": "Names the variation that everybody else gets; of a new flag the last unless said."
+        "description": "The name of the variation that all other contexts get; by default the last."
         },
         "salt": {
         "type": "string",
-        "description": "Hashed with the unit into a bucket; of a new flag the key unless said. It is fixed at creation, so that raising a percentage never moves a user out."
+        "description": "The salt of the rollout's hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout."
         },
         "bucket_by": {
         "type": "string",
-        "description": "The context attribute that is bucketed by; of a new flag `targetingKey` unless said."
+        "description": "The context attribute that the rollout hashes; by default `targetingKey`."
         },
         "tags": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Sorted, each once."
+        "description": "The tags, sorted and unique."
         },
         "owner": {
         "type": "string",
-        "description": "Who answers for it; may be empty."
+        "description": "The person or team that is responsible for the flag; can be empty."
         },
         "schema": {
-        "description": "A JSON schema that object values must conform to; null when there is none."
+        "description": "A JSON schema that object values must conform to; null if there is none."
         },
         "temporary_until": {
         "type": [
@@ -2524,39 +2524,39 @@ enum APIDocuments {
         "items": {
         "$ref": "#/components/schemas/Prerequisite"
         },
-        "description": "All must be met, else the off variation."
+        "description": "The prerequisites. If one is not met, the flag serves the off variation."
         },
         "overrides": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Override"
         },
-        "description": "Sorted by level and subject, one for each."
+        "description": "The overrides, sorted by level and subject. Each subject has at most one."
         },
         "targets": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Target"
         },
-        "description": "The first that has the unit decides."
+        "description": "The individual targets. The first match wins."
         },
         "rules": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Rule"
         },
-        "description": "The first that matches decides."
+        "description": "The rules. The first match wins."
         },
         "weights": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/WeightedVariation"
         },
-        "description": "How the rollout's share is divided among variations; empty gives it all to `onVariation`. Their weights add up to `WeightedVariation.total`. Which variation a unit gets does not depend on the rollout's percentage."
+        "description": "The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context's variation does not depend on the rollout percentage."
         },
         "client_side": {
         "type": "boolean",
-        "description": "Whether applications on users' devices may know it."
+        "description": "Whether browsers and mobile apps can see the flag."
         }
         },
         "additionalProperties": false,
@@ -2998,7 +2998,7 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "A variation that a level of the hierarchy forces, whatever the flag's rules say. Of all overrides that apply to a context the nearest wins (user, company, plan, organization, platform), unless one above it is locked: then the highest locked one wins.",
+        "description": "A variation that is forced at one level of the hierarchy, regardless of the flag's rules. The most specific override wins: user, company, plan, organization, then platform. If any override that applies is locked, the highest locked one wins.",
         "properties": {
         "level": {
         "type": "string",
@@ -3009,19 +3009,19 @@ enum APIDocuments {
         "company",
         "user"
         ],
-        "description": "Which level forces it."
+        "description": "The level that the override applies to."
         },
         "subject": {
         "type": "string",
-        "description": "The id of the plan or company, or the user's targeting key; empty for the platform and the organization."
+        "description": "The ID of the plan or company, or the user's targeting key; empty for the platform and the organization."
         },
         "variation": {
         "type": "string",
-        "description": "The name of a variation."
+        "description": "The name of the forced variation."
         },
         "locked": {
         "type": "boolean",
-        "description": "Whether levels below may not decide otherwise."
+        "description": "Whether the override takes precedence over those of lower levels."
         }
         },
         "additionalProperties": false,
@@ -3683,23 +3683,23 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "What the creator of a flag decides.",
+        "description": "The fields of a flag that users can edit.",
         "properties": {
         "key": {
         "type": "string",
-        "description": "Unique within the environment."
+        "description": "The key, which is unique within the environment."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "description": {
         "type": "string",
-        "description": "For people; may have several lines."
+        "description": "The description, which can have several lines."
         },
         "enabled": {
         "type": "boolean",
-        "description": "Whether the flag is switched on."
+        "description": "Whether the flag is turned on."
         },
         "status": {
         "type": "string",
@@ -3710,41 +3710,41 @@ enum APIDocuments {
         "completed",
         "rolled_back"
         ],
-        "description": "Where it stands in its life: a new one is `draft` or `active`."
+        "description": "The lifecycle status; `draft` or `active` for a new flag."
         },
         "rollout_percentage": {
         "type": "number",
         "minimum": 0,
         "maximum": 100,
-        "description": "The share that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000."
+        "description": "The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000."
         },
         "target_plans": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of plans."
+        "description": "Plan IDs."
         },
         "target_roles": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Names of roles."
+        "description": "Role names."
         },
         "target_companies": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of companies."
+        "description": "Company IDs."
         },
         "target_regions": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of regions."
+        "description": "Region IDs."
         },
         "start_date": {
         "type": [
@@ -3765,37 +3765,37 @@ enum APIDocuments {
         "items": {
         "$ref": "#/components/schemas/Variation"
         },
-        "description": "Names are unique; a new flag without any has the Boolean pair `on` = true, `off` = false."
+        "description": "The values that the flag can serve, with unique names; by default `on` = true and `off` = false."
         },
         "on_variation": {
         "type": "string",
-        "description": "Names the variation that the rollout gives; of a new flag the first unless said."
+        "description": "The name of the variation that the rollout serves; by default the first."
         },
         "off_variation": {
         "type": "string",
-        "description": "Names the variation that everybody else gets; of a new flag the last unless said."
+        "description": "The name of the variation that all other contexts get; by default the last."
         },
         "salt": {
         "type": "string",
-        "description": "Hashed with the unit into a bucket; of a new flag the key unless said. It is fixed at creation, so that raising a percentage never moves a user out."
+        "description": "The salt of the rollout's hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout."
         },
         "bucket_by": {
         "type": "string",
-        "description": "The context attribute that is bucketed by; of a new flag `targetingKey` unless said."
+        "description": "The context attribute that the rollout hashes; by default `targetingKey`."
         },
         "tags": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Sorted, each once."
+        "description": "The tags, sorted and unique."
         },
         "owner": {
         "type": "string",
-        "description": "Who answers for it; may be empty."
+        "description": "The person or team that is responsible for the flag; can be empty."
         },
         "schema": {
-        "description": "A JSON schema that object values must conform to; null when there is none."
+        "description": "A JSON schema that object values must conform to; null if there is none."
         },
         "temporary_until": {
         "type": [
@@ -3809,39 +3809,39 @@ enum APIDocuments {
         "items": {
         "$ref": "#/components/schemas/Prerequisite"
         },
-        "description": "All must be met, else the off variation."
+        "description": "The prerequisites. If one is not met, the flag serves the off variation."
         },
         "overrides": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Override"
         },
-        "description": "Sorted by level and subject, one for each."
+        "description": "The overrides, sorted by level and subject. Each subject has at most one."
         },
         "targets": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Target"
         },
-        "description": "The first that has the unit decides."
+        "description": "The individual targets. The first match wins."
         },
         "rules": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Rule"
         },
-        "description": "The first that matches decides."
+        "description": "The rules. The first match wins."
         },
         "weights": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/WeightedVariation"
         },
-        "description": "How the rollout's share is divided among variations; empty gives it all to `onVariation`. Their weights add up to `WeightedVariation.total`. Which variation a unit gets does not depend on the rollout's percentage."
+        "description": "The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context's variation does not depend on the rollout percentage."
         },
         "client_side": {
         "type": "boolean",
-        "description": "Whether applications on users' devices may know it."
+        "description": "Whether browsers and mobile apps can see the flag."
         }
         },
         "additionalProperties": false
@@ -5942,7 +5942,7 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "A named set of contexts, which clauses refer to.",
+        "description": "A named set of contexts that clauses can refer to.",
         "properties": {
         "key": {
         "type": "string"
@@ -10101,35 +10101,35 @@ enum APIDocuments {
         "schemas": {
         "Audience": {
         "type": "object",
-        "description": "Who a flag is for. An empty list admits everybody; a non-empty one must contain the context's value.",
+        "description": "The contexts that a flag applies to. An empty list admits every context. Any other list must contain the context's value.",
         "properties": {
         "plans": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of plans."
+        "description": "Plan IDs."
         },
         "roles": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Names of roles."
+        "description": "Role names."
         },
         "companies": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of companies."
+        "description": "Company IDs."
         },
         "regions": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of regions."
+        "description": "Region IDs."
         }
         },
         "additionalProperties": false
@@ -10462,23 +10462,23 @@ enum APIDocuments {
         },
         "FlagDefinition": {
         "type": "object",
-        "description": "What the creator of a flag decides.",
+        "description": "The fields of a flag that users can edit.",
         "properties": {
         "key": {
         "type": "string",
-        "description": "Unique within the environment."
+        "description": "The key, which is unique within the environment."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "description": {
         "type": "string",
-        "description": "For people; may have several lines."
+        "description": "The description, which can have several lines."
         },
         "enabled": {
         "type": "boolean",
-        "description": "Whether the flag is switched on."
+        "description": "Whether the flag is turned on."
         },
         "status": {
         "type": "string",
@@ -10489,41 +10489,41 @@ enum APIDocuments {
         "completed",
         "rolled_back"
         ],
-        "description": "Where it stands in its life: a new one is `draft` or `active`."
+        "description": "The lifecycle status; `draft` or `active` for a new flag."
         },
         "rollout_percentage": {
         "type": "number",
         "minimum": 0,
         "maximum": 100,
-        "description": "The share that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000."
+        "description": "The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000."
         },
         "target_plans": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of plans."
+        "description": "Plan IDs."
         },
         "target_roles": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Names of roles."
+        "description": "Role names."
         },
         "target_companies": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of companies."
+        "description": "Company IDs."
         },
         "target_regions": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Ids of regions."
+        "description": "Region IDs."
         },
         "start_date": {
         "type": [
@@ -10544,37 +10544,37 @@ enum APIDocuments {
         "items": {
         "$ref": "#/components/schemas/Variation"
         },
-        "description": "Names are unique; a new flag without any has the Boolean pair `on` = true, `off` = false."
+        "description": "The values that the flag can serve, with unique names; by default `on` = true and `off` = false."
         },
         "on_variation": {
         "type": "string",
-        "description": "Names the variation that the rollout gives; of a new flag the first unless said."
+        "description": "The name of the variation that the rollout serves; by default the first."
         },
         "off_variation": {
         "type": "string",
-        "description": "Names the variation that everybody else gets; of a new flag the last unless said."
+        "description": "The name of the variation that all other contexts get; by default the last."
         },
         "salt": {
         "type": "string",
-        "description": "Hashed with the unit into a bucket; of a new flag the key unless said. It is fixed at creation, so that raising a percentage never moves a user out."
+        "description": "The salt of the rollout's hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout."
         },
         "bucket_by": {
         "type": "string",
-        "description": "The context attribute that is bucketed by; of a new flag `targetingKey` unless said."
+        "description": "The context attribute that the rollout hashes; by default `targetingKey`."
         },
         "tags": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Sorted, each once."
+        "description": "The tags, sorted and unique."
         },
         "owner": {
         "type": "string",
-        "description": "Who answers for it; may be empty."
+        "description": "The person or team that is responsible for the flag; can be empty."
         },
         "schema": {
-        "description": "A JSON schema that object values must conform to; null when there is none."
+        "description": "A JSON schema that object values must conform to; null if there is none."
         },
         "temporary_until": {
         "type": [
@@ -10588,39 +10588,39 @@ enum APIDocuments {
         "items": {
         "$ref": "#/components/schemas/Prerequisite"
         },
-        "description": "All must be met, else the off variation."
+        "description": "The prerequisites. If one is not met, the flag serves the off variation."
         },
         "overrides": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Override"
         },
-        "description": "Sorted by level and subject, one for each."
+        "description": "The overrides, sorted by level and subject. Each subject has at most one."
         },
         "targets": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Target"
         },
-        "description": "The first that has the unit decides."
+        "description": "The individual targets. The first match wins."
         },
         "rules": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Rule"
         },
-        "description": "The first that matches decides."
+        "description": "The rules. The first match wins."
         },
         "weights": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/WeightedVariation"
         },
-        "description": "How the rollout's share is divided among variations; empty gives it all to `onVariation`. Their weights add up to `WeightedVariation.total`. Which variation a unit gets does not depend on the rollout's percentage."
+        "description": "The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context's variation does not depend on the rollout percentage."
         },
         "client_side": {
         "type": "boolean",
-        "description": "Whether applications on users' devices may know it."
+        "description": "Whether browsers and mobile apps can see the flag."
         }
         },
         "required": [
@@ -10773,7 +10773,7 @@ enum APIDocuments {
         },
         "Override": {
         "type": "object",
-        "description": "A variation that a level of the hierarchy forces, whatever the flag's rules say. Of all overrides that apply to a context the nearest wins (user, company, plan, organization, platform), unless one above it is locked: then the highest locked one wins.",
+        "description": "A variation that is forced at one level of the hierarchy, regardless of the flag's rules. The most specific override wins: user, company, plan, organization, then platform. If any override that applies is locked, the highest locked one wins.",
         "properties": {
         "level": {
         "type": "string",
@@ -10784,19 +10784,19 @@ enum APIDocuments {
         "company",
         "user"
         ],
-        "description": "Which level forces it."
+        "description": "The level that the override applies to."
         },
         "subject": {
         "type": "string",
-        "description": "The id of the plan or company, or the user's targeting key; empty for the platform and the organization."
+        "description": "The ID of the plan or company, or the user's targeting key; empty for the platform and the organization."
         },
         "variation": {
         "type": "string",
-        "description": "The name of a variation."
+        "description": "The name of the forced variation."
         },
         "locked": {
         "type": "boolean",
-        "description": "Whether levels below may not decide otherwise."
+        "description": "Whether the override takes precedence over those of lower levels."
         }
         },
         "required": [
@@ -10838,18 +10838,18 @@ enum APIDocuments {
         },
         "Prerequisite": {
         "type": "object",
-        "description": "Another flag of the environment that must give one of some variations first.",
+        "description": "A flag of the same environment that must serve one of the listed variations.",
         "properties": {
         "flag": {
         "type": "string",
-        "description": "The other flag."
+        "description": "The key of the required flag."
         },
         "variations": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "Names of its variations, at least one."
+        "description": "The names of the accepted variations; at least one."
         }
         },
         "required": [
@@ -10969,22 +10969,22 @@ enum APIDocuments {
         },
         "Rule": {
         "type": "object",
-        "description": "A step of a flag's targeting: whoever meets every clause is served by it; the first one wins.",
+        "description": "A targeting rule, which applies to the contexts that match all of its clauses.",
         "properties": {
         "id": {
         "type": "string",
-        "description": "Unique within the flag, 1-128 of `a-z A-Z 0-9 . _ -`."
+        "description": "The ID, which is unique within the flag: 1-128 of `a-z A-Z 0-9 . _ -`."
         },
         "description": {
         "type": "string",
-        "description": "For people."
+        "description": "The description."
         },
         "clauses": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/Clause"
         },
-        "description": "All must hold; without any the rule holds for everybody."
+        "description": "The clauses that must all match. A rule without clauses matches every context."
         },
         "serve": {
         "$ref": "#/components/schemas/Serve"
@@ -10998,7 +10998,7 @@ enum APIDocuments {
         },
         "SegmentDefinition": {
         "type": "object",
-        "description": "A named set of contexts, which clauses refer to.",
+        "description": "A named set of contexts that clauses can refer to.",
         "properties": {
         "key": {
         "type": "string"
@@ -11065,22 +11065,22 @@ enum APIDocuments {
         },
         "Target": {
         "type": "object",
-        "description": "Those whose attribute has one of these values get the variation.",
+        "description": "A variation for the contexts whose attribute has one of the listed values.",
         "properties": {
         "variation": {
         "type": "string",
-        "description": "The name of a variation."
+        "description": "The name of the variation to serve."
         },
         "attribute": {
         "type": "string",
-        "description": "The context attribute that `values` are values of; empty means `targetingKey`."
+        "description": "The context attribute to compare; empty means `targetingKey`."
         },
         "values": {
         "type": "array",
         "items": {
         "type": "string"
         },
-        "description": "For example user ids."
+        "description": "The matching values, such as user IDs."
         }
         },
         "required": [
@@ -11138,10 +11138,10 @@ enum APIDocuments {
         "properties": {
         "name": {
         "type": "string",
-        "description": "Unique within the flag, for example `on`."
+        "description": "The name, such as `on`. It is unique within the flag."
         },
         "value": {
-        "description": "Of the same kind as the flag's other values."
+        "description": "The value. All variations of a flag have the same type."
         }
         },
         "required": [
@@ -11152,7 +11152,7 @@ enum APIDocuments {
         },
         "WeightedVariation": {
         "type": "object",
-        "description": "A variation and the share that it is given to.",
+        "description": "A variation and its share of a split.",
         "properties": {
         "variation": {
         "type": "string"
@@ -11223,15 +11223,15 @@ enum APIDocuments {
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>from</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>Experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Includes those that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Experiments older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>The flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>Unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>description</code></td><td>body</td><td>For people; may have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is switched on.</td></tr><tr><td><code>status</code></td><td>body</td><td>Where it stands in its life: a new one is `draft` or `active`.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Ids of plans.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Names of roles.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Ids of companies.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Ids of regions.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>Names are unique; a new flag without any has the Boolean pair `on` = true, `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>Names the variation that the rollout gives; of a new flag the first unless said.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>Names the variation that everybody else gets; of a new flag the last unless said.</td></tr><tr><td><code>salt</code></td><td>body</td><td>Hashed with the unit into a bucket; of a new flag the key unless said. It is fixed at creation, so that raising a percentage never moves a user out.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that is bucketed by; of a new flag `targetingKey` unless said.</td></tr><tr><td><code>tags</code></td><td>body</td><td>Sorted, each once.</td></tr><tr><td><code>owner</code></td><td>body</td><td>Who answers for it; may be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null when there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>All must be met, else the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>Sorted by level and subject, one for each.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The first that has the unit decides.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The first that matches decides.</td></tr><tr><td><code>weights</code></td><td>body</td><td>How the rollout&#x27;s share is divided among variations; empty gives it all to `onVariation`. Their weights add up to `WeightedVariation.total`. Which variation a unit gets does not depend on the rollout&#x27;s percentage.</td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether applications on users&#x27; devices may know it.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>What the team expects, for people.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td></td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td></td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment/stop</code></summary><p>Stop the experiment of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>winner</code></td><td>body</td><td>The variation that the whole audience gets. Empty = the flag returns to its state before the experiment.</td></tr></table></details>
-        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Force a variation at a level: user, company, plan, organization or platform.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>level</code></td><td>body, required</td><td>Which level forces it.</td></tr><tr><td><code>subject</code></td><td>body</td><td>The id of the plan or company, or the user&#x27;s targeting key; empty for the platform and the organization.</td></tr><tr><td><code>variation</code></td><td>body, required</td><td>The name of a variation.</td></tr><tr><td><code>locked</code></td><td>body</td><td>Whether levels below may not decide otherwise.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Force a variation at a level: user, company, plan, organization or platform.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>level</code></td><td>body, required</td><td>The level that the override applies to.</td></tr><tr><td><code>subject</code></td><td>body</td><td>The ID of the plan or company, or the user&#x27;s targeting key; empty for the platform and the organization.</td></tr><tr><td><code>variation</code></td><td>body, required</td><td>The name of the forced variation.</td></tr><tr><td><code>locked</code></td><td>body</td><td>Whether the override takes precedence over those of lower levels.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Remove an override.</p><table><tr><td><code>level</code></td><td>query</td><td></td></tr><tr><td><code>subject</code></td><td>query</td><td></td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release</code></summary><p>Start a release of a flag, step by step.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release/{action}</code></summary><p>Approve, pause, resume, skip or abort the step of a release.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>step</code></td><td>body, required</td><td>The step that was seen, as `step` of the release says it: from 0.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>One flag, as it is or was.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>As it was at this revision. 0 = now.</td></tr></table></details>
-        <details><summary><b>PATCH</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Change some fields of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body</td><td>Unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>description</code></td><td>body</td><td>For people; may have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is switched on.</td></tr><tr><td><code>status</code></td><td>body</td><td>Where it stands in its life: a new one is `draft` or `active`.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Ids of plans.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Names of roles.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Ids of companies.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Ids of regions.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>Names are unique; a new flag without any has the Boolean pair `on` = true, `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>Names the variation that the rollout gives; of a new flag the first unless said.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>Names the variation that everybody else gets; of a new flag the last unless said.</td></tr><tr><td><code>salt</code></td><td>body</td><td>Hashed with the unit into a bucket; of a new flag the key unless said. It is fixed at creation, so that raising a percentage never moves a user out.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that is bucketed by; of a new flag `targetingKey` unless said.</td></tr><tr><td><code>tags</code></td><td>body</td><td>Sorted, each once.</td></tr><tr><td><code>owner</code></td><td>body</td><td>Who answers for it; may be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null when there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>All must be met, else the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>Sorted by level and subject, one for each.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The first that has the unit decides.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The first that matches decides.</td></tr><tr><td><code>weights</code></td><td>body</td><td>How the rollout&#x27;s share is divided among variations; empty gives it all to `onVariation`. Their weights add up to `WeightedVariation.total`. Which variation a unit gets does not depend on the rollout&#x27;s percentage.</td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether applications on users&#x27; devices may know it.</td></tr></table></details>
+        <details><summary><b>PATCH</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Change some fields of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>An archived flag, for good. Its history stays, and its key can be used again.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/archive</code></summary><p>Archive a flag. Evaluations return FLAG_NOT_FOUND and the caller&#x27;s default.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/emergency-rollback</code></summary><p>Switch a flag off at once, whatever it is doing.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>

@@ -367,11 +367,11 @@ struct  Bandera__Flags__V1__Variation
 {
   ProtobufCMessage base;
   /*
-   * Unique within the flag, for example `on`.
+   * The name, such as `on`. It is unique within the flag.
    */
   ProtobufCBinaryData name;
   /*
-   * Of the same kind as the flag's other values.
+   * The value. All variations of a flag have the same type.
    */
   Bandera__Flags__V1__Value *value;
 };
@@ -381,29 +381,29 @@ struct  Bandera__Flags__V1__Variation
 
 
 /*
- * Who a flag is for.
- * An empty list admits everybody; a non-empty one must contain the context's value.
+ * The contexts that a flag applies to.
+ * An empty list admits every context. Any other list must contain the context's value.
  */
 struct  Bandera__Flags__V1__Audience
 {
   ProtobufCMessage base;
   /*
-   * Ids of plans.
+   * Plan IDs.
    */
   size_t n_plans;
   ProtobufCBinaryData *plans;
   /*
-   * Names of roles.
+   * Role names.
    */
   size_t n_roles;
   ProtobufCBinaryData *roles;
   /*
-   * Ids of companies.
+   * Company IDs.
    */
   size_t n_companies;
   ProtobufCBinaryData *companies;
   /*
-   * Ids of regions.
+   * Region IDs.
    */
   size_t n_regions;
   ProtobufCBinaryData *regions;
@@ -426,72 +426,72 @@ typedef enum {
 } Bandera__Flags__V1__FlagDefinition__EndCase;
 
 /*
- * What the creator of a flag decides.
+ * The fields of a flag that users can edit.
  */
 struct  Bandera__Flags__V1__FlagDefinition
 {
   ProtobufCMessage base;
   /*
-   * Unique within the environment.
+   * The key, which is unique within the environment.
    */
   ProtobufCBinaryData key;
   /*
-   * For people.
+   * The display name.
    */
   ProtobufCBinaryData name;
   /*
-   * For people; may have several lines.
+   * The description, which can have several lines.
    */
   ProtobufCBinaryData description;
   /*
-   * Whether the flag is switched on.
+   * Whether the flag is turned on.
    */
   protobuf_c_boolean enabled;
   /*
-   * Where it stands in its life: a new one is `draft` or `active`.
+   * The lifecycle status; `draft` or `active` for a new flag.
    */
   Bandera__Flags__V1__FlagStatus status;
   /*
-   * The share that gets `onVariation`.
+   * The share of the audience that gets `onVariation`.
    * In 1/100,000 of the population, 0 through 100,000.
    */
   uint32_t rollout;
   /*
-   * Who it is for.
+   * The contexts that the flag applies to.
    */
   Bandera__Flags__V1__Audience *audience;
   /*
-   * Names are unique; a new flag without any has the Boolean pair `on` = true, `off` = false.
+   * The values that the flag can serve, with unique names; by default `on` = true and `off` = false.
    */
   size_t n_variations;
   Bandera__Flags__V1__Variation **variations;
   /*
-   * Names the variation that the rollout gives; of a new flag the first unless said.
+   * The name of the variation that the rollout serves; by default the first.
    */
   ProtobufCBinaryData on_variation;
   /*
-   * Names the variation that everybody else gets; of a new flag the last unless said.
+   * The name of the variation that all other contexts get; by default the last.
    */
   ProtobufCBinaryData off_variation;
   /*
-   * Hashed with the unit into a bucket; of a new flag the key unless said.
-   * It is fixed at creation, so that raising a percentage never moves a user out.
+   * The salt of the rollout's hash; by default the key.
+   * It cannot be changed, so raising a percentage never removes a user from the rollout.
    */
   ProtobufCBinaryData salt;
   /*
-   * The context attribute that is bucketed by; of a new flag `targetingKey` unless said.
+   * The context attribute that the rollout hashes; by default `targetingKey`.
    */
   ProtobufCBinaryData bucket_by;
   /*
-   * What people say about it, and what its values must look like.
+   * The tags, owner, schema and expected lifetime.
    */
   Bandera__Flags__V1__FlagLabels *labels;
   /*
-   * Who gets what, beyond audience and rollout.
+   * The prerequisites, overrides, targets, rules and weights.
    */
   Bandera__Flags__V1__Targeting *targeting;
   /*
-   * Whether applications on users' devices may know it.
+   * Whether browsers and mobile apps can see the flag.
    */
   protobuf_c_boolean server_only;
   Bandera__Flags__V1__FlagDefinition__StartCase start_case;
@@ -533,7 +533,7 @@ typedef enum {
 } Bandera__Flags__V1__Flag__RecordedEndCase;
 
 /*
- * A feature flag as it is stored, listed and pushed: what people decided, and who did so when.
+ * A feature flag: its definition, and the metadata of its creation and last change.
  */
 struct  Bandera__Flags__V1__Flag
 {
@@ -544,7 +544,7 @@ struct  Bandera__Flags__V1__Flag
   protobuf_c_boolean enabled;
   Bandera__Flags__V1__FlagStatus status;
   /*
-   * Whether it is gone for everybody; its key stays taken.
+   * Whether the flag is archived. Evaluations do not find it, and its key stays reserved.
    */
   protobuf_c_boolean is_archived;
   uint32_t rollout;
@@ -559,35 +559,35 @@ struct  Bandera__Flags__V1__Flag
   Bandera__Flags__V1__Targeting *targeting;
   protobuf_c_boolean server_only;
   /*
-   * The release that runs it; `nil` while none does.
+   * The ID of the release that controls the flag; `nil` if there is none.
    */
   uint64_t release;
   /*
-   * What SDKs report while an experiment or a guarded release measures the flag.
+   * The current phase of the experiment or guarded release that measures the flag.
    */
   Bandera__Flags__V1__ExperimentPhase *phase;
   /*
-   * When it was created.
+   * The time of creation.
    */
   int64_t created_at_ms;
   /*
-   * Who created it.
+   * The actor who created the flag.
    */
   ProtobufCBinaryData created_by;
   /*
-   * When it was last changed.
+   * The time of the last change.
    */
   int64_t updated_at_ms;
   /*
-   * Who changed it last.
+   * The actor who made the last change.
    */
   ProtobufCBinaryData updated_by;
   /*
-   * The change that made the flag what it is now.
+   * The revision of the last change.
    */
   uint64_t revision;
   /*
-   * The change that created it.
+   * The revision that created the flag.
    */
   uint64_t created_revision;
   Bandera__Flags__V1__Flag__StartCase start_case;
@@ -869,22 +869,22 @@ typedef enum {
 } Bandera__Flags__V1__FlagLabels__TemporaryUntilCase;
 
 /*
- * What people say about a flag, and what its values must look like.
+ * The tags, owner, schema and expected lifetime of a flag.
  */
 struct  Bandera__Flags__V1__FlagLabels
 {
   ProtobufCMessage base;
   /*
-   * Sorted, each once.
+   * The tags, sorted and unique.
    */
   size_t n_tags;
   ProtobufCBinaryData *tags;
   /*
-   * Who answers for it; may be empty.
+   * The person or team that is responsible for the flag; can be empty.
    */
   ProtobufCBinaryData owner;
   /*
-   * A JSON schema that object values must conform to; null when there is none.
+   * A JSON schema that object values must conform to; null if there is none.
    */
   Bandera__Flags__V1__Value *schema;
   Bandera__Flags__V1__FlagLabels__TemporaryUntilCase temporary_until_case;
@@ -898,35 +898,35 @@ struct  Bandera__Flags__V1__FlagLabels
 
 
 /*
- * Who gets what of a flag, in the order in which it is asked.
+ * The targeting of a flag, in the order of evaluation.
  */
 struct  Bandera__Flags__V1__Targeting
 {
   ProtobufCMessage base;
   /*
-   * All must be met, else the off variation.
+   * The prerequisites. If one is not met, the flag serves the off variation.
    */
   size_t n_prerequisites;
   Bandera__Flags__V1__Prerequisite **prerequisites;
   /*
-   * Sorted by level and subject, one for each.
+   * The overrides, sorted by level and subject. Each subject has at most one.
    */
   size_t n_overrides;
   Bandera__Flags__V1__Override **overrides;
   /*
-   * The first that has the unit decides.
+   * The individual targets. The first match wins.
    */
   size_t n_targets;
   Bandera__Flags__V1__Target **targets;
   /*
-   * The first that matches decides.
+   * The rules. The first match wins.
    */
   size_t n_rules;
   Bandera__Flags__V1__Rule **rules;
   /*
-   * How the rollout's share is divided among variations; empty gives it all to `onVariation`.
-   * Their weights add up to `WeightedVariation.total`. Which variation a unit gets does not
-   * depend on the rollout's percentage.
+   * The split of the rollout among variations; if empty, the whole rollout gets `onVariation`.
+   * The weights add up to `WeightedVariation.total`. A context's variation does not depend on the rollout
+   * percentage.
    */
   size_t n_weights;
   Bandera__Flags__V1__WeightedVariation **weights;
@@ -937,17 +937,17 @@ struct  Bandera__Flags__V1__Targeting
 
 
 /*
- * Another flag of the environment that must give one of some variations first.
+ * A flag of the same environment that must serve one of the listed variations.
  */
 struct  Bandera__Flags__V1__Prerequisite
 {
   ProtobufCMessage base;
   /*
-   * The other flag.
+   * The key of the required flag.
    */
   ProtobufCBinaryData flag;
   /*
-   * Names of its variations, at least one.
+   * The names of the accepted variations; at least one.
    */
   size_t n_variations;
   ProtobufCBinaryData *variations;
@@ -958,28 +958,27 @@ struct  Bandera__Flags__V1__Prerequisite
 
 
 /*
- * A variation that a level of the hierarchy forces, whatever the flag's rules say.
- * Of all overrides that apply to a context the nearest wins (user, company, plan, organization,
- * platform), unless one above it is locked: then the highest locked one wins.
+ * A variation that is forced at one level of the hierarchy, regardless of the flag's rules.
+ * The most specific override wins: user, company, plan, organization, then platform. If any override that applies
+ * is locked, the highest locked one wins.
  */
 struct  Bandera__Flags__V1__Override
 {
   ProtobufCMessage base;
   /*
-   * Which level forces it.
+   * The level that the override applies to.
    */
   Bandera__Flags__V1__OverrideLevel level;
   /*
-   * The id of the plan or company, or the user's targeting key; empty for the platform and the
-   * organization.
+   * The ID of the plan or company, or the user's targeting key; empty for the platform and the organization.
    */
   ProtobufCBinaryData subject;
   /*
-   * The name of a variation.
+   * The name of the forced variation.
    */
   ProtobufCBinaryData variation;
   /*
-   * Whether levels below may not decide otherwise.
+   * Whether the override takes precedence over those of lower levels.
    */
   protobuf_c_boolean is_locked;
 };
@@ -989,21 +988,21 @@ struct  Bandera__Flags__V1__Override
 
 
 /*
- * Those whose attribute has one of these values get the variation.
+ * A variation for the contexts whose attribute has one of the listed values.
  */
 struct  Bandera__Flags__V1__Target
 {
   ProtobufCMessage base;
   /*
-   * The name of a variation.
+   * The name of the variation to serve.
    */
   ProtobufCBinaryData variation;
   /*
-   * The context attribute that `values` are values of; empty means `targetingKey`.
+   * The context attribute to compare; empty means `targetingKey`.
    */
   ProtobufCBinaryData attribute;
   /*
-   * For example user ids.
+   * The matching values, such as user IDs.
    */
   size_t n_values;
   ProtobufCBinaryData *values;
@@ -1014,17 +1013,17 @@ struct  Bandera__Flags__V1__Target
 
 
 /*
- * A variation and the share that it is given to.
+ * A variation and its share of a split.
  */
 struct  Bandera__Flags__V1__WeightedVariation
 {
   ProtobufCMessage base;
   /*
-   * The name of a variation.
+   * The name of the variation.
    */
   ProtobufCBinaryData variation;
   /*
-   * 0 through `total`.
+   * The share, from 0 through `total`.
    */
   uint32_t weight;
 };
@@ -1041,21 +1040,21 @@ typedef enum {
 } Bandera__Flags__V1__Rule__ServeCase;
 
 /*
- * A step of a flag's targeting: whoever meets every clause is served by it; the first one wins.
+ * A targeting rule, which applies to the contexts that match all of its clauses.
  */
 struct  Bandera__Flags__V1__Rule
 {
   ProtobufCMessage base;
   /*
-   * Unique within the flag, 1-128 of `a-z A-Z 0-9 . _ -`.
+   * The ID, which is unique within the flag: 1-128 of `a-z A-Z 0-9 . _ -`.
    */
   ProtobufCBinaryData id;
   /*
-   * For people.
+   * The description.
    */
   ProtobufCBinaryData description;
   /*
-   * All must hold; without any the rule holds for everybody.
+   * The clauses that must all match. A rule without clauses matches every context.
    */
   size_t n_clauses;
   Bandera__Flags__V1__Clause **clauses;
@@ -1071,18 +1070,18 @@ struct  Bandera__Flags__V1__Rule
 
 
 /*
- * Variations by weight.
+ * A weighted split among variations.
  */
 struct  Bandera__Flags__V1__Split
 {
   ProtobufCMessage base;
   /*
-   * In order; their weights add up to `WeightedVariation.total`.
+   * The shares, in order. Their weights add up to `WeightedVariation.total`.
    */
   size_t n_weights;
   Bandera__Flags__V1__WeightedVariation **weights;
   /*
-   * The context attribute that is bucketed by; empty means the flag's.
+   * The context attribute that the split hashes; empty means that of the flag.
    */
   ProtobufCBinaryData bucket_by;
 };
@@ -1110,41 +1109,40 @@ struct  Bandera__Flags__V1__Clause
 
 
 /*
- * A named set of contexts, which clauses refer to.
+ * A named set of contexts that clauses can refer to.
  */
 struct  Bandera__Flags__V1__SegmentDefinition
 {
   ProtobufCMessage base;
   /*
-   * Unique within the environment, 1-128 of `a-z A-Z 0-9 . _ -`.
+   * The key, which is unique within the environment: 1-128 of `a-z A-Z 0-9 . _ -`.
    */
   ProtobufCBinaryData key;
   /*
-   * For people.
+   * The display name.
    */
   ProtobufCBinaryData name;
   /*
-   * For people; may have several lines.
+   * The description, which can have several lines.
    */
   ProtobufCBinaryData description;
   /*
-   * The context attribute that `included` and `excluded` are values of; empty means
-   * `targetingKey`.
+   * The context attribute that `included` and `excluded` are compared with; empty means `targetingKey`.
    */
   ProtobufCBinaryData attribute;
   /*
-   * In, whatever the rules say, unless excluded too.
+   * The values that are in the segment regardless of the rules, unless they are also excluded.
    */
   size_t n_included;
   ProtobufCBinaryData *included;
   /*
-   * Out, whatever else says.
+   * The values that are never in the segment.
    */
   size_t n_excluded;
   ProtobufCBinaryData *excluded;
   /*
-   * Each a list of clauses that must all hold; in when one does.
-   * They may name other segments, but not in a circle.
+   * The rules. A context is in the segment if it matches all clauses of one rule.
+   * Rules can refer to other segments, but not in a cycle.
    */
   size_t n_rules;
   Bandera__Flags__V1__SegmentRule **rules;
@@ -1461,15 +1459,15 @@ struct  Bandera__Flags__V1__ExperimentPhase
 {
   ProtobufCMessage base;
   /*
-   * The revision that began it.
+   * The revision that started the phase.
    */
   uint64_t id;
   /*
-   * The experiment. For a guarded release, this is also the id of the release.
+   * The ID of the experiment. For a guarded release, this is also the ID of the release.
    */
   uint64_t experiment;
   /*
-   * The events that its metrics need. The first is `evaluation`.
+   * The events that the experiment's metrics need. The first is `evaluation`.
    */
   size_t n_events;
   ProtobufCBinaryData *events;
