@@ -135,6 +135,16 @@ struct CallerViewTests {
         #expect(view.organization("acme")?.name == "acme")
     }
 
+    @Test func estimatesUseCompaniesThatTheCallerCannotRead() {
+        func sample(_ environment: String, in id: EnvironmentID) -> [String?] {
+            self.view(Authority(role: .viewer, organization: "acme", environment: environment))
+                .sampleUsers(in: id, limit: 5).map { $0.colleague("u", role: "").context?.company }
+        }
+        #expect(sample("", in: Self.own) == ["c1"])
+        #expect(sample("production", in: Self.own) == [nil])
+        #expect(sample("staging", in: Self.own).isEmpty && sample("", in: Self.foreign).isEmpty)
+    }
+
     @Test func onlyPeopleOfAnOrganizationLearnWhomToAsk() {
         let question = AccessQuestion(.release, Self.own)
         #expect(

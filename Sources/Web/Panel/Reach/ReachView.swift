@@ -99,17 +99,16 @@ struct ReachView: PanelView {
             pairs.map { $0.value != $1.value && old.isServed(by: $0) == new.isServed(by: $1) }
         )
         let changed = zip(sample.users, pairs).filter { $1.0.value != $1.1.value }
-        var seen: Set = [""]
-        let examples = changed.filter { seen.insert($0.0.company).inserted }.prefix(
-            isNamed || !self.context.may(.readTenancy) ? 0 : 3
-        )
-        .map { user, pair -> HTML in
-            let traits = [user.plan, user.region, user.role].filter { !$0.isEmpty }
-            return """
-                <li><span><b>\(self.say("A user of", "Un usuario de")) \(user.company)</b><small>\(traits.joined(separator: ", "))</small></span><span data-result>\
-                \(FlagWords.variation(pair.0.variation ?? "–", of: old))\(icon: .right)\(FlagWords.variation(pair.1.variation ?? "–", of: new))</span></li>
-                """
-        }
+        var seen: Set<Int?> = [nil]
+        let examples = changed.filter { seen.insert($0.0.company).inserted }.prefix(isNamed ? 0 : 3)
+            .compactMap { user, pair -> HTML? in
+                guard let user = user.context else { return nil }
+                let traits = [user.plan, user.region, user.role].filter { !$0.isEmpty }
+                return """
+                    <li><span><b>\(self.say("A user of", "Un usuario de")) \(user.company)</b><small>\(traits.joined(separator: ", "))</small></span><span data-result>\
+                    \(FlagWords.variation(pair.0.variation ?? "–", of: old))\(icon: .right)\(FlagWords.variation(pair.1.variation ?? "–", of: new))</span></li>
+                    """
+            }
         return """
             <p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\
             \(if: changed.isEmpty, self.tell("Nobody in the sample gets a different result.", "Nadie de la muestra recibe otro resultado."))

@@ -28,42 +28,27 @@ struct UserSample {
     private static let timeMax = Duration.milliseconds(50)
 
     private let context: PanelContext
-    let users: [EvaluationContext]
+    let users: [SampleUser]
 
     init(_ context: PanelContext, for flags: [Flag]) {
         self.context = context
-        // They come in the order of a hash table, which is as good as random.
-        var companies: [Company] = []
-        context.store.visitCompanies(of: context.environment.organization) {
-            if companies.count < Self.companiesMax { companies.append($0) }
-        }
         let flags = Self.withPrerequisites(flags, in: context)
         // The empty text stands for all values that no flag names.
         let named = { (attribute: String, list: KeyPath<Audience, [String]>) in
             Set(flags.flatMap { $0.audience[keyPath: list] + $0.values(of: attribute) } + [""])
                 .sorted()
         }
-        var kinds = companies.map {
-            EvaluationContext(
-                targetingKey: "",
-                company: $0.id,
-                plan: $0.plan,
-                region: $0.region,
-                attributes: $0.attributes
-            )
-        }
+        var kinds = context.store.sampleUsers(in: context.environment, limit: Self.companiesMax)
         if kinds.isEmpty {
             let regions = named("region", \.regions).prefix(20)
             kinds = named("plan", \.plans).prefix(20).flatMap { plan in
-                regions.map { EvaluationContext(targetingKey: "", plan: plan, region: $0) }
+                regions.map { SampleUser(plan: plan, region: $0) }
             }
         }
         let roles = named("role", \.roles)
         self.users = (0..<Self.size).map { index in
-            var user = kinds[index % kinds.count]
-            user.targetingKey = "user-\(index + 1)"
-            user.role = roles[(index / kinds.count + index % kinds.count) % roles.count]
-            return user
+            let role = roles[(index / kinds.count + index % kinds.count) % roles.count]
+            return kinds[index % kinds.count].colleague("user-\(index + 1)", role: role)
         }
     }
 
@@ -97,7 +82,7 @@ struct UserSample {
                 dividingBy: 1
             )
             results.append(
-                extremes[place < share ? 1 : 0].evaluate(user, now: self.context.now, in: view)
+                user.evaluate(extremes[place < share ? 1 : 0], now: self.context.now, in: view)
             )
             if results.count.isMultiple(of: 16), .now > deadline { break }
         }
