@@ -1,10 +1,8 @@
-# Words that cluster/up and cluster/test share. Sourced, never run.
+# Variables and functions that all scripts share. Sourced, never run.
 # shellcheck shell=bash
 
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 jobs="${JOBS:-$(nproc)}"
-# The same for all scripts: other options would compile everything again.
-release=(-c release -debug-info-format "${BANDERA_DEBUG_INFO:-dwarf}")
 
 fail() {
     printf '%s: %s\n' "${0#"$root"/}" "$*" >&2
