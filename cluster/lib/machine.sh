@@ -25,8 +25,13 @@ has_library() {
 }
 
 install_missing() {
-    local -a packages as_root=()
+    local -a packages
     mapfile -t packages < <(missing_packages)
+    install_packages "${packages[@]}"
+}
+
+install_packages() {
+    local -a packages=("$@") as_root=()
     ((${#packages[@]})) || return 0
     command -v apt-get >/dev/null ||
         fail "this machine lacks what these Debian packages bring: ${packages[*]}"
@@ -41,22 +46,25 @@ install_missing() {
         apt-get install -y -qq --no-install-recommends "${packages[@]}"
 }
 
+# Prints the folder of a virtual environment with the packages of a requirements file. Creates it once.
+python_environment() {
+    local folder
+    folder="$root/.build/python/$(cksum <"$1" | cut -d ' ' -f 1)"
+    if [[ ! -e "$folder/complete" ]]; then
+        {
+            /usr/bin/python3 -c "import ensurepip" 2>/dev/null || install_packages python3-venv
+            /usr/bin/python3 -m venv --clear "$folder" &&
+                "$folder/bin/pip" install -q --disable-pip-version-check -r "$1"
+        } >&2 || return
+        touch "$folder/complete"
+    fi
+    echo "$folder"
+}
+
 require_swift() {
     local version
     command -v swift >/dev/null || fail "swift is not on the PATH: install Swift 6.3 (swift.org/install)"
     version="$(swift --version 2>/dev/null | sed -n 's/.*Swift version \([0-9.]*\).*/\1/p')"
     printf '6.3\n%s\n' "$version" | sort -V -C ||
         fail "Swift 6.3 or newer is needed; this is ${version:-unknown}"
-}
-
-# Leaves the release program in $program. BANDERA_BINARY names one that is built already.
-build_program() {
-    if [[ -n "${BANDERA_BINARY:-}" ]]; then
-        [[ -x "$BANDERA_BINARY" ]] || fail "BANDERA_BINARY is not a program: $BANDERA_BINARY"
-        program="$(realpath "$BANDERA_BINARY")"
-        return
-    fi
-    echo "Building bandera; the first time takes some minutes"
-    swift build --package-path "$root" "${release[@]}" --product bandera -j "$jobs"
-    program="$root/.build/release/bandera"
 }

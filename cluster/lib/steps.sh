@@ -1,63 +1,73 @@
-# Named, timed steps; the first that fails is named at the end. Sourced, never run.
+# Named, timed steps, one after the other or side by side. Sourced, never run.
 # shellcheck shell=bash
 
-step_name=""
-step_started=0
-ahead_pid=""
-ahead_log=""
+# The steps that run, by name: when each began, and its process group if it has one.
+declare -A step_starts=() step_groups=()
+step_results=()
+step_folder=""
 
-# Ends the step before and begins one. Under set -e whatever fails until the next one is its failure.
+# Runs a command as a step. Under set -e, its failure ends the script.
 step() {
-    end_step
-    step_name="$1"
-    step_started=$SECONDS
-    printf '\n== %s\n' "$step_name"
+    printf '\n== %s\n' "$1"
+    step_starts[$1]=$SECONDS
+    "${@:2}"
+    end_step "$1" ""
 }
 
 end_step() {
-    [[ -z "$step_name" ]] || printf '== %s: %d s\n' "$step_name" "$((SECONDS - step_started))"
-    step_name=""
+    step_results+=("$(printf '%5d s  %s%s' $((SECONDS - ${step_starts[$1]})) "$1" "$2")")
+    echo "== ${step_results[-1]}"
+    unset "step_starts[$1]" "step_groups[$1]"
 }
 
-# Starts work that a later step needs. It has the lowest priority, so it uses only idle processors.
-start_ahead() {
-    ahead_log="$(mktemp)"
-    # A process group of its own, so that it can be ended with its children.
-    set -m
-    (
-        # Not nice: the threads of swift build reset it.
-        pid=$BASHPID
-        chrt --idle --pid 0 "$pid" || true
-        "$@"
-    ) </dev/null >"$ahead_log" 2>&1 &
-    ahead_pid=$!
-    set +m
+# Runs a command for each name, so many at once. Prints the output of each when it ends.
+# Fails at the end if one of them failed.
+side_by_side() {
+    local lanes="$1" command="$2" name
+    step_folder="$(mktemp -d)"
+    mkfifo "$step_folder/ended"
+    exec 7<>"$step_folder/ended"
+    for name in "${@:3}"; do
+        await_steps $((lanes - 1))
+        printf '\n== %s starts\n' "$name"
+        step_starts[$name]=$SECONDS
+        # A process group of its own, so that it can be ended with its children.
+        set -m
+        (
+            trap 'echo "$name $?" >&7' EXIT
+            ("$command" "$name") </dev/null >"$step_folder/$name" 2>&1 7>&-
+        ) &
+        set +m
+        step_groups[$name]=$!
+    done
+    await_steps 0
+    [[ "${step_results[*]}" != *FAILED* ]]
 }
 
-# Waits until that work has ended and its files are on the disk. Unlike wait, it works in a subshell.
-await_quiet_disk() {
-    tail --pid="$ahead_pid" -f /dev/null
-    sync --file-system "$root"
+# Waits until at most so many steps run.
+await_steps() {
+    local name status
+    while ((${#step_starts[@]} > $1)); do
+        read -r name status <&7
+        printf '\n== %s\n' "$name"
+        cat "$step_folder/$name"
+        if ((status == 0)); then end_step "$name" ""; else end_step "$name" ": FAILED"; fi
+    done
 }
 
-# Waits for that work, prints its output and returns its status.
-finish_ahead() {
-    local status=0
-    wait "$ahead_pid" || status=$?
-    cat "$ahead_log"
-    rm "$ahead_log"
-    ahead_pid=""
-    return "$status"
+# Ends the steps that still run, and prints the time and the result of each step.
+report_steps() {
+    local status=$? group name
+    for group in "${step_groups[@]}"; do kill -TERM -- "-$group" 2>/dev/null || true; done
+    wait
+    for name in "${!step_starts[@]}"; do
+        end_step "$name" ": FAILED" >/dev/null
+        ((status != 0)) || status=1
+    done
+    [[ -z "$step_folder" ]] || rm -rf "$step_folder"
+    ((${#step_results[@]})) || return 0
+    printf '\n'
+    printf '%s\n' "${step_results[@]}"
+    if ((status == 0)); then echo "Everything passed in $SECONDS s"; else echo "FAILED after $SECONDS s" >&2; fi
 }
-
-report_failure() {
-    local status=$?
-    if [[ -n "$ahead_pid" ]]; then
-        kill -INT -- "-$ahead_pid" 2>/dev/null || true
-        rm -f "$ahead_log"
-    fi
-    ((status == 0)) || [[ -z "$step_name" ]] ||
-        printf '\n== FAILED after %d s: %s (status %d)\n' \
-            "$((SECONDS - step_started))" "$step_name" "$status" >&2
-}
-trap report_failure EXIT
+trap report_steps EXIT

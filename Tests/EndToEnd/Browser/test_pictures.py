@@ -17,7 +17,7 @@ OpenBrowser = Callable[..., Reader]
 
 FLAG = "crm_advanced_features"
 LOOK = {"viewport": {"width": 1280, "height": 720}, "reduced_motion": "reduce"}
-ASSETS = Path(__file__).parents[3] / "Sources" / "Web" / "PanelAssets" / "Files"
+ASSETS = Path(__file__).parents[3] / "Sources" / "Web" / "WebAssets" / "Panel"
 # The drill leader-kill with shorter times.
 DRILL = """
 drill: leader-kill

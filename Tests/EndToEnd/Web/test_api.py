@@ -310,7 +310,7 @@ def test_body_from_an_editor_is_read(operator, flag, encoding):
     assert operator.get(flag).json()["name"] == "Menú"
 
 
-def test_unknown_organization_is_not_found(operator, organization):
+def test_lists_of_an_unknown_organization_are_not_found(operator, organization):
     path = organization.path.replace(organization.name, new_name())
     for list_name in ("", "/companies", "/members", "/alerts", "/history"):
         assert_problem(operator.get(f"{path}{list_name}"), 404, "not_found")

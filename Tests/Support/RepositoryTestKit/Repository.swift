@@ -28,10 +28,10 @@ package enum Repository {
             .filter { !$0.hasPrefix(".") }.sorted()
     }
 
-    /// The sorted paths of all files below a folder whose names end in `suffix`.
+    /// The sorted paths of all files below a folder that end in `suffix`.
     package static func files(in folder: String, suffix: String) throws -> [String] {
         try FileManager.default.subpathsOfDirectory(atPath: "\(self.root)/\(folder)")
-            .filter { $0.hasSuffix(suffix) }.map { "\(folder)/\($0)" }.sorted()
+            .map { "\(folder)/\($0)" }.filter { $0.hasSuffix(suffix) }.sorted()
     }
 
     /// The folder of a target, whichever layer it is in.

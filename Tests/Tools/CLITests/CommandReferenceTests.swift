@@ -14,7 +14,7 @@ import Testing
             try Data(page.utf8).write(to: URL(filePath: "\(Repository.root)/\(Self.path)"))
         }
         let isCurrent = try Repository.text(Self.path) == page
-        #expect(isCurrent, "run ./cluster/test --update-manual CLITests")
+        #expect(isCurrent, "run ./cluster/test --update-manual")
     }
 }
 
@@ -42,7 +42,7 @@ private struct CommandReference {
 
     var text: String {
         let head = """
-            <!-- Generated from the help by ./cluster/test --update-manual CLITests. Do not edit. -->
+            <!-- Generated from the help by ./cluster/test --update-manual. Do not edit. -->
             # Command reference
 
             Every command of `bandera`, as `--help` describes it. [Command line](CommandLine.md) explains \

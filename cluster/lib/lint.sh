@@ -1,0 +1,15 @@
+# The checks of cluster/test that need no build. Sourced after common.sh, never run.
+# shellcheck shell=bash
+
+lint() {
+    local script python
+    swift format lint --strict --parallel --configuration .swift-format -r Package.swift Sources Tests
+    proto/generate --check
+    for script in cluster/{up,test,build,fuzz,package,npm-package} cluster/lib/{*.sh,swiftc} \
+        cluster/packaging/{setup,debian/p*} .ci/run proto/generate Tests/EndToEnd/*/run; do
+        bash -n "$script"
+    done
+    python="$(python_environment proto/generator/requirements.txt)"
+    "$python/bin/ruff" check --quiet --no-cache proto Tests
+#    "$python/bin/mypy" --strict --cache-dir .build/mypy proto/generator
+}

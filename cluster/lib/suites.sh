@@ -1,0 +1,114 @@
+# How cluster/test builds and runs each suite. Sourced after build.sh, never run.
+# shellcheck shell=bash
+
+# Only targets whose threads meet in event loops: what a Synchronization.Mutex protects is reported as
+# a race, see the suppressions.
+sanitized_targets=(BanderaTransportTests BanderaTLSTests LedgerTests)
+
+# Builds what these suites need, in the build that cluster/up uses too.
+build_for() {
+    local name targets=""
+    local -a options=()
+    for name in "${@%%/*}"; do
+        case "$name" in
+            Lint | Sanitizer) ;;
+            Units) targets+=" $(test_targets) bandera bandera-bench bandera-start" ;;
+            ClusterTests) targets+=" ClusterTests bandera" ;;
+            Statistics | *Simulation) targets+=" bandera-sim" ;;
+            *) targets+=" bandera" ;;
+        esac
+    done
+    [[ -n "$targets" ]] || return 0
+    [[ "$targets" != *Tests* ]] || options=(--build-tests --disable-xctest)
+    BANDERA_TARGETS="$targets" swift_build .build -c release "${options[@]}"
+    # Writing the build's files could delay a node's fsync beyond the election timeout.
+    sync --file-system "$root"
+}
+
+# Runs a suite: NAME, or NAME/PATTERN.
+run_suite() {
+    local name="${1%%/*}" pattern=""
+    [[ "$1" != */* ]] || pattern="${1#*/}"
+    case "$name" in
+        Lint) lint ;;
+        Units) run_tests .build/release --skip '^ClusterTests\.' --filter "${pattern:-.}" ;;
+        ClusterTests) run_tests .build/release --filter "^ClusterTests\..*$pattern" ;;
+        Simulation) simulate 500 ;;
+        LongSimulation) simulate 2000 ;;
+        Sanitizer) run_sanitized ;;
+        Package) BANDERA_BINARY=.build/release/bandera Tests/EndToEnd/Package/run ;;
+        Statistics) Tests/EndToEnd/Statistics/run ${pattern:+-k "$pattern"} ;;
+        *) with_cluster "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
+    esac
+}
+
+# Builds test targets in debug mode and runs them: NAME, or NAME/PATTERN.
+run_targets() {
+    local name filter=""
+    for name in "$@"; do
+        [[ "$name" == */* ]] || name+=/
+        filter+="${filter:+|}^${name%%/*}\..*${name#*/}"
+    done
+    BANDERA_TARGETS="${*%%/*}" swift_build .build-test --build-tests --disable-xctest
+    run_tests .build-test/debug --filter "$filter"
+}
+
+# Runs the test program of a build folder. Prints failures and totals, not every test that passes.
+run_tests() {
+    local status=0
+    NO_COLOR=1 "$1/banderaPackageTests.xctest" --testing-library swift-testing "${@:2}" 2>&1 |
+        awk '/Test run with/ || !/^(◇|✔)/' || status=$?
+    # Swift Testing ends with EX_UNAVAILABLE if it ran no test.
+    ((status != 69)) || echo "No test matches the pattern" >&2
+    return "$status"
+}
+
+run_sanitized() {
+    BANDERA_TARGETS="${sanitized_targets[*]}" \
+        swift_build .build-tsan --build-tests --disable-xctest --sanitize=thread
+    # Suites of the ledger that compute for long on one thread are left out.
+    TSAN_OPTIONS="suppressions=$root/cluster/lib/tsan-suppressions.txt" run_tests .build-tsan/debug \
+        --skip 'HistoryChainTests|HostileFileTests|MigrationTests|RecordingTests|TimeTravelTests'
+}
+
+simulate() {
+    .build/release/bandera-sim run --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" \
+        --seeds "${BANDERA_SIM_SEEDS:-$1}"
+}
+
+# Runs a command against a new cluster, which cluster/up starts.
+with_cluster() (
+    # A suite uses up to 400 ports from its base. Test targets draw theirs from 12000 on.
+    for BANDERA_PORT_BASE in 10000 10400 10800 11200 11600 ""; do
+        [[ -n "$BANDERA_PORT_BASE" ]] || fail "too many suites run at once on this machine"
+        exec 8>"${TMPDIR:-/tmp}/bandera-test-$UID-$BANDERA_PORT_BASE.lock"
+        if flock -n 8; then break; fi
+    done
+    BANDERA_HOME="$(mktemp -d)"
+    export BANDERA_HOME BANDERA_PORT_BASE BANDERA_BINARY="$root/.build/release/bandera"
+    trap '"$root/cluster/up" --stop >/dev/null; rm -rf "$BANDERA_HOME"' EXIT
+    "$root/cluster/up" >/dev/null 8>&-
+    source "$BANDERA_HOME/env"
+    "$@" 8>&-
+)
+
+# The SDK (in bandera-bench) and the simulator do without Foundation and its 40 MB of ICU. The node
+# cannot yet: GRDB imports it. Nothing may bring in more of it than that.
+check_linkage() {
+    local library program
+    for program in bandera-bench bandera-sim; do
+        if links "$program" libFoundation; then
+            fail "$program links libFoundation: something imports more than FoundationEssentials"
+        fi
+    done
+    for library in libFoundationNetworking libFoundationXML libXCTest libTesting; do
+        if links bandera "$library"; then fail "bandera links $library"; fi
+    done
+    links bandera libssl || fail "bandera does not link the system's libssl"
+}
+
+links() {
+    local needed
+    needed="$(readelf -d "$root/.build/release/$1")"
+    grep -q "NEEDED.*\[$2\.so" <<<"$needed"
+}
