@@ -87,7 +87,7 @@ with_cluster() (
     BANDERA_HOME="$(mktemp -d)"
     export BANDERA_HOME BANDERA_PORT_BASE BANDERA_BINARY="$root/.build/release/bandera"
     trap '"$root/cluster/up" --stop >/dev/null; rm -rf "$BANDERA_HOME"' EXIT
-    "$root/cluster/up" >/dev/null 8>&-
+    output="$("$root/cluster/up" 2>&1 8>&-)" || fail "$output"
     source "$BANDERA_HOME/env"
     "$@" 8>&-
 )

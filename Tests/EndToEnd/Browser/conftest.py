@@ -16,7 +16,8 @@ expect.set_options(timeout=15_000)
 @pytest.fixture(scope="session")
 def browser():
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=which("chromium") or which("chromium-browser"))
+        program = which("chromium-headless-shell") or which("chromium") or which("chromium-browser")
+        browser = playwright.chromium.launch(executable_path=program)
         yield browser
         browser.close()
 
