@@ -11,5 +11,5 @@ lint() {
     done
     python="$(python_environment proto/generator/requirements.txt)"
     "$python/bin/ruff" check --quiet --no-cache proto Tests
-#    "$python/bin/mypy" --strict --cache-dir .build/mypy proto/generator
+    "$python/bin/mypy" --strict --cache-dir .build/mypy proto/generator
 }

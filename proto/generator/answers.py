@@ -39,7 +39,7 @@ def answer(contract: Contract, message: Message) -> list[str]:
 
 def member(contract: Contract, one: Property) -> list[str]:
     """How a property is written; one that may be empty only when it is not."""
-    item, value = one.field, f"self.{one.name}"
+    item, value = one.source, f"self.{one.name}"
     name, type = member_name(item), one.type.rstrip("?")
     if name == "-":
         return []

@@ -4,6 +4,8 @@ import json
 from html import escape
 from itertools import groupby
 
+from shapes import Endpoint, Paths, body_schema
+
 STYLE = """
 :root{color-scheme:light dark;font:16px/1.5 system-ui,sans-serif}
 body{max-width:60rem;margin:2rem auto;padding:0 1rem}
@@ -46,7 +48,7 @@ def documents(described: str) -> str:
 
 def write(described: str) -> str:
     """The whole page, which needs neither scripts nor other files."""
-    document = json.loads(described)
+    offered: Paths = json.loads(described)["paths"]
     lines = [
         "<!doctype html>",
         '<html lang="en"><head><meta charset="utf-8"><title>Bandera: HTTP API</title>',
@@ -57,21 +59,21 @@ def write(described: str) -> str:
         'Programs read <a href="/api/v1/openapi.json">openapi.json</a>.</p>',
         f"<pre>{escape(EXAMPLES)}</pre>",
     ]
-    for group, paths in groupby(document["paths"].items(), lambda one: one[0].split("/")[1]):
+    for group, paths in groupby(offered.items(), lambda one: one[0].split("/")[1]):
         lines.append(f"<h2>{escape(group.capitalize())}</h2>")
         for path, verbs in paths:
             lines += [operation(path, verb, one) for verb, one in verbs.items()]
     return "\n".join([*lines, "</body></html>"])
 
 
-def operation(path: str, verb: str, one: dict) -> str:
+def operation(path: str, verb: str, one: Endpoint) -> str:
     """What can be called at a path."""
     rows = [
         (parameter["name"], parameter["in"], parameter.get("description", ""))
         for parameter in one["parameters"]
         if parameter["in"] != "path"
     ]
-    schema = one.get("requestBody", {}).get("content", {}).get("application/json", {}).get("schema", {})
+    schema = body_schema(one)
     needed = schema.get("required", [])
     rows += [
         (name, "body" + ", required" * (name in needed), value.get("description", ""))

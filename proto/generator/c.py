@@ -4,6 +4,7 @@
 """
 
 import sys
+from collections.abc import Iterable
 from pathlib import Path
 
 from google.protobuf import descriptor_pb2
@@ -12,7 +13,7 @@ from google.protobuf import descriptor_pb2
 AS_BYTES = b"\xda\x3f\x02\x08\x01"
 
 
-def mark(messages) -> None:
+def mark(messages: Iterable[descriptor_pb2.DescriptorProto]) -> None:
     """Marks the texts of messages and of those within them."""
     for message in messages:
         for field in message.field:

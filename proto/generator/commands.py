@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from contract import Choice, Field, Kind
 from names import camel, comment, deprecation
+from options import FieldOptions
 from properties import CASE, NOTHING, TYPE, Contract, Property
 
 # How a value of each type becomes a string.
@@ -18,7 +19,7 @@ class Case:
 
     name: str
     doc: str
-    options: dict[str, str]
+    options: FieldOptions
     # Its associated values.
     values: list[Property]
     # Its values and the properties of a value that is a whole message, by their names in the contract:

@@ -1,12 +1,19 @@
 """The contract as proto/swift.py needs it: what protobuf's descriptors and bandera/options.proto say."""
 
 import re
+import sys
+from collections.abc import Iterable
 from dataclasses import dataclass, field
+from typing import TypeVar, cast
 
-from google.protobuf import descriptor_pb2, descriptor_pool
+from google.protobuf import descriptor_pb2, descriptor_pool, message
+from options import EnumOptions, EnumValueOptions, FieldOptions, MessageOptions, MethodOptions, OneofOptions
 
 OPTIONS = "bandera/options.proto"
 Kind = descriptor_pb2.FieldDescriptorProto
+Options = TypeVar("Options", FieldOptions, OneofOptions, MessageOptions, EnumOptions, EnumValueOptions, MethodOptions)
+# Where something is declared in its file, in the numbers of protobuf's descriptors.
+Location = tuple[int, ...]
 
 
 @dataclass
@@ -15,11 +22,11 @@ class Field:
 
     name: str
     number: int
-    kind: int
+    kind: "Kind.Type.ValueType"
     type_name: str
     is_list: bool
     doc: str
-    options: dict
+    options: FieldOptions
     choice: "Choice | None" = None
 
 
@@ -28,7 +35,7 @@ class Choice:
     """A oneof. With one member it is a field that can be absent."""
 
     name: str
-    options: dict
+    options: OneofOptions
     doc: str
     members: list[Field] = field(default_factory=list)
 
@@ -44,7 +51,7 @@ class Message:
 
     name: str
     doc: str
-    options: dict
+    options: MessageOptions
     fields: list[Field]
     choices: list[Choice]
 
@@ -54,7 +61,7 @@ class Enum:
     """An enum, and its values as name, number, Swift's case."""
 
     name: str
-    options: dict
+    options: EnumOptions
     values: list[tuple[str, int, str]]
 
 
@@ -67,7 +74,7 @@ class Method:
     answer: str
     isStream: bool
     doc: str
-    options: dict
+    options: MethodOptions
 
 
 @dataclass
@@ -91,6 +98,7 @@ def load(data: bytes) -> dict[str, File]:
             for extension in proto.extension:
                 name = ".".join(filter(None, [proto.package, extension.name]))
                 found = pool.FindExtensionByName(name)
+                assert found.containing_type is not None, f"{name} extends nothing"
                 owner = getattr(descriptor_pb2, found.containing_type.name)
                 owner.RegisterExtension(found)
     # Only now are the options more to it than unknown fields.
@@ -102,30 +110,34 @@ def load(data: bytes) -> dict[str, File]:
     }
 
 
-def _options(options) -> dict:
-    return {
+def _options(options: message.Message, shape: type[Options]) -> Options:
+    found = {
         extension.name: value
         for extension, value in options.ListFields()
-        if extension.is_extension and extension.file.name == OPTIONS
+        if extension.is_extension and extension.full_name.startswith("bandera.")
     }
+    if unknown := found.keys() - shape.__annotations__.keys():
+        sys.exit(f"{', '.join(sorted(unknown))}: add it to {shape.__name__} in proto/generator/options.py")
+    # The values have the types that options.proto declares, which protobuf knows only at run time.
+    return cast(Options, found)
 
 
-def _file(proto) -> File:
+def _file(proto: descriptor_pb2.FileDescriptorProto) -> File:
     docs = {
         tuple(location.path): re.sub(r"^ ", "", location.leading_comments, flags=re.MULTILINE).strip()
         for location in proto.source_code_info.location
     }
     file = File(proto.name, [], [], [], set())
 
-    def enums(items, scope):
+    def enums(items: Iterable[descriptor_pb2.EnumDescriptorProto], scope: str) -> None:
         for item in items:
             values = [
-                (value.name, value.number, _options(value.options).get("swift_case", ""))
+                (value.name, value.number, _options(value.options, EnumValueOptions).get("swift_case", ""))
                 for value in item.value
             ]
-            file.enums.append(Enum(f"{scope}.{item.name}", _options(item.options), values))
+            file.enums.append(Enum(f"{scope}.{item.name}", _options(item.options, EnumOptions), values))
 
-    def messages(items, scope, path):
+    def messages(items: Iterable[descriptor_pb2.DescriptorProto], scope: str, path: Location) -> None:
         for number, item in enumerate(items):
             name, here = f"{scope}.{item.name}", (*path, number)
             file.messages.append(_message(item, name, here, docs))
@@ -140,14 +152,14 @@ def _file(proto) -> File:
             request, answer = method.input_type[1:], method.output_type[1:]
             doc = docs.get((6, place, 2, number), "")
             isStream = method.server_streaming
-            file.methods.append(Method(path, request, answer, isStream, doc, _options(method.options)))
+            file.methods.append(Method(path, request, answer, isStream, doc, _options(method.options, MethodOptions)))
             file.roots |= {request, answer}
     return file
 
 
-def _message(item, name, path, docs) -> Message:
+def _message(item: descriptor_pb2.DescriptorProto, name: str, path: Location, docs: dict[Location, str]) -> Message:
     choices = [
-        Choice(one.name, _options(one.options), docs.get((*path, 8, number), ""))
+        Choice(one.name, _options(one.options, OneofOptions), docs.get((*path, 8, number), ""))
         for number, one in enumerate(item.oneof_decl)
     ]
     fields = []
@@ -159,10 +171,10 @@ def _message(item, name, path, docs) -> Message:
             one.type_name[1:],
             one.label == Kind.LABEL_REPEATED,
             docs.get((*path, 2, number), ""),
-            _options(one.options),
+            _options(one.options, FieldOptions),
         )
         if one.HasField("oneof_index"):
             made.choice = choices[one.oneof_index]
             made.choice.members.append(made)
         fields.append(made)
-    return Message(name, docs.get(tuple(path), ""), _options(item.options), fields, choices)
+    return Message(name, docs.get(tuple(path), ""), _options(item.options, MessageOptions), fields, choices)

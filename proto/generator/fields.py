@@ -34,14 +34,14 @@ def members(contract: Contract, message: Message) -> list[Member]:
         if inherited := [member for member in known if member.owner == one.name]:
             found += inherited
             continue
-        prefix = one.field.options.get("flat")
+        prefix = one.source.options.get("flat")
         if prefix is None:
-            isPlain = one.type == "Bool" and "property" not in one.field.options
-            name = camel(one.field.name.removeprefix("is_")) if isPlain else one.name
-            found.append(Member(name, member_name(one.field), one.name, one.name, one))
+            isPlain = one.type == "Bool" and "property" not in one.source.options
+            name = camel(one.source.name.removeprefix("is_")) if isPlain else one.name
+            found.append(Member(name, member_name(one.source), one.name, one.name, one))
             continue
-        for inner in contract.properties(contract.messages[one.field.type_name]):
-            json = prefix + member_name(inner.field)
+        for inner in contract.properties(contract.messages[one.source.type_name]):
+            json = prefix + member_name(inner.source)
             found.append(Member(inner.name, json, f"{one.name}.{inner.name}", one.name, inner))
     return found
 
@@ -59,9 +59,9 @@ def names(contract: Contract, message: Message) -> list[str]:
     cases = [
         f"case {one.name}" + (f' = "{one.json}"' if one.json != one.name else "") for one in found
     ]
-    later = [one for one in found if "since" in one.property.field.options]
+    later = [one for one in found if "since" in one.property.source.options]
     names = ", ".join(f".{one.name}" for one in later)
-    levels = [f"case .{one.name}: {one.property.field.options['since']}" for one in later]
+    levels = [f"case .{one.name}: {one.property.source.options['since']}" for one in later]
     level = ["switch self {", *levels, "default: 1", "}"] if later else ["1"]
     positions = [f"case .{one.name}: {position}" for position, one in enumerate(found)]
     return [
@@ -95,7 +95,7 @@ def names(contract: Contract, message: Message) -> list[str]:
 
 def value(one: Member) -> str:
     """A field as it is in documents; what is empty is there, too."""
-    item, type = one.property.field, one.property.type
+    item, type = one.property.source, one.property.type
     path = f"self.{one.path}"
     if item.is_list:
         each = ".string($0)" if item.kind == Kind.TYPE_STRING else "$0.document"
@@ -110,9 +110,9 @@ def value(one: Member) -> str:
 def plain(one: Member) -> str:
     """What of a field is written: the value that a type stands for, where it is not its own."""
     path = f"self.{one.path}"
-    if one.property.field.kind == Kind.TYPE_ENUM or one.property.type == "FlagKey":
+    if one.property.source.kind == Kind.TYPE_ENUM or one.property.type == "FlagKey":
         return f"{path}.rawValue"
-    if one.property.field.options.get("negated"):
+    if one.property.source.options.get("negated"):
         return f"Value.ifFalse({path})"
     return f"{path}.percent" if one.property.type == "RolloutPercentage" else path
 
@@ -190,13 +190,13 @@ def document(contract: Contract, message: Message) -> list[str]:
             continue
         parts = []
         for member in (member for member in found if member.owner == one.name):
-            item, absent = member.property.field, member.property.default is not None
+            item, absent = member.property.source, member.property.default is not None
             isOptional = member.property.type.endswith("?")
             read = form(member.property, item, "", member.json, absent, isOptional)[1]
             if not read.startswith("reader.value("):
                 read = "try " + read
             parts.append(f"{member.property.name}: {read}" if "." in member.path else read)
-        isFlat = "flat" in one.field.options
+        isFlat = "flat" in one.source.options
         reads[one.name] = f"{one.type}({', '.join(parts)})" if isFlat else parts[0]
     said = ", ".join(f"{name}: {read}" for name, read in reads.items())
     if decided:

@@ -6,18 +6,20 @@ import re
 from contract import Kind, Message
 from fields import members
 from properties import TYPE, VALUE_FIELD, Contract, Property
+from shapes import Body, Endpoint, Parameter, Paths, Schema, Schemas
 from web import Operation, json_name, rest, whole
 
-ANY = {}
-TEXT = {"type": "string"}
-TEXTS = {"type": "array", "items": TEXT}
-JSON, OBJECT = "application/json", {"type": "object"}
-MOMENT = {"type": "string", "format": "date-time"}
-PERCENT = {"type": "number", "minimum": 0, "maximum": 100}
-CLAUSES = {"type": "array", "items": {"$ref": "#/components/schemas/Clause"}}
-SPLIT = {"type": "array", "items": {"$ref": "#/components/schemas/WeightedVariation"}}
+ANY: Schema = {}
+TEXT: Schema = {"type": "string"}
+TEXTS: Schema = {"type": "array", "items": TEXT}
+JSON = "application/json"
+OBJECT: Schema = {"type": "object"}
+MOMENT: Schema = {"type": "string", "format": "date-time"}
+PERCENT: Schema = {"type": "number", "minimum": 0, "maximum": 100}
+CLAUSES: Schema = {"type": "array", "items": {"$ref": "#/components/schemas/Clause"}}
+SPLIT: Schema = {"type": "array", "items": {"$ref": "#/components/schemas/WeightedVariation"}}
 # Documents that are written by hand.
-WRITTEN = {
+WRITTEN: dict[str, Schemas] = {
     "Clause": {
         "attribute": TEXT,
         "operator": TEXT,
@@ -74,9 +76,9 @@ class Document:
 
     def __init__(self, contract: Contract):
         self.contract = contract
-        self.schemas: dict[str, dict] = {}
+        self.schemas: Schemas = {}
 
-    def reference(self, message: Message) -> dict:
+    def reference(self, message: Message) -> Schema:
         """The schema of a message's document, among those of all."""
         name = message.name.rpartition(".")[2]
         if name not in self.schemas:
@@ -84,9 +86,9 @@ class Document:
             self.schemas[name] = self.schema(name, message)
         return {"$ref": f"#/components/schemas/{name}"}
 
-    def schema(self, name: str, message: Message) -> dict:
+    def schema(self, name: str, message: Message) -> Schema:
         """An object's schema."""
-        made = {"type": "object", "description": sentence(message.doc)}
+        made: Schema = {"type": "object", "description": sentence(message.doc)}
         if name in WRITTEN:
             made["properties"] = WRITTEN[name]
             if name in NEEDED:
@@ -111,12 +113,12 @@ class Document:
         """The members of a document that has all its fields."""
         return [(json_name(one), one) for one in self.contract.properties(message)]
 
-    def property(self, one: Property) -> dict:
+    def property(self, one: Property) -> Schema:
         """The schema of a member or a parameter."""
         item, type = one.field, one.type.rstrip("?")
         if type == "EnvironmentID" or (item is None and type not in WRITTEN):
             return {"type": "string", "example": "acme/production"}
-        made = dict(self.kind(one))
+        made = self.kind(one).copy()
         if item is None:
             return made
         if item.is_list and item.type_name == VALUE_FIELD:
@@ -126,15 +128,16 @@ class Document:
         elif item.is_list:
             made = TEXTS
         doc = " ".join(item.doc.split())
-        return made | ({"description": doc} if doc and "$ref" not in made else {})
+        return made | {"description": doc} if doc and "$ref" not in made else made
 
-    def kind(self, one: Property) -> dict:
+    def kind(self, one: Property) -> Schema:
         """The schema of one value."""
-        item, type = one.field, one.type.rstrip("?").strip("[]")
+        type = one.type.rstrip("?").strip("[]")
         if type in WRITTEN:
             return self.reference(self.contract.messages.get(f"bandera.flags.v1.{type}", Message(type, "", {}, [], [])))
         if type == "Timestamp":
             return MOMENT if one.type == type else MOMENT | {"type": ["string", "null"]}
+        item = one.source
         if item.type_name == VALUE_FIELD:
             return OBJECT
         if type == "RolloutPercentage":
@@ -151,7 +154,7 @@ class Document:
             return {"type": "number"}
         if item.kind != Kind.TYPE_MESSAGE:
             isSigned = item.kind in (Kind.TYPE_INT64, Kind.TYPE_SINT64)
-            return {"type": "integer"} | ({} if isSigned else {"minimum": 0})
+            return {"type": "integer"} if isSigned else {"type": "integer", "minimum": 0}
         message = self.contract.messages[item.type_name]
         isKnown = message.name.rpartition(".")[2] in WRITTEN or message.options.get("generated", TYPE) == TYPE
         return self.reference(message) if isKnown else ANY
@@ -170,12 +173,13 @@ def sentence(doc: str) -> str:
     return " ".join(doc.split())
 
 
-def parameter(name: str, place: str, schema: dict, isNeeded: bool, doc: str = "") -> dict:
+def parameter(name: str, place: str, schema: Schema, isNeeded: bool, doc: str = "") -> Parameter:
     """A parameter of a path, a query or the head."""
-    plain = {key: value for key, value in schema.items() if key != "description"}
+    plain = schema.copy()
+    plain.pop("description", None)
     doc = doc or schema.get("description", "")
-    made = {"name": name, "in": place, "required": isNeeded, "schema": plain}
-    return made | ({"description": doc} if doc else {})
+    made: Parameter = {"name": name, "in": place, "required": isNeeded, "schema": plain}
+    return made | {"description": doc} if doc else made
 
 
 TERMS = [
@@ -187,7 +191,7 @@ TERMS = [
 CONFIRM = parameter("confirm", "query", TEXT, False, "The name of what is removed; needed without `dry_run`.")
 
 
-def operation(document: Document, one: Operation) -> dict:
+def operation(document: Document, one: Operation) -> Endpoint:
     """What can be called at a path with a verb."""
     contract = document.contract
     known = {json_name(other): other for other in contract.properties(one.message)}
@@ -199,7 +203,7 @@ def operation(document: Document, one: Operation) -> dict:
             parameters.append(parameter("environment", "path", TEXT, True))
         else:
             parameters.append(parameter(name, "path", schema, True))
-    made = {
+    made: Endpoint = {
         "operationId": one.name,
         "summary": sentence(one.doc).partition(". ")[0].rstrip("."),
         "description": sentence(one.doc),
@@ -221,7 +225,7 @@ def operation(document: Document, one: Operation) -> dict:
             parameter(json_name(other), "query", document.property(other), isRequired(other)) for other in left
         ]
     elif isDocument or only:
-        message = one.message if isDocument else contract.messages[only.field.type_name]
+        message = contract.messages[only.source.type_name] if only and not isDocument else one.message
         patched = contract.messages.get(message.options.get("patches", ""))
         made["requestBody"] = body(partial(document, patched or message, one.variables, bool(patched)))
     elif left:
@@ -241,16 +245,17 @@ def operation(document: Document, one: Operation) -> dict:
     return made
 
 
-def partial(document: Document, message: Message, said: list[str], isPatch: bool) -> dict:
+def partial(document: Document, message: Message, said: list[str], isPatch: bool) -> Schema:
     """A schema without what the path says; all of it is optional in a patch."""
     reference = document.reference(message)
     schema = document.schemas[reference["$ref"].rpartition("/")[2]]
     needed = [] if isPatch else [name for name in schema.get("required", []) if name not in said]
-    made = {key: value for key, value in schema.items() if key != "required"}
-    return made | ({"required": needed} if needed else {})
+    made = schema.copy()
+    made.pop("required", None)
+    return made | {"required": needed} if needed else made
 
 
-def body(schema: dict, isNeeded: bool = True) -> dict:
+def body(schema: Schema, isNeeded: bool = True) -> Body:
     """The body of a request."""
     if not schema.get("required"):
         schema.pop("required", None)
@@ -259,7 +264,7 @@ def body(schema: dict, isNeeded: bool = True) -> dict:
 
 PLACE = [parameter("organization", "path", TEXT, True), parameter("environment", "path", TEXT, True)]
 IN_PLACE = "/environments/{organization}/{environment}"
-NEW_TOKEN = {
+NEW_TOKEN: Schema = {
     "type": "object",
     "required": ["id"],
     "additionalProperties": False,
@@ -275,9 +280,9 @@ NEW_TOKEN = {
 }
 
 
-def written(name: str, doc: str, parameters: list[dict], schema: dict | None = None, type="application/json") -> dict:
+def written(name: str, doc: str, parameters: list[Parameter], schema: Schema | None = None, type: str = JSON) -> Endpoint:
     """An operation whose request says something else than the contract's messages."""
-    made = {
+    made: Endpoint = {
         "operationId": name,
         "summary": doc.partition(". ")[0].rstrip("."),
         "description": doc,
@@ -287,16 +292,16 @@ def written(name: str, doc: str, parameters: list[dict], schema: dict | None = N
             **{code: {"$ref": f"#/components/responses/{code}"} for code in ERRORS},
         },
     }
-    return made | ({"requestBody": body(schema)} if schema else {})
+    return made | {"requestBody": body(schema)} if schema else made
 
 
 EVENTS = "Follow the flags of an environment, or with a context its values, as server-sent events."
-CONTEXT = {"$ref": "#/components/schemas/EvaluationContext"}
+CONTEXT: Schema = {"$ref": "#/components/schemas/EvaluationContext"}
 LAST = [
     parameter("from", "query", TEXT, False, "The revision or event that the client has everything up to."),
     parameter("Last-Event-ID", "header", TEXT, False, "The same, as browsers send it."),
 ]
-USAGE_ROW = {
+USAGE_ROW: Schema = {
     "type": "object",
     "required": ["key", "counts"],
     "additionalProperties": False,
@@ -304,15 +309,15 @@ USAGE_ROW = {
 }
 
 
-def rows(required: str, **properties: dict) -> dict:
+def rows(required: str, **properties: Schema) -> Schema:
     """An array of objects with one required member."""
-    row = {"type": "object", "required": [required], "additionalProperties": False, "properties": properties}
+    row: Schema = {"type": "object", "required": [required], "additionalProperties": False, "properties": properties}
     return {"type": "array", "items": row}
 
 
 OUTCOMES = rows("name", name=TEXT, flag=TEXT, value={"type": "number"})
 UNITS = rows("context", context=CONTEXT, exposures=rows("flag", flag=TEXT, variant=TEXT), events=OUTCOMES)
-BY_HAND = {
+BY_HAND: Paths = {
     f"{IN_PLACE}/observations": {
         "post": written(
             "reportObservations",
@@ -414,7 +419,7 @@ BY_HAND = {
 def write(contract: Contract, found: list[Operation]) -> str:
     """The whole document."""
     document = Document(contract)
-    paths: dict[str, dict] = {}
+    paths: Paths = {}
     for one in found:
         pairs = [json_name(other) for other in contract.properties(one.message) if other.type == "EnvironmentID"]
         path = one.path
@@ -423,7 +428,7 @@ def write(contract: Contract, found: list[Operation]) -> str:
         paths.setdefault(path, {})[one.verb.lower()] = operation(document, one)
     for path, verbs in BY_HAND.items():
         paths.setdefault(path, {}).update(verbs)
-    problem = {
+    problem: Schema = {
         "type": "object",
         "required": ["type", "title", "status"],
         "properties": {

@@ -21,7 +21,7 @@ NUMBERS = {
 FLAG_ID = "bandera.flags.v1.FlagId"
 VALUE_FIELD = "bandera.flags.v1.ValueField"
 # What numbers and texts stand for: how they are taken out of the Swift type and put into it.
-SCALARS = {
+SCALARS: dict[str, tuple[str, str, str | None]] = {
     "Revision": (".rawValue", "Revision({})", ".zero"),
     "Timestamp": (".milliseconds", "Timestamp(milliseconds: {})", "Timestamp(milliseconds: 0)"),
     "RolloutPercentage": (".thousandths", "try RolloutPercentage(received: {})", ".none"),
@@ -43,6 +43,13 @@ class Property:
     label: str = ""
     # What it stands for; of the two that name a flag only the second has it.
     field: Field | None = None
+
+    @property
+    def source(self) -> Field:
+        """Its field, where it must have one."""
+        if self.field is None:
+            sys.exit(f"{self.name}: no field stands for this property alone, and one is needed here")
+        return self.field
 
 
 def property_name(item: Field) -> str:
@@ -87,8 +94,8 @@ class Contract:
 
     def swift_type(self, name: str) -> str:
         """The Swift type of a message or an enum."""
-        item = self.messages.get(name) or self.enums[name]
-        own = item.options.get("swift_type") or item.options.get("swift_enum")
+        message = self.messages.get(name)
+        own = message.options.get("swift_type") if message else self.enums[name].options.get("swift_enum")
         return own or name.rpartition(".")[2]
 
     def properties(self, message: Message, isByNumber: bool = True) -> list[Property]:
@@ -165,7 +172,8 @@ class Contract:
 
     def scalar(self, item: Field, name: str, said: str, absent: int) -> Property:
         """The property of a number or a text."""
-        value, read, empty = f"self.{name}", f"raw.{item.name}", "0"
+        value, read = f"self.{name}", f"raw.{item.name}"
+        empty: str | None = "0"
         if item.kind == Kind.TYPE_STRING:
             type, empty = "String", '""'
             kind = TEXTS[item.options.get("text", 0)]
@@ -221,8 +229,9 @@ class Contract:
 
     def repeated(self, item: Field, name: str, said: str) -> Property:
         """The property of a repeated field."""
-        most = item.options.get("max")
-        if not most and self.messages.get(item.type_name, item).options.get("list_max"):
+        most: int | str | None = item.options.get("max")
+        element = self.messages.get(item.type_name)
+        if not most and element and element.options.get("list_max"):
             most = f"ListMax.{constant(item.type_name)}"
         if item.kind == Kind.TYPE_MESSAGE:
             type, build, read = self.swift_type(item.type_name), "messages", "readMessages"
@@ -244,7 +253,7 @@ class Contract:
         """The property of a message that has nothing but a list: absent is another thing than empty."""
         items = self.messages[item.type_name].fields[0]
         # Several fields share the message, each with a limit of its own.
-        limited = replace(items, options={**items.options, "max": item.options.get("max")})
+        limited = replace(items, options={**items.options, "max": item.options.get("max", 0)})
         made = self.repeated(limited, "items", said)
         fill = [
             f"if let items = self.{name} {{",
@@ -263,7 +272,7 @@ class Contract:
         found = []
         for name, number, case in item.values:
             if name == prefix + "UNSPECIFIED":
-                case = item.options.get("unknown")
+                case = item.options.get("unknown", "")
             elif not case:
                 case = camel(name.removeprefix(prefix))
             if case:

@@ -5,12 +5,13 @@ the other, and so have the elements of a list.
 """
 
 import struct
+from collections.abc import Callable
 from pathlib import Path
 
 from contract import Choice, Field, Kind, Method
 from properties import Contract
 
-FIXED64 = {
+FIXED64: dict[int, Callable[[int], bytes]] = {
     Kind.TYPE_DOUBLE: lambda number: struct.pack("<d", number),
     Kind.TYPE_FIXED64: lambda number: struct.pack("<Q", number),
 }

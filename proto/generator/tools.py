@@ -5,6 +5,7 @@ import json
 from names import camel
 from openapi import TEXT, Document, operation
 from properties import Contract
+from shapes import Schema, Schemas, body_schema
 from web import Operation
 
 # Switches that are always on where a method has them.
@@ -14,18 +15,28 @@ HIDDEN = {*ALWAYS, "at_least", "region", "signature", "salt", "overrides"}
 # What only a new flag can set.
 FIXED = {"bucket_by"}
 ENVIRONMENT = TEXT | {"description": "organization/environment"}
-TERMS = {
+TERMS: Schemas = {
     "reason": TEXT | {"description": "Why, for reviewers and the history"},
     "dry_run": {"type": "boolean", "description": "Only return the difference"},
 }
-BASIS = {"if_revision": {"type": "integer", "description": "The flag's revision that you read; fails if it changed"}}
+BASIS: Schemas = {"if_revision": {"type": "integer", "description": "The flag's revision that you read; fails if it changed"}}
 
 
-def compact(document: Document, schema: dict, isDescribed: bool = False) -> dict:
+def compact(document: Document, schema: Schema, isDescribed: bool = False) -> Schema:
     """A short schema without references, which some clients cannot follow."""
     if "$ref" in schema:
         return compact(document, document.schemas[schema["$ref"].rpartition("/")[2]])
-    made = {key: schema[key] for key in ("type", "enum", "format", "maximum", "required") if key in schema}
+    made: Schema = {}
+    if "type" in schema:
+        made["type"] = schema["type"]
+    if "enum" in schema:
+        made["enum"] = schema["enum"]
+    if "format" in schema:
+        made["format"] = schema["format"]
+    if "maximum" in schema:
+        made["maximum"] = schema["maximum"]
+    if "required" in schema:
+        made["required"] = schema["required"]
     if "items" in schema:
         made["items"] = compact(document, schema["items"])
     if "properties" in schema:
@@ -35,12 +46,12 @@ def compact(document: Document, schema: dict, isDescribed: bool = False) -> dict
     return made
 
 
-def arguments(document: Document, one: Operation) -> tuple[dict, list[str]]:
+def arguments(document: Document, one: Operation) -> tuple[Schema, list[str]]:
     """The schema of the path, the query and the body in one object, and the switches that are always on."""
     described = operation(document, one)
-    body = described.get("requestBody", {}).get("content", {}).get("application/json", {}).get("schema", {})
+    body = body_schema(described)
     query = [item for item in described["parameters"] if item["in"] == "query" and one.method]
-    found = {item["name"]: item["schema"] | {"description": item.get("description")} for item in query}
+    found = {item["name"]: item["schema"] | {"description": item.get("description", "")} for item in query}
     found |= body.get("properties", {})
     hidden = HIDDEN | set(one.variables) | (FIXED if one.verb == "PATCH" else set())
     properties = {name: ENVIRONMENT if name == "environment" else TEXT for name in one.variables}
@@ -49,7 +60,7 @@ def arguments(document: Document, one: Operation) -> tuple[dict, list[str]]:
     if not one.method:
         properties |= TERMS | ({} if one.name.startswith("create") else BASIS)
         required.append("reason")
-    schema = {"type": "object", "properties": properties, "required": required, "additionalProperties": False}
+    schema: Schema = {"type": "object", "properties": properties, "required": required, "additionalProperties": False}
     return schema, [name for name in ALWAYS if name in found]
 
 

@@ -1,6 +1,7 @@
 """Writes where HTTP clients find the methods and changes of the client port, and how requests are read there."""
 
 import re
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from contract import Field, Kind, Message, Method
@@ -58,12 +59,12 @@ def whole(contract: Contract, operation: Operation) -> Property | None:
     """The property that the whole body is: the only one that is left, an object."""
     left = rest(contract, operation)
     isObject = len(left) == 1 and left[0].field is not None and left[0].field.kind == Kind.TYPE_MESSAGE
-    return left[0] if operation.hasBody and isObject and not left[0].field.is_list else None
+    return left[0] if operation.hasBody and isObject and not left[0].source.is_list else None
 
 
-def operations(contract: Contract, found: list[Method], case) -> list[Operation]:
+def operations(contract: Contract, found: list[Method], case: Callable[[Method], str]) -> list[Operation]:
     """All operations, in the order of the contract. `case` says what a method is called in Swift."""
-    made = []
+    made: list[Operation] = []
     for method in found:
         message = contract.messages[method.request]
         tool = method.options.get("tool", "")
@@ -77,10 +78,10 @@ def operations(contract: Contract, found: list[Method], case) -> list[Operation]
                 if part != "companies":
                     request = re.sub(r"wantsCompanies: [^,]+\([^)]*\)", "wantsCompanies: false", request)
                     request = re.sub(r"company: [^,]+\([^)]*\)", 'company: ""', request)
-            list = f', only: "{part}"' if part else ""
+            only = f', only: "{part}"' if part else ""
             if item := element(path, part):
-                list += f', item: try reader.text("{item}")'
-            call = f".read({request}, MethodCall.{case(method)}{list})"
+                only += f', item: try reader.text("{item}")'
+            call = f".read({request}, MethodCall.{case(method)}{only})"
             name = case(method)
             if part:
                 name = "get" + part.capitalize().removesuffix("s") if item else "list" + part.capitalize()
@@ -104,7 +105,7 @@ def element(path: str, part: str) -> str:
     return last.strip("{}") if part and last.startswith("{") else ""
 
 
-def changes(contract: Contract, members: list[Field], wrap) -> list[Operation]:
+def changes(contract: Contract, members: list[Field], wrap: Callable[[str], str]) -> list[Operation]:
     """The operations of commands, each a case of a Swift enum."""
     made = []
     for item in members:

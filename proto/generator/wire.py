@@ -2,6 +2,8 @@
 
 import re
 
+from collections.abc import Callable
+
 from contract import Choice, Enum, Field, File, Message
 from names import c_type, camel, constant, lowered, words
 from properties import CASE, NOTHING, TYPE, Contract, Property
@@ -148,7 +150,7 @@ class Wire:
                 lines.append(f"static let {constant(message.name)} = {most:_}")
         return "\n".join([*lines, "}", ""])
 
-    def file(self, file: File, declare) -> str:
+    def file(self, file: File, declare: Callable[[Message, list[Property]], list[str]]) -> str:
         """All that one .proto file gives; `declare` writes the types that live here."""
         body = []
         for message in file.messages:

@@ -1,0 +1,72 @@
+"""The JSON objects of the OpenAPI document, as far as they are used here."""
+
+from typing import TypedDict
+
+Schema = TypedDict(
+    "Schema",
+    {
+        "$ref": str,
+        "type": str | list[str],
+        "description": str,
+        "example": str,
+        "format": str,
+        "enum": list[str],
+        "minimum": int,
+        "maximum": int,
+        "items": "Schema",
+        "properties": dict[str, "Schema"],
+        "required": list[str],
+        "additionalProperties": bool,
+    },
+    total=False,
+)
+# Schemas by the names of members, or of components.
+Schemas = dict[str, Schema]
+
+
+class Media(TypedDict):
+    """What a body of one media type holds."""
+
+    schema: Schema
+
+
+class Body(TypedDict):
+    """The body of a request."""
+
+    required: bool
+    content: dict[str, Media]
+
+
+Response = TypedDict("Response", {"$ref": str, "description": str, "content": dict[str, Media]}, total=False)
+
+# Python 3.10 has no `NotRequired`: the members that are always there stand in a base class.
+_Parameter = TypedDict("_Parameter", {"name": str, "in": str, "required": bool, "schema": Schema})
+
+
+class Parameter(_Parameter, total=False):
+    """A parameter of a path, a query or the head."""
+
+    description: str
+
+
+class _Endpoint(TypedDict):
+    operationId: str
+    summary: str
+    description: str
+    parameters: list[Parameter]
+    responses: dict[str, Response]
+
+
+class Endpoint(_Endpoint, total=False):
+    """What can be called at a path with a verb: an operation, as OpenAPI says."""
+
+    requestBody: Body
+
+
+# By path, then by verb.
+Paths = dict[str, dict[str, Endpoint]]
+
+
+def body_schema(endpoint: Endpoint) -> Schema:
+    """The schema of the request's body; empty when there is none."""
+    return endpoint["requestBody"]["content"]["application/json"]["schema"] if "requestBody" in endpoint else {}
