@@ -29,7 +29,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("BanderaChecksum"),
         library("BanderaPatterns", "CBanderaPatterns", safe: false),
         library("BanderaValues"),
-        library("Markup"),
+        library("Markup", "BanderaValues"),
         library("Statistics", "RealModule"),
         library("TimeZones", "BanderaValues"),
     ],
@@ -43,7 +43,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("Spreadsheets", "Flags"),
     ],
     "Protocol": [
-        library("BanderaWire", "CBanderaMessages", safe: false),
+        library("BanderaWire", "BanderaValues CBanderaMessages", safe: false),
         library(
             "BanderaClientProtocol",
             "BanderaReleases BanderaWire CBanderaMessages Flags",
@@ -91,8 +91,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Service",
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire Experiments FlagStore Flags Ledger Markup PeerProtocol Raft
-            Replica
+            BanderaUsage BanderaWire Experiments FlagStore Flags Ledger PeerProtocol Raft Replica
             """
         ),
         library(
@@ -102,7 +101,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         ),
         library(
             "Notifications",
-            "BanderaChecksum BanderaClientProtocol BanderaCrypto FlagStore Flags Markup WebClient"
+            "BanderaChecksum BanderaClientProtocol BanderaCrypto FlagStore Flags WebClient"
         ),
         library("OpenID", "BanderaCrypto BanderaValues Flags WebClient"),
     ],
@@ -144,7 +143,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             Backups BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaTLS BanderaTransport
             BanderaUsage BanderaValues BanderaWire CSendRing Doors Drills Experiments FlagStore
-            Flags Gateway Ledger Logging MCP Markup NIOCore NIOPosix Notifications OpenID Panel
+            Flags Gateway Ledger Logging MCP NIOCore NIOPosix Notifications OpenID Panel
             PeerProtocol Raft RaftStorage Replica Service ServiceLifecycle TimeZones WebAssets
             WebClient
             """
@@ -174,9 +173,9 @@ let layers: KeyValuePairs<String, [Target]> = [
             "CLI",
             """
             ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
-            BanderaReleases BanderaTLS BanderaUsage DrillRunner Drills Experiments FlagStore Flags
-            LocalCluster Logging MCP Markup Node ServiceLifecycle Spreadsheets TimeZones UnixSignals
-            Yams
+            BanderaReleases BanderaTLS BanderaUsage BanderaValues DrillRunner Drills Experiments
+            FlagStore Flags LocalCluster Logging MCP Markup Node ServiceLifecycle Spreadsheets
+            TimeZones UnixSignals Yams
             """,
             embeds: "drills"
         ),
@@ -300,7 +299,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "PanelTests",
             """
             BanderaClientProtocol BanderaCrypto BanderaValues BanderaWire FlagStore Flags Gateway
-            Markup OpenID Panel RepositoryTestKit TimeZones WebAssets WebClient WireTestKit
+            Markup OpenID Panel TimeZones WebAssets WebClient WireTestKit
             """
         ),
     ],

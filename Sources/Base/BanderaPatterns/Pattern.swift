@@ -47,7 +47,12 @@ package final class Pattern: @unchecked Sendable {
         }
         guard let code else {
             let offset = min(mistake.offset, source.utf8.count)
-            throw PatternError(.invalid, offset: offset, Self.message(mistake.number))
+            throw PatternError(
+                .invalid,
+                offset: offset,
+                number: mistake.number,
+                Self.message(mistake.number)
+            )
         }
         self.code = code
     }

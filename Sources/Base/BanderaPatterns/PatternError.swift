@@ -2,7 +2,7 @@
 ///
 /// Two errors are equal when their codes are; the message is for people.
 package struct PatternError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What kind of mistake it is.
+    /// The kind of mistake.
     package struct Code: Hashable, Sendable, CustomStringConvertible {
         private enum Kind: String {
             case tooLong
@@ -20,17 +20,20 @@ package struct PatternError: Error, Hashable, Sendable, CustomStringConvertible 
         package var description: String { self.kind.rawValue }
     }
 
-    /// What kind of mistake it is.
+    /// The kind of mistake.
     package let code: Code
     /// Where it is, in UTF-8 bytes from the start of the pattern.
     package let offset: Int
-    /// What is wrong.
+    /// The problem, in English.
     package let message: String
+    /// The error number of PCRE2; 0 if the pattern did not reach it.
+    package let number: CInt
 
-    init(_ code: Code, offset: Int, _ message: String) {
+    init(_ code: Code, offset: Int, number: CInt = 0, _ message: String) {
         self.code = code
         self.offset = offset
         self.message = message
+        self.number = number
     }
 
     /// The message and the place.

@@ -2,7 +2,7 @@
 ///
 /// Two errors are equal when their codes are; the message is for people.
 public struct FlagsError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What kind of mistake it is.
+    /// The kind of mistake.
     public struct Code: Hashable, Sendable, CustomStringConvertible {
         private enum Kind: String {
             case invalidName
@@ -56,17 +56,19 @@ public struct FlagsError: Error, Hashable, Sendable, CustomStringConvertible {
         public var description: String { self.kind.rawValue }
     }
 
-    /// What kind of mistake it is.
+    /// The kind of mistake.
     public let code: Code
-    /// What is wrong and what would be right.
+    /// The problem and its remedy, in English.
     ///
     /// Nodes store the messages of validations with client sessions and compare digests of their
     /// records: all versions must use the same words there.
-    public let message: String
+    public var message: String { self.phrase.english }
+    /// The message with its identifier and arguments, which can be worded in any language.
+    package let phrase: Phrase
     /// A reference, so that an error stays small enough to be returned in registers.
     private var place: Place?
 
-    /// What an error is about.
+    /// The position of an error in a document.
     private final class Place: Sendable {
         let member: String
         let line: Int?
@@ -86,20 +88,30 @@ public struct FlagsError: Error, Hashable, Sendable, CustomStringConvertible {
 
     /// Creates an error.
     public init(_ code: Code, _ message: String) {
+        self.init(code, Phrase.untranslated(message))
+    }
+
+    /// Creates an error that has a translation.
+    package init(_ code: Code, _ phrase: Phrase) {
         self.code = code
-        self.message = message
+        self.phrase = phrase
     }
 
     /// Creates an error about a member of a document, or a line of a text.
-    package init(_ code: Code, _ message: String, member: String = "", line: Int? = nil) {
-        self.init(code, message)
+    package init(_ code: Code, _ phrase: Phrase, member: String = "", line: Int? = nil) {
+        self.init(code, phrase)
         self.place = Place(member: member, line: line)
+    }
+
+    /// Creates an error about a member of a document, in English only.
+    package init(_ code: Code, _ message: String, member: String = "", line: Int? = nil) {
+        self.init(code, Phrase.untranslated(message), member: member, line: line)
     }
 
     /// The same error, seen from the document that has its document as a member.
     package func within(_ member: String) -> FlagsError {
         let inner = self.member.isEmpty ? member : "\(member)/\(self.member)"
-        return FlagsError(self.code, self.message, member: inner, line: self.line)
+        return FlagsError(self.code, self.phrase, member: inner, line: self.line)
     }
 
     /// Runs a check, and says in its error which member of a document it is about.

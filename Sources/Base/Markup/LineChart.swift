@@ -1,3 +1,5 @@
+package import BanderaValues
+
 /// Lines over time, drawn as SVG, with a legend and the table of their values.
 package struct LineChart {
     /// One value for each point.

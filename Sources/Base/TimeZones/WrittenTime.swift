@@ -24,7 +24,7 @@ public struct WrittenTime: Equatable, Sendable {
         self.clock = Timestamp(milliseconds: day + (try reader.time()))
         self.offsetMinutes = try reader.offset()
         guard self.clock >= FlagsLimits.timestampMin, self.clock <= FlagsLimits.timestampMax else {
-            throw reader.failure("is out of range")
+            throw reader.failure(.isOutOfRange)
         }
     }
 
@@ -33,11 +33,7 @@ public struct WrittenTime: Equatable, Sendable {
         if let offsetMinutes { return self.clock.advanced(by: -offsetMinutes * 60_000) }
         let first = self.isWholeDay ? zone.firstMoment(from: self.clock) : nil
         guard let moment = zone.moment(showing: self.clock) ?? first else {
-            throw FlagsError(
-                .invalidText,
-                "\(self.clock.rfc3339.dropLast()) does not exist in \(zone.name), where clocks "
-                    + "are set forward then: choose a later time"
-            )
+            throw FlagsError(.invalidText, .skippedTime(self.clock.rfc3339.dropLast(), zone.name))
         }
         return moment
     }
@@ -56,26 +52,26 @@ private struct TimeReader {
 
     var isAtEnd: Bool { self.rest.isAtEnd }
 
-    func failure(_ what: String) -> FlagsError {
-        FlagsError(.invalidText, "'\(self.text)' \(what)")
+    func failure(_ what: Phrase) -> FlagsError {
+        FlagsError(.invalidText, .writtenTime(self.text, what))
     }
 
     /// Milliseconds from 1970 to the midnight of a date.
     mutating func date() throws(FlagsError) -> Int64 {
-        let example = "write year, month and day, such as 2026-12-24"
+        let example: Phrase = .dateExample
         guard let year = self.rest.number(digits: 4...4) else {
-            throw self.failure("is not a date: \(example)")
+            throw self.failure(.isNotADate(example))
         }
-        guard self.rest.skip("-") else { throw self.failure("is not a date: \(example)") }
+        guard self.rest.skip("-") else { throw self.failure(.isNotADate(example)) }
         guard let month = self.rest.number(digits: 1...2), 1...12 ~= month else {
-            throw self.failure("has no month from 1 to 12: \(example)")
+            throw self.failure(.hasNoMonth(example))
         }
         guard self.rest.skip("-"), let day = self.rest.number(digits: 1...2) else {
-            throw self.failure("has no day: \(example)")
+            throw self.failure(.hasNoDay(example))
         }
         let days = Timestamp.days(inMonth: month, of: year)
         guard 1...days ~= day else {
-            throw self.failure("has a day that does not exist: the month has \(days) days")
+            throw self.failure(.hasImpossibleDay(days))
         }
         return Timestamp.days(year: year, month: month, day: day) * 86_400_000
     }
@@ -83,23 +79,23 @@ private struct TimeReader {
     /// Milliseconds from midnight to a time of day.
     mutating func time() throws(FlagsError) -> Int64 {
         guard self.rest.skip("T") || self.rest.skip("t") || self.rest.skip(" ") else {
-            throw self.failure("has more than a date: write a time as in 2026-12-24 18:00")
+            throw self.failure(.hasMoreThanDate)
         }
         _ = self.rest.skip { $0 == 0x20 }
         guard let hour = self.rest.number(digits: 1...2), hour <= 23 else {
-            throw self.failure("has no hour from 0 to 23")
+            throw self.failure(.hasNoHour)
         }
         guard self.rest.skip(":"), let minute = self.rest.number(digits: 2...2), minute <= 59 else {
-            throw self.failure("has no minutes: write a time as in 2026-12-24 18:00")
+            throw self.failure(.hasNoMinutes)
         }
         var milliseconds = (hour * 60 + minute) * 60_000
         guard self.rest.skip(":") else { return milliseconds }
         // A leap second is the second after it.
         guard let second = self.rest.number(digits: 2...2), second <= 60 else {
-            throw self.failure("has no seconds from 0 to 59")
+            throw self.failure(.hasNoSeconds)
         }
         milliseconds += second * 1_000
-        guard let fraction = self.rest.fraction() else { throw self.failure("has no decimals") }
+        guard let fraction = self.rest.fraction() else { throw self.failure(.hasNoDecimals) }
         return milliseconds + fraction
     }
 
@@ -113,18 +109,15 @@ private struct TimeReader {
             guard isAhead || self.rest.skip("-"), let hours = self.rest.number(digits: 2...2),
                 hours <= 23
             else {
-                throw self.failure(
-                    "has something after the time: expected nothing, Z, or an offset such as "
-                        + "-06:00; hours are from 0 to 23"
-                )
+                throw self.failure(.hasTextAfterTime)
             }
             _ = self.rest.skip(":")
             guard let rest = self.rest.number(digits: 2...2), rest <= 59 else {
-                throw self.failure("has an incomplete offset: write it as in -06:00")
+                throw self.failure(.hasIncompleteOffset)
             }
             minutes = (hours * 60 + rest) * (isAhead ? 1 : -1)
         }
-        guard self.isAtEnd else { throw self.failure("has something after its offset") }
+        guard self.isAtEnd else { throw self.failure(.hasTextAfterOffset) }
         return minutes
     }
 }

@@ -97,7 +97,7 @@ extension AdministrationAnswer {
             message.done = arena.message(
                 bandera__peer__v1__administration_answer__done__init
             ) { $0.index = index.rawValue }
-        case .refused(let code, let reason, let words):
+        case .refused(let code, let reason, let words, let spanish):
             message.outcome_case = BANDERA__PEER__V1__ADMINISTRATION_ANSWER__OUTCOME_REFUSED
             message.refused = arena.message(
                 bandera__peer__v1__administration_answer__refused__init
@@ -105,6 +105,7 @@ extension AdministrationAnswer {
                 $0.status = code.rawValue
                 $0.reason = arena.bytes(reason)
                 $0.message = arena.bytes(words)
+                $0.spanish = arena.bytes(spanish)
             }
         case .again(let leader):
             message.outcome_case = BANDERA__PEER__V1__ADMINISTRATION_ANSWER__OUTCOME_AGAIN
@@ -132,6 +133,10 @@ extension AdministrationAnswer {
                 message: try refused.message.string(
                     byteCountMax: WireLimits.statusMessageBytesMax,
                     "message"
+                ),
+                spanish: try refused.spanish.string(
+                    byteCountMax: WireLimits.statusMessageBytesMax,
+                    "spanish"
                 )
             )
         case BANDERA__PEER__V1__ADMINISTRATION_ANSWER__OUTCOME_AGAIN:

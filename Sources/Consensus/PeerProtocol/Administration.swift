@@ -42,8 +42,8 @@ package struct AdministrationAnswer: Hashable, Sendable {
     package enum Outcome: Hashable, Sendable {
         /// It is so from this index of the log on.
         case done(LogIndex)
-        /// Nothing was changed, for this reason.
-        case refused(code: StatusCode, reason: String, message: String)
+        /// Nothing was changed, for this reason. `spanish` is empty if the message has no translation.
+        case refused(code: StatusCode, reason: String, message: String, spanish: String = "")
         /// Nothing was changed; ask again, perhaps the named node.
         case again(leader: NodeID?)
     }

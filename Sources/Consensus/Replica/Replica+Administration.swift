@@ -24,7 +24,7 @@ extension Replica {
             return
         }
         guard self.administrations.count < ReplicaLimits.administrationMax else {
-            self.fail(call, Status.overloaded("this node has too many changes waiting"))
+            self.fail(call, Status.overloaded(.tooManyChanges))
             return
         }
         self.administrations[call] = PendingAdministration(change: change, acceptedAt: now)
@@ -91,9 +91,11 @@ extension Replica {
             self.administrations[call] = nil
             let revision = Revision(index.rawValue)
             self.replies.append(Reply(call: call, result: .administered(at: revision)))
-        case .refused(let code, let reason, let message):
+        case .refused(let code, let reason, let english, let spanish):
             self.administrations[call] = nil
             let detail = ErrorDetail(reason: reason)
+            let message =
+                spanish.isEmpty ? .untranslated(english) : Phrase(en: english, es: spanish)
             let status = Status(code: code, message: message, detail: detail)
             self.replies.append(Reply(call: call, result: .failed(status)))
         }
@@ -136,8 +138,7 @@ extension AdministrationChange {
 extension Status {
     static let administrationUnknown = Status(
         code: .unknown,
-        message: "the leader did not say in time what became of the change: it may or may not be "
-            + "made; `bandera cluster status` shows what is so, and asking again is safe",
+        message: .changeOutcomeUnknown,
         detail: ErrorDetail(reason: "OUTCOME_UNKNOWN")
     )
 }

@@ -1,4 +1,5 @@
 internal import BanderaWire
+internal import Flags
 internal import PeerProtocol
 internal import Raft
 
@@ -21,16 +22,25 @@ struct AdministrationJob: Sendable {
 struct AdministrationRefusal: Error {
     let code: StatusCode
     let reason: String
-    let message: String
+    let phrase: Phrase
 
-    init(_ code: StatusCode, _ reason: String, _ message: String) {
+    init(_ code: StatusCode, _ reason: String, _ phrase: Phrase) {
         self.code = code
         self.reason = reason
-        self.message = message
+        self.phrase = phrase
+    }
+
+    init(_ code: StatusCode, _ reason: String, _ english: String) {
+        self.init(code, reason, Phrase.untranslated(english))
     }
 
     var outcome: AdministrationAnswer.Outcome {
-        .refused(code: self.code, reason: self.reason, message: self.message)
+        .refused(
+            code: self.code,
+            reason: self.reason,
+            message: self.phrase.english,
+            spanish: self.phrase[.spanish] ?? ""
+        )
     }
 }
 
@@ -153,8 +163,7 @@ extension Replica {
             return AdministrationRefusal(
                 .aborted,
                 "TRANSFER_FAILED",
-                "node \(target.rawValue) did not take over within an election timeout, and this "
-                    + "node leads on; look at that node and try again"
+                .transferFailed(target.rawValue)
             ).outcome
         }
         guard let leader = self.raft.leader else { return nil }

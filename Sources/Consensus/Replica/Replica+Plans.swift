@@ -1,4 +1,5 @@
 internal import BanderaWire
+internal import Flags
 internal import PeerProtocol
 internal import Raft
 
@@ -128,12 +129,7 @@ extension Replica {
                     + "id"
             )
         }
-        throw AdministrationRefusal(
-            .notFound,
-            "UNKNOWN_NODE",
-            "node \(node.rawValue) does not belong to this cluster; `bandera cluster status` "
-                + "lists who does"
-        )
+        throw AdministrationRefusal(.notFound, "UNKNOWN_NODE", .unknownNode(node.rawValue))
     }
 
     private func checkFormat(of node: NodeID) throws(AdministrationRefusal) {
@@ -189,29 +185,24 @@ extension Replica {
             throw AdministrationRefusal(
                 .failedPrecondition,
                 "NOT_A_VOTER",
-                "node \(target.rawValue) has no vote, so it cannot lead; promote it first"
+                .notAVoter(target.rawValue)
             )
         }
         guard self.isHealthy(target, now: now), let lag = self.lag(of: target) else {
-            throw AdministrationRefusal(
-                .unavailable,
-                "NODE_SILENT",
-                "the leader does not hear from node \(target.rawValue); look at that node"
-            )
+            throw AdministrationRefusal(.unavailable, "NODE_SILENT", .nodeSilent(target.rawValue))
         }
         guard !self.isDiskFull(of: target) else {
             throw AdministrationRefusal(
                 .failedPrecondition,
                 "DISK_FULL",
-                "the disk of node \(target.rawValue) is full; free some, or choose another node"
+                .nodeDiskFull(target.rawValue)
             )
         }
         guard lag <= ReplicaLimits.transferLagEntriesMax else {
             throw AdministrationRefusal(
                 .failedPrecondition,
                 "NODE_BEHIND",
-                "node \(target.rawValue) lacks the last \(lag) entries, allowed are "
-                    + "\(ReplicaLimits.transferLagEntriesMax); try again when it has caught up"
+                .nodeLagging(target.rawValue, lag, ReplicaLimits.transferLagEntriesMax)
             )
         }
     }

@@ -52,7 +52,7 @@ extension Replica {
         }
         let organization = submission.organization
         guard self.shares.hasRoom(for: size, of: organization, isUrgent: submission.isUrgent) else {
-            self.fail(submission.call, Status.overloaded("this node has too many writes waiting"))
+            self.fail(submission.call, Status.overloaded(.tooManyWrites))
             return
         }
         self.pending[submission.call] = PendingProposal(
@@ -225,10 +225,7 @@ extension Replica {
             let local = self.configuration.local.id
             self.giveUp(call, Status.clockAhead(local, by: refusal.aheadMilliseconds, of: peer))
         } else if refusal.overloaded {
-            self.giveUp(
-                call,
-                Status.overloaded("the leader, node \(peer), has too many writes waiting")
-            )
+            self.giveUp(call, Status.overloaded(.leaderOverloaded(peer)))
         } else {
             self.pending[call]?.isHandedOver = false
             self.wait(call)
@@ -313,10 +310,10 @@ extension Replica {
 
 extension Status {
     /// The limit that was reached is named; the caller should slow down and try again.
-    static func overloaded(_ what: String) -> Status {
+    static func overloaded(_ what: Phrase) -> Status {
         Status(
             code: .resourceExhausted,
-            message: "\(what); slow down and try again",
+            message: .slowDown(what),
             detail: ErrorDetail(
                 reason: "OVERLOADED",
                 retryAfterMilliseconds: ReplicaLimits.overloadedRetryMilliseconds
@@ -328,9 +325,7 @@ extension Status {
     static func clockAhead(_ node: NodeID, by milliseconds: UInt64, of leader: NodeID) -> Status {
         Status(
             code: .failedPrecondition,
-            message: "the clock of node \(node) is \(milliseconds / 1_000) s ahead of that of the "
-                + "leader, node \(leader); nothing was written; set both right (NTP), or write "
-                + "through another node",
+            message: .clockAhead(node, milliseconds / 1_000, leader),
             detail: ErrorDetail(reason: "CLOCK_AHEAD")
         )
     }
@@ -339,31 +334,26 @@ extension Status {
     static func tooLarge(_ bytes: Int) -> Status {
         Status(
             code: .invalidArgument,
-            message: "the write has \(bytes) bytes, but no more than "
-                + "\(PeerProtocolLimits.payloadBytesMax) can be replicated at once; nothing was "
-                + "written; write less at a time",
+            message: .writeTooLarge(bytes, PeerProtocolLimits.payloadBytesMax),
             detail: ErrorDetail(reason: "TOO_LARGE")
         )
     }
 
     static let noLeader = Status(
         code: .unavailable,
-        message: "the cluster has no leader: fewer than a majority of its nodes can reach each "
-            + "other; nothing was written",
+        message: .noLeader,
         detail: ErrorDetail(reason: "NO_LEADER")
     )
 
     static let noWay = Status(
         code: .unavailable,
-        message: "this node cannot hand the write to the leader: its link to it is down, or its "
-            + "record store is far behind; nothing was written; try another node",
+        message: .cannotForward,
         detail: ErrorDetail(reason: "NOT_LEADER")
     )
 
     static let outcomeUnknown = Status(
         code: .unknown,
-        message: "the leader was lost before it answered: the write may or may not have been "
-            + "made; read before you repeat it, or write within a session",
+        message: .writeOutcomeUnknown,
         detail: ErrorDetail(reason: "OUTCOME_UNKNOWN")
     )
 }

@@ -15,7 +15,7 @@ extension Replica {
             return
         }
         guard self.reads.add(call, now: now) else {
-            self.fail(call, Status.overloaded("this node has too many reads waiting"))
+            self.fail(call, Status.overloaded(.tooManyReads))
             return
         }
     }
@@ -30,7 +30,7 @@ extension Replica {
             return
         }
         guard self.reads.add(call, index: revision.rawValue, now: now) else {
-            self.fail(call, Status.overloaded("this node has too many reads waiting"))
+            self.fail(call, Status.overloaded(.tooManyReads))
             return
         }
     }
@@ -64,8 +64,7 @@ extension Replica {
 extension Status {
     static let unreadable = Status(
         code: .unavailable,
-        message: "this node could not confirm in time how far the cluster has got: it hears no "
-            + "leader, or is far behind; try another node, or read without a guarantee",
+        message: .readUnconfirmed,
         detail: ErrorDetail(reason: "NO_LEADER")
     )
 }

@@ -1,3 +1,5 @@
+internal import Flags
+
 /// Who did something, as far as that is known.
 package struct Hand: Hashable, Sendable {
     /// As in the history.
@@ -36,29 +38,28 @@ extension Identities {
     func demandAnother(
         than other: Hand,
         for hand: Hand,
-        who deed: String,
-        to act: String
+        who deed: @autoclosure () -> Phrase,
+        to act: @autoclosure () -> Phrase
     ) throws(ReleasesError) {
         guard self.canBeOne(hand, other) else { return }
         throw ReleasesError(
             .ownApproval,
-            "\(self.reason(against: hand, after: other, deed)): somebody else must \(act)"
+            .somebodyElseMust(self.reason(against: hand, after: other, deed()), act())
         )
     }
 
-    private func reason(against hand: Hand, after other: Hand, _ deed: String) -> String {
+    private func reason(against hand: Hand, after other: Hand, _ deed: Phrase) -> Phrase {
         let (one, two) = (self.person(behind: hand.actor), self.person(behind: other.actor))
-        guard one != two else { return "\(self.naming(hand)) \(deed)" }
+        guard one != two else { return .subjectAndPredicate(self.naming(hand), deed) }
         let (maker, holder) = self.makers(of: hand).contains(two) ? (two, one) : (one, two)
         return
-            "\(holder) uses a token that \(maker) created, directly or through others, so both may be one "
-            + "person, who \(deed)"
+            .mayBeOnePerson(holder, maker, deed)
     }
 
     /// An actor, and who is behind it when that is another name.
-    func naming(_ hand: Hand) -> String {
+    func naming(_ hand: Hand) -> Phrase {
         let name = self.person(behind: hand.actor)
-        return name == hand.actor ? hand.actor : "\(name), as \(hand.actor),"
+        return name == hand.actor ? .verbatim(name) : .personAs(name, hand.actor)
     }
 }
 

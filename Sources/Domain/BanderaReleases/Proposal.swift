@@ -27,13 +27,13 @@ extension Proposal {
         try identities.demandAnother(
             than: self.proposer,
             for: hand,
-            who: "proposed this change",
-            to: "approve it"
+            who: .proposedThisChange,
+            to: .toApprove
         )
         guard !self.approvals.contains(where: { identities.canBeOne(hand, $0.hand) }) else {
             throw ReleasesError(
                 .approvedAlready,
-                "\(identities.naming(hand)) has approved proposal \(self.id) before"
+                .proposalApprovedBefore(identities.naming(hand), self.id)
             )
         }
         self.approvals.append(

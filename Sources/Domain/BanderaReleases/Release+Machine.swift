@@ -45,7 +45,7 @@ extension Release {
         revision: Revision
     ) throws(ReleasesError) -> StepEffect {
         try self.check(step: step)
-        guard self.state == .running else { throw self.wrongState("advance", resumable: true) }
+        guard self.state == .running else { throw self.wrongState(.toAdvance, resumable: true) }
         let gate = self.gate(evaluations: evaluations)
         guard gate.isOpen(at: now) else {
             throw ReleasesError(
@@ -76,16 +76,16 @@ extension Release {
         switch action {
         case .approve: try self.approve(by: hand, at: now, identities)
         case .pause:
-            guard self.state == .running else { throw self.wrongState("pause", resumable: true) }
+            guard self.state == .running else { throw self.wrongState(.toPause, resumable: true) }
             self.pause(at: now, revision: revision)
         case .resume:
-            guard self.state == .paused else { throw self.wrongState("resume", resumable: false) }
+            guard self.state == .paused else { throw self.wrongState(.toResume, resumable: false) }
             let paused = max(0, now.milliseconds(since: self.pausedAt ?? now))
             self.stepStartedAt = self.stepStartedAt.advanced(by: paused)
             self.state = .running
             self.pausedAt = nil
         case .skip:
-            guard self.state == .running else { throw self.wrongState("skip", resumable: true) }
+            guard self.state == .running else { throw self.wrongState(.toSkip, resumable: true) }
             try self.checkSkip(by: hand, evaluations: evaluations, identities)
             return self.begin(
                 Int(self.step) + 1,
@@ -95,7 +95,7 @@ extension Release {
                 revision: revision
             )
         case .abort:
-            guard self.isUnfinished else { throw self.wrongState("abort", resumable: false) }
+            guard self.isUnfinished else { throw self.wrongState(.toAbort, resumable: false) }
             self.finish(.aborted, at: now)
         }
         self.revision = revision
@@ -122,25 +122,28 @@ extension Release {
 
 extension Release {
     /// The step that it is at as people count, from 1.
-    package var number: String { "\(UInt64(self.step) + 1) of \(self.plan.steps.count)" }
+    package var number: Phrase { .position(UInt64(self.step) + 1, self.plan.steps.count) }
 
     private func check(step: UInt32) throws(ReleasesError) {
-        guard self.isUnfinished else { throw self.wrongState("change", resumable: false) }
+        guard self.isUnfinished else { throw self.wrongState(.toChange, resumable: false) }
         guard step == self.step else {
-            throw ReleasesError(
-                .wrongStep,
-                "the release of \(self.flag) is at step \(self.number) by now, not at "
-                    + "\(UInt64(step) + 1): look at it again"
-            )
+            throw ReleasesError(.wrongStep, .wrongStep(self.flag, self.number, UInt64(step) + 1))
         }
     }
 
-    private func wrongState(_ verb: String, resumable: Bool) -> ReleasesError {
-        let state = self.state.rawValue
-        let hint = resumable && self.state == .paused ? ": resume it first" : ""
+    private func wrongState(_ verb: Phrase, resumable: Bool) -> ReleasesError {
+        let state: Phrase =
+            switch self.state {
+            case .running: .running
+            case .paused: .paused
+            case .completed: .completed
+            case .aborted: .aborted
+            case .rolledBack: .rolledBack
+            }
+        let problem = Phrase.wrongReleaseState(self.flag, state, verb)
         return ReleasesError(
             .wrongState,
-            "the release of \(self.flag) is \(state), so there is nothing to \(verb)\(hint)"
+            resumable && self.state == .paused ? .resumeFirst(problem) : problem
         )
     }
 
@@ -152,15 +155,12 @@ extension Release {
         try identities.demandAnother(
             than: self.starter,
             for: hand,
-            who: "started the release of \(self.flag)",
-            to: "approve it"
+            who: .startedRelease(self.flag),
+            to: .toApprove
         )
         try self.checkApprovesOnce(hand, identities)
         guard self.gate(evaluations: self.evaluationsBefore).approvalsMissing > 0 else {
-            throw ReleasesError(
-                .approvedAlready,
-                "step \(self.number) of the release of \(self.flag) needs no more approvals"
-            )
+            throw ReleasesError(.approvedAlready, .enoughApprovals(self.number, self.flag))
         }
         self.approvals.append(
             Approval(step: self.step, actor: hand.actor, time: now, token: hand.token)
@@ -178,15 +178,14 @@ extension Release {
         try identities.demandAnother(
             than: self.starter,
             for: hand,
-            who: "started the release of \(self.flag)",
-            to: "approve or skip step \(self.number)"
+            who: .startedRelease(self.flag),
+            to: .approveOrSkip(self.number)
         )
         try self.checkApprovesOnce(hand, identities)
         guard missing == 1 else {
             throw ReleasesError(
                 .approvalsMissing,
-                "step \(self.number) of the release of \(self.flag) lacks \(missing) approvals: "
-                    + "whoever skips it stands for one, so others must approve it first"
+                .approvalsMissing(self.number, self.flag, missing)
             )
         }
     }
@@ -199,8 +198,7 @@ extension Release {
         where approval.step == self.step && identities.canBeOne(approval.hand, hand) {
             throw ReleasesError(
                 .approvedAlready,
-                "\(identities.naming(hand)) has approved step \(self.number) of the release of "
-                    + "\(self.flag) before"
+                .stepApprovedBefore(identities.naming(hand), self.number, self.flag)
             )
         }
     }

@@ -1,8 +1,10 @@
+package import Flags
+
 /// Why a release did not do what it was told.
 ///
 /// Two errors are equal when their codes are; the message is for people.
 package struct ReleasesError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// What kind of mistake it is.
+    /// The kind of mistake.
     package enum Code: String, Hashable, Sendable, CaseIterable {
         /// What it was told does not fit the state that it is in.
         case wrongState
@@ -18,16 +20,22 @@ package struct ReleasesError: Error, Hashable, Sendable, CustomStringConvertible
         case notDue
     }
 
-    /// What kind of mistake it is.
+    /// The kind of mistake.
     package let code: Code
-    /// What is wrong and what would be right.
-    package let message: String
+    /// The problem and its remedy.
+    package let phrase: Phrase
+
+    /// The English text.
+    package var message: String { self.phrase.english }
 
     /// Creates an error.
-    package init(_ code: Code, _ message: String) {
+    package init(_ code: Code, _ phrase: Phrase) {
         self.code = code
-        self.message = message
+        self.phrase = phrase
     }
+
+    /// Creates an error in English only.
+    package init(_ code: Code, _ message: String) { self.init(code, Phrase.untranslated(message)) }
 
     /// The message.
     package var description: String { self.message }

@@ -55,8 +55,10 @@ package struct Refusal: Error, Hashable, Sendable {
 
     /// The kind of refusal.
     package let code: Code
-    /// What is wrong and what would be right.
-    package let message: String
+    /// The problem and its remedy.
+    ///
+    /// Only the English text is stored and digested: a refusal loaded with a session has no translation.
+    package let phrase: Phrase
     /// When the same command may be done, by the store's clock; 0 when time changes nothing.
     ///
     /// Such a refusal is no outcome that a session remembers: the command is judged again.
@@ -69,15 +71,33 @@ package struct Refusal: Error, Hashable, Sendable {
     /// Creates a refusal.
     package init(
         code: Code,
-        message: String,
+        message: Phrase,
         retryAfterMilliseconds: UInt32 = 0,
         needed: AccessQuestion? = nil
     ) {
         self.code = code
-        self.message = message
+        self.phrase = message
         self.retryAfterMilliseconds = retryAfterMilliseconds
         self.needed = needed
     }
+
+    /// Creates a refusal in English only.
+    package init(
+        code: Code,
+        message: String,
+        retryAfterMilliseconds: UInt32 = 0,
+        needed: AccessQuestion? = nil
+    ) {
+        self.init(
+            code: code,
+            message: Phrase.untranslated(message),
+            retryAfterMilliseconds: retryAfterMilliseconds,
+            needed: needed
+        )
+    }
+
+    /// The English text.
+    package var message: String { self.phrase.english }
 
     /// Compares what is answered.
     package static func == (lhs: Refusal, rhs: Refusal) -> Bool {

@@ -16,11 +16,12 @@ extension FlagStatus {
 
     func checkTransition(to next: FlagStatus) throws(Refusal) {
         guard next != self, !self.successors.contains(next) else { return }
-        let names = self.successors.map(\.rawValue).joined(separator: " or ")
+        let others = self.successors.map(\.phrase)
         throw Refusal(
             code: .illegalTransition,
-            message: "a flag that is \(self.rawValue) cannot become \(next.rawValue), "
-                + (names.isEmpty ? "nor anything else" : "only \(names)")
+            message: others.isEmpty
+                ? .statusIsFinal(self.phrase, next.phrase)
+                : .illegalTransition(self.phrase, next.phrase, Phrase.oneOf(others))
         )
     }
 }

@@ -89,10 +89,7 @@ extension FlagStore {
         guard let token = self.tokens[stamp.authority.organization, id],
             let authority = self.authority(of: token, now: self.time(of: command, stamp))
         else {
-            throw Refusal(
-                code: .permissionDenied,
-                message: "the token \(id) was revoked, has expired, or is of a member that has gone"
-            )
+            throw Refusal(code: .permissionDenied, message: .tokenNoLongerValid(id))
         }
         return authority
     }
@@ -112,14 +109,14 @@ extension Authority {
         guard !self.permits(granting: role, organization: organization) else { return }
         throw Refusal(
             code: .permissionDenied,
-            message: "the role \(self.role.rawValue) may not make anybody \(role.rawValue)"
+            message: .roleMayNotGrant(self.role.rawValue, role.rawValue)
         )
     }
 
     func refusal(_ action: AccessAction, _ place: EnvironmentID) -> Refusal {
         Refusal(
             code: .permissionDenied,
-            message: self.refusal(of: action, in: place.environment),
+            message: self.denial(of: action, in: place.environment),
             needed: AccessQuestion(action, place)
         )
     }

@@ -5,30 +5,30 @@ extension FlagStore {
     /// Members who are named to somebody who lacks a right.
     private static let helpersMax = 3
 
-    /// What somebody can do who was refused for lack of a right: which role it takes, and who has that.
+    /// Adds advice to a refusal for lack of a right: the role that it takes, and who has that role.
     ///
-    /// Empty when it is not the role that is missing. Names nobody to programs, nor to other organizations.
-    package func advice(on question: AccessQuestion, to authority: Authority) -> String {
+    /// Adds nothing if the role is not the problem. Names nobody to programs or other organizations.
+    package func advising(
+        _ refusal: Phrase,
+        on question: AccessQuestion,
+        to authority: Authority
+    ) -> Phrase {
         guard authority.isInScope(question.action) else {
             let scope = TokenScope.allCases.first { $0.permits(question.action) }
-            return "; this requires "
-                + (scope.map { "the scope \($0.rawValue)" } ?? "a token without scopes")
+            return scope.map { .requiresScope(refusal, $0.rawValue) } ?? .requiresNoScope(refusal)
         }
         let own = authority.role(in: question.environment)
-        guard !own.permits(question.action) else { return "" }
-        if own == .clientSDK, question.action == .watchRules {
-            return "; a client SDK evaluates for one user: set the context of the client"
-        }
+        guard !own.permits(question.action) else { return refusal }
+        if own == .clientSDK, question.action == .watchRules { return .requiresContext(refusal) }
         let needed = question.action.leastRole
-        let words = "; this requires the role \(needed.rawValue)"
-        guard needed != .superAdmin else {
-            return words + ", which the operators of the cluster have"
-        }
+        guard needed != .superAdmin else { return .requiresOperatorRole(refusal, needed.rawValue) }
         guard own.isHuman, question.organization == authority.organization,
             self.tenants[question.organization] != nil
-        else { return words }
+        else { return .requiresRole(refusal, needed.rawValue) }
         let names = self.members(who: question).joined(separator: ", ")
-        return words + (names.isEmpty ? ", which no member has" : ": ask \(names)")
+        return names.isEmpty
+            ? .requiresVacantRole(refusal, needed.rawValue)
+            : .requiresRoleAsk(refusal, needed.rawValue, names)
     }
 
     /// The names of a few members who have a right, sorted.

@@ -43,7 +43,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard let before = self.tenants[organization]?.alerts[id] else {
-            throw .missing("alert \(id)", in: organization)
+            throw .missing(.alert(id), in: organization)
         }
         guard before.acknowledgedAt == nil else { return [] }
         var after = before

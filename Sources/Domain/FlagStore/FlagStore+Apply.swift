@@ -20,7 +20,7 @@ extension FlagStore {
             do {
                 try self.authorize(command, by: self.authority(of: stamp, for: command))
             } catch {
-                return self.refused(error.code, error.message, expired)
+                return self.refused(error.code, error.phrase, expired)
             }
             return self.openSession(stamp, expired: expired)
         }
@@ -34,19 +34,19 @@ extension FlagStore {
             session.actor == stamp.actor
         else {
             let message = "session \(sessionStamp.id) has expired or is another's: open a new one"
-            return self.refused(.sessionExpired, message, expired)
+            return self.refused(.sessionExpired, .untranslated(message), expired)
         }
         if self.isIdle(session) {
             self.sessions.remove(session.id)
             expired.append(session.id)
             let message = "session \(session.id) was idle for too long: open a new one"
-            return self.refused(.sessionExpired, message, expired)
+            return self.refused(.sessionExpired, .untranslated(message), expired)
         }
         guard sessionStamp.sequence >= session.lastSequence, sessionStamp.sequence > 0 else {
             let message =
                 "sequence \(sessionStamp.sequence) came after \(session.lastSequence), "
                 + "whose outcome is the only one remembered"
-            return self.refused(.sequenceTooOld, message, expired)
+            return self.refused(.sequenceTooOld, .untranslated(message), expired)
         }
         session.lastUsedAt = self.time
         session.lastUsed = stamp.revision
@@ -258,7 +258,7 @@ extension FlagStore {
 
     private func refused(
         _ code: Refusal.Code,
-        _ message: String,
+        _ message: Phrase,
         _ expired: [Revision]
     ) -> Applied {
         let refusal = Refusal(code: code, message: message)

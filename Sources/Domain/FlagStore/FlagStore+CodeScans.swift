@@ -17,15 +17,15 @@ extension FlagStore {
         }
         var scan = try Refusal.checking { () throws(FlagsError) in try upload.validated() }
         let old = scans[scan.repository]
-        try Self.checkBase(stamp, "the scan of \(scan.repository)", changedAt: old?.revision)
+        try Self.checkBase(stamp, .theScanOf(scan.repository), changedAt: old?.revision)
         let countMax = CodeScanLimits.repositoriesPerEnvironmentMax
         guard old != nil || scans.count < countMax else {
-            throw .tooMany("scanned repositories in an environment", countMax)
+            throw .tooMany(.scannedRepositories, countMax)
         }
         let used = self.tenants[environment.organization]?.codeScanBytes ?? 0
         let bytesMax = CodeScanLimits.bytesPerOrganizationMax
         guard used - (old?.bytes ?? 0) + scan.bytes <= bytesMax else {
-            throw .tooMany("bytes of code references in an organization", bytesMax)
+            throw .tooMany(.referenceBytes, bytesMax)
         }
         if scan.keysRevision == .zero || scan.keysRevision > stamp.revision {
             scan.keysRevision = stamp.revision
@@ -43,9 +43,9 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         guard self.hasEnvironment(environment) else { throw .noEnvironment(environment) }
         guard let scan = self.states[environment]?.codeScans[repository] else {
-            throw .missing("scan of \(repository)", in: environment)
+            throw .missing(.scanOf(repository), in: environment)
         }
-        try Self.checkBase(stamp, "the scan of \(repository)", changedAt: scan.revision)
+        try Self.checkBase(stamp, .theScanOf(repository), changedAt: scan.revision)
         self.setCodeScan(nil, of: repository, in: environment)
         return [.codeScanRemoved(scan)]
     }

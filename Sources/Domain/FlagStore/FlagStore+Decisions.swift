@@ -13,13 +13,13 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         guard let before = self.tenants[environment.organization]?.proposals[id],
             before.environment == environment
-        else { throw .missing("proposal \(id)", in: environment) }
-        try Self.checkBase(stamp, "proposal \(id)", changedAt: before.revision)
-        guard before.state == .open else {
-            throw Refusal(
-                code: .illegalTransition,
-                message: "proposal \(id) is \(before.state.rawValue): nothing is left to decide"
-            )
+        else { throw .missing(.proposal(id), in: environment) }
+        try Self.checkBase(stamp, .proposal(id), changedAt: before.revision)
+        switch before.state {
+        case .open: break
+        case .applied: throw Refusal(code: .illegalTransition, message: .proposalApplied(id))
+        case .rejected: throw Refusal(code: .illegalTransition, message: .proposalRejected(id))
+        case .outdated: throw Refusal(code: .illegalTransition, message: .proposalOutdated(id))
         }
         var after = before
         after.revision = stamp.revision
@@ -30,7 +30,7 @@ extension FlagStore {
             else {
                 throw Refusal(
                     code: .permissionDenied,
-                    message: "\(stamp.actor) can only withdraw own proposals",
+                    message: .notOwnProposal(stamp.actor),
                     needed: AccessQuestion(.release, environment)
                 )
             }
@@ -38,11 +38,7 @@ extension FlagStore {
             return self.keep(after, since: before, .revoke, stamp)
         }
         if let change = self.change(since: before) {
-            throw Refusal(
-                code: .stale,
-                message:
-                    "\(change) after proposal \(id) was made: reject it, and propose the change again"
-            )
+            throw Refusal(code: .stale, message: .proposalStale(change, id))
         }
         let needed = max(1, Int(self.states[environment]?.environment.approvals ?? 0))
         // When fewer are needed than before, one of those who approved can have it made.
@@ -80,8 +76,7 @@ extension FlagStore {
         guard self.authority(of: proposal.proposedBy).permits(.release, in: environment) else {
             throw Refusal(
                 code: .illegalTransition,
-                message: "\(proposal.proposedBy), who proposed this change, may no longer make it: "
-                    + "reject it, and let somebody else propose it"
+                message: .proposerLostRight(proposal.proposedBy)
             )
         }
         var own = CommandStamp(

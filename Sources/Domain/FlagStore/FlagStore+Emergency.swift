@@ -24,14 +24,11 @@ extension FlagStore {
             return (flag, .emergencyRollback)
         }
         guard let row else { return [] }
-        // The whole reason is in the history.
-        let because = stamp.reason.unicodeScalars.prefix(100)
         return [.flag(row)] + self.followRelease(of: row, ending: .rolledBack, alerts: false, stamp)
             + self.raise(
                 .emergencyRollback,
                 of: row,
-                message ?? "\(stamp.actor) rolled back flag \(key) in \(environment)"
-                    + (because.isEmpty ? "" : ": \(String(because))"),
+                message ?? Alert.message(rollingBack: key, in: environment, stamp),
                 stamp
             )
     }

@@ -79,18 +79,15 @@ extension FlagStore.EnvironmentState {
         let environment = self.environment.id
         return try Self.change(&self.flags[key]) { (stored) throws(Refusal) in
             guard let stored else {
-                throw .missing("flag \(key)", in: environment)
+                throw .missing(.flag(key), in: environment)
             }
             let before = stored.flag
             guard !before.isArchived || mayBeArchived else {
-                throw Refusal(
-                    code: .illegalTransition,
-                    message: "flag \(key) in \(environment) is archived and cannot change any more"
-                )
+                throw Refusal(code: .illegalTransition, message: .flagArchived(key, environment))
             }
             try FlagStore.checkBase(
                 stamp,
-                "flag \(key)",
+                .flag(key),
                 changedAt: before.revision,
                 by: before.updatedBy,
                 at: before.updatedAt

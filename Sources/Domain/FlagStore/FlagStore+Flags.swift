@@ -16,17 +16,14 @@ extension FlagStore {
             try definition.validated()
         }
         if let taken = self.flag(environment, complete.key)?.flag {
-            let suffix = taken.isArchived ? " and is archived" : ""
+            let exists: Phrase = taken.isArchived ? .flagExistsArchived : .flagExists
             throw Refusal(
                 code: .alreadyExists,
-                message: "flag \(complete.key) already exists in \(environment)\(suffix)"
+                message: exists(complete.key, environment)
             )
         }
         guard count < FlagsLimits.flagsPerEnvironmentMax else {
-            throw Refusal(
-                code: .limitExceeded,
-                message: "\(environment) has \(count) flags, the most there may be"
-            )
+            throw Refusal(code: .limitExceeded, message: .tooManyFlags(environment, count))
         }
         try self.checkFlagQuota(of: environment.organization)
         try self.checkReferences(complete.targeting, of: complete.key, in: environment)
@@ -108,10 +105,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         if let dependent = self.states[environment]?.dependents.firstUser(of: key) {
-            throw Refusal(
-                code: .invalid,
-                message: "flag \(key) is a prerequisite of flag \(dependent): change that first"
-            )
+            throw Refusal(code: .invalid, message: .flagIsPrerequisite(key, dependent))
         }
         let row = try self.change(
             key,
@@ -150,10 +144,7 @@ extension FlagStore {
         try self.checkReferences(complete.targeting, of: key, in: environment)
         try self.checkVariations(complete.variations, of: key, in: environment)
         guard revision < stamp.revision else {
-            throw Refusal(
-                code: .invalid,
-                message: "revision \(revision) is in the future: name one that flag \(key) had"
-            )
+            throw Refusal(code: .invalid, message: .futureRevision(revision, key))
         }
         let mayBeArchived = self.cluster.format >= FormatLevel.epochs
         if mayBeArchived, self.flag(environment, key)?.flag.isArchived == true {
@@ -192,8 +183,7 @@ extension FlagStore {
             + self.raise(
                 .rollback,
                 of: row,
-                "\(stamp.actor) made flag \(key) in \(environment) what it was at revision "
-                    + "\(revision)",
+                Alert.message(restoring: key, in: environment, to: revision, stamp),
                 stamp
             )
     }
@@ -206,16 +196,12 @@ extension Flag {
         from revision: Revision
     ) throws(Refusal) {
         guard self.status != .completed || complete.status == .completed else {
-            throw Refusal(
-                code: .illegalTransition,
-                message: "flag \(self.key) is completed and stays so: create another one"
-            )
+            throw Refusal(code: .illegalTransition, message: .flagCompleted(self.key))
         }
         guard revision >= self.createdRevision else {
             throw Refusal(
                 code: .invalid,
-                message: "flag \(self.key) was created at revision \(self.createdRevision), "
-                    + "after revision \(revision): name a later one"
+                message: .flagCreatedLater(self.key, self.createdRevision, revision)
             )
         }
         // What was rolled back may come back as it was; else its life goes on as it must.
@@ -241,9 +227,7 @@ extension Flag {
         where !definition.variations.contains(where: { $0.name == override.variation }) {
             throw Refusal(
                 code: .permissionDenied,
-                message: "flag \(self.key) had no variation \(override.variation) then, but its "
-                    + "override for \(override.level.rawValue) serves it, and you may not remove "
-                    + "that: ask somebody who may"
+                message: .overrideBlocksRestore(self.key, override.variation, override.level.phrase)
             )
         }
         var restored = definition

@@ -57,7 +57,7 @@ extension FlagStore {
     /// `revision` is `nil` when there is no such thing.
     static func checkBase(
         _ stamp: CommandStamp,
-        _ what: @autoclosure () -> String,
+        _ what: @autoclosure () -> Phrase,
         changedAt revision: Revision?,
         by who: String = "",
         at time: Timestamp? = nil
@@ -65,19 +65,16 @@ extension FlagStore {
         guard let basedOn = stamp.basedOn else { return }
         guard let revision else {
             guard basedOn > .zero else { return }
-            throw Refusal(
-                code: .stale,
-                message: "\(what()) was removed, or never there, but this is based on what it was "
-                    + "at revision \(basedOn): look again"
-            )
+            throw Refusal(code: .stale, message: .baseRemoved(what(), basedOn))
         }
         guard revision > basedOn else { return }
-        let actor = who.isEmpty ? "" : " by \(who)"
-        let moment = time.map { " at \($0.rfc3339)" } ?? ""
-        throw Refusal(
-            code: .stale,
-            message: "\(what()) was changed\(actor)\(moment), at revision \(revision), after "
-                + "revision \(basedOn) that this is based on: look at it again"
-        )
+        let message: Phrase =
+            switch (who, time?.rfc3339) {
+            case ("", nil): .baseChanged(what(), revision, basedOn)
+            case (_, nil): .baseChangedBy(what(), who, revision, basedOn)
+            case ("", let time?): .baseChangedAt(what(), time, revision, basedOn)
+            case (_, let time?): .baseChangedByAt(what(), who, time, revision, basedOn)
+            }
+        throw Refusal(code: .stale, message: message)
     }
 }

@@ -9,13 +9,13 @@ extension FlagStore {
             throw .noOrganization(organization)
         }
         let before = self.tenants[organization]?.members[member.name]
-        try Self.checkBase(stamp, "member \(member.name)", changedAt: before?.revision)
+        try Self.checkBase(stamp, .member(member.name), changedAt: before?.revision)
         var after = member
         after.environmentRoles = member.exceptions(since: before)
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
         guard before != nil || count < FlagsLimits.membersPerOrganizationMax else {
-            throw .tooMany("members of \(organization)", FlagsLimits.membersPerOrganizationMax)
+            throw .tooMany(.membersOf(organization), FlagsLimits.membersPerOrganizationMax)
         }
         after.revision = stamp.revision
         self.tenants[organization]?.members[member.name] = after
@@ -39,9 +39,9 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard let before = self.tenants[organization]?.members[name] else {
-            throw .missing("member \(name)", in: organization)
+            throw .missing(.member(name), in: organization)
         }
-        try Self.checkBase(stamp, "member \(name)", changedAt: before.revision)
+        try Self.checkBase(stamp, .member(name), changedAt: before.revision)
         self.tenants[organization]?.members[name] = nil
         let row = self.history(
             .member,

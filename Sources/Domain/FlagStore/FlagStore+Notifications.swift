@@ -25,7 +25,7 @@ extension FlagStore {
         guard after != before, before != nil || !after.isResolved else { return [] }
         if !after.isResolved { open.append(after) }
         guard open.count <= NotificationState.itemsMax else {
-            throw .tooMany("open incidents", NotificationState.itemsMax)
+            throw .tooMany(.openIncidents, NotificationState.itemsMax)
         }
         self.cluster.notifications.incidents = open
         let row = self.history(

@@ -29,10 +29,11 @@ extension FlagStore {
         {
             (_, before) throws(Refusal) in
             guard before == nil else { return }
-            let whose = subject.isEmpty ? "" : " \(subject)"
             throw Refusal(
                 code: .notFound,
-                message: "flag \(key) has no override for \(level.rawValue)\(whose)"
+                message: subject.isEmpty
+                    ? .noOverride(key, level.phrase)
+                    : .noOverrideOfSubject(key, level.phrase, subject)
             )
         }
     }
@@ -108,9 +109,11 @@ extension Flag {
             else {
                 throw Refusal(
                     code: .permissionDenied,
-                    message:
-                        "the override for \(override.level.rawValue) of flag \(self.key) serves "
-                        + "the variation \(override.variation), and you may not change what it serves",
+                    message: .overrideProtectsVariation(
+                        override.level.phrase,
+                        self.key,
+                        override.variation
+                    ),
                     needed: AccessQuestion(override.accessAction, environment)
                 )
             }

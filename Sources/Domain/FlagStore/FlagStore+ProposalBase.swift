@@ -13,31 +13,33 @@ extension FlagStore {
         return current
     }
 
-    /// What has changed since a proposal was made, of what it changes and of the segments that this uses, such as
+    /// The change of a proposal's subject, or of a segment that it uses, since it was made, such as
     /// `flag new_checkout was changed`; `nil` if nothing has.
-    func change(since proposal: Proposal) -> String? {
+    func change(since proposal: Proposal) -> Phrase? {
         let environment = proposal.environment
         let now: Revision?
         var segments = proposal.flag?.targeting.segmentKeys ?? proposal.segment?.segmentKeys ?? []
-        var kind = proposal.kind
-        switch kind {
-        case "segment": now = self.segment(environment, proposal.subject)?.revision
-        case "environment": now = self.states[environment]?.environment.revision
+        let kind: Phrase
+        switch proposal.kind {
+        case "segment":
+            (now, kind) = (self.segment(environment, proposal.subject)?.revision, .segment)
+        case "environment":
+            (now, kind) = (self.states[environment]?.environment.revision, .environment)
         default:
             let flag = self.flag(environment, FlagKey(proposal.subject))?.flag
-            (now, kind) = (flag?.revision, "flag")
+            (now, kind) = (flag?.revision, .flag)
             if proposal.plan != nil { segments = flag?.targeting.segmentKeys ?? [] }
         }
         if (now ?? .zero) != proposal.basedOn {
-            return "\(kind) \(proposal.subject) was changed"
+            return .wasChanged(kind(proposal.subject))
         }
         var reached = Set(segments)
         // Ends: nothing is followed twice.
         while let key = segments.popLast() {
             guard let segment = self.segment(environment, key) else {
-                return "segment \(key) was removed"
+                return .segmentRemoved(key)
             }
-            if segment.revision > proposal.id { return "segment \(key) was changed" }
+            if segment.revision > proposal.id { return .wasChanged(Phrase.segment(key)) }
             for next in segment.definition.segmentKeys where reached.insert(next).inserted {
                 segments.append(next)
             }

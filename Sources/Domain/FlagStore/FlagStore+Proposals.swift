@@ -22,28 +22,16 @@ extension FlagStore {
             return effects
         }
         if case .controlRelease = command {
-            throw Refusal(
-                code: .illegalTransition,
-                message:
-                    "\(environment) asks for approvals, so no step of a release can be skipped: abort "
-                    + "the release, and propose another one"
-            )
+            throw Refusal(code: .illegalTransition, message: .skipNeedsApproval(environment))
         }
         if case .tenancy(let command) = command, case .removeEnvironment = command.kind {
-            throw Refusal(
-                code: .illegalTransition,
-                message:
-                    "\(environment) asks for approvals, so only the operators of the cluster can "
-                    + "remove it"
-            )
+            throw Refusal(code: .illegalTransition, message: .removalNeedsOperator(environment))
         }
         let count = self.approvals(of: environment)
+        let approvals: Phrase = count == 1 ? .oneApproval : .approvalCount(count)
         throw Refusal(
             code: .illegalTransition,
-            message:
-                "\(environment) asks for \(count == 1 ? "an approval" : "\(count) approvals") of "
-                + "every change of what users get: propose it, such as with 'bandera flag update "
-                + "--propose', and let others approve it"
+            message: .changeNeedsApproval(environment, approvals)
         )
     }
 
@@ -118,14 +106,14 @@ extension FlagStore {
             throw Refusal(
                 code: .invalid,
                 message: effects.isEmpty
-                    ? "there is nothing to propose: the change would change nothing"
-                    : "only changes of flags, segments, releases and environments can be proposed"
+                    ? .nothingToPropose
+                    : .notProposable
             )
         }
         let organization = proposal.environment.organization
         let proposals = self.tenants[organization]?.proposals ?? RecentItems()
         guard proposals.count - proposals.endedCount < self.limits.openProposalsMax else {
-            throw .tooMany("open proposals of \(organization)", self.limits.openProposalsMax)
+            throw .tooMany(.openProposalsOf(organization), self.limits.openProposalsMax)
         }
         return self.keep(proposal, since: nil, .create, stamp)
     }

@@ -58,8 +58,7 @@ extension FlagStore {
         guard window.count < quota else {
             throw Refusal(
                 code: .quotaExceeded,
-                message: "\(organization) may change \(quota) things in a second: wait for the "
-                    + "next one, or ask for a greater quota of writes",
+                message: .writeQuotaExceeded(organization, quota),
                 retryAfterMilliseconds: UInt32(clamping: (second + 1) * 1_000 - milliseconds)
             )
         }
@@ -68,22 +67,19 @@ extension FlagStore {
 
     func checkCompanyQuota(of organization: String, _ count: Int) throws(Refusal) {
         guard count < FlagsLimits.companiesPerOrganizationMax else {
-            throw .tooMany(
-                "companies of \(organization)",
-                FlagsLimits.companiesPerOrganizationMax
-            )
+            throw .tooMany(.companiesOf(organization), FlagsLimits.companiesPerOrganizationMax)
         }
-        try self.checkQuota(of: organization, "companies", count, \.companies)
+        try self.checkQuota(of: organization, .companies, count, \.companies)
     }
 
     func checkFlagQuota(of organization: String) throws(Refusal) {
         let count = self.tenants[organization]?.flagCount ?? 0
-        try self.checkQuota(of: organization, "flags that are not archived", count, \.flags)
+        try self.checkQuota(of: organization, .unarchivedFlags, count, \.flags)
     }
 
     private func checkQuota(
         of organization: String,
-        _ what: String,
+        _ what: @autoclosure () -> Phrase,
         _ count: Int,
         _ quota: KeyPath<Quotas, UInt32>
     ) throws(Refusal) {
@@ -92,7 +88,7 @@ extension FlagStore {
         else { return }
         throw Refusal(
             code: .quotaExceeded,
-            message: "\(organization) has \(count) \(what), and its quota is \(most)"
+            message: .quotaExceeded(organization, count, what(), most)
         )
     }
 }

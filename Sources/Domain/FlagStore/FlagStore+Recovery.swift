@@ -66,9 +66,6 @@ extension FlagStore {
         guard let base = stamp.basedOn,
             self.cluster.recoveries.contains(where: { $0.kept < base && base < $0.resumed })
         else { return }
-        throw Refusal(
-            code: .stale,
-            message: "revision \(base) was lost in a recovery of the cluster: read the object again"
-        )
+        throw Refusal(code: .stale, message: .baseLost(base))
     }
 }

@@ -51,8 +51,7 @@ extension FlagStore {
                 where !variations.contains(where: { $0.name == name }) {
                     throw Refusal(
                         code: .invalid,
-                        message: "flag \(user) has variation \(name) of flag \(key) as a "
-                            + "prerequisite: change that first"
+                        message: .variationIsPrerequisite(user, name, key)
                     )
                 }
             }

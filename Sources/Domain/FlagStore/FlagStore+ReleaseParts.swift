@@ -74,10 +74,7 @@ extension FlagStore: Identities {
         guard let flag = self.flag(environment, key)?.flag,
             let id = flag.release, let release = self.release(id, of: environment.organization)
         else {
-            throw Refusal(
-                code: .notFound,
-                message: "no release of a flag \(key) runs in \(environment)"
-            )
+            throw Refusal(code: .notFound, message: .noRunningRelease(key, environment))
         }
         return release
     }
@@ -110,12 +107,8 @@ extension Flag {
     /// A flag is released to those who are asked for it: it must be switched on.
     func checkServing() throws(Refusal) {
         guard !self.isServing else { return }
-        let state = self.status == .active ? "not enabled" : self.status.rawValue
-        throw Refusal(
-            code: .illegalTransition,
-            message: "flag \(self.key) is \(state): a release runs only while its flag is active "
-                + "and enabled"
-        )
+        let state = self.status == .active ? .notEnabled : self.status.phrase
+        throw Refusal(code: .illegalTransition, message: .releaseNeedsServing(self.key, state))
     }
 
     /// Refuses a change of what the release decides; to take the flag away is always possible.
@@ -164,11 +157,7 @@ extension ReleasePlan {
 
 extension Refusal {
     static func releaseRuns(_ release: Revision, _ key: FlagKey) -> Refusal {
-        Refusal(
-            code: .illegalTransition,
-            message: "release \(release) decides who gets flag \(key): abort it first (release "
-                + "abort), or roll the flag back"
-        )
+        Refusal(code: .illegalTransition, message: .releaseRuns(release, key))
     }
 
     /// Runs a release and words its error as a refusal.
@@ -184,7 +173,7 @@ extension Refusal {
                 case .ownApproval: .permissionDenied
                 case .wrongState, .approvedAlready, .approvalsMissing, .notDue: .illegalTransition
                 }
-            throw Refusal(code: code, message: error.message)
+            throw Refusal(code: code, message: error.phrase)
         }
     }
 }

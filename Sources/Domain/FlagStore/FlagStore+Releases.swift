@@ -59,7 +59,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         let before = try self.runningRelease(of: key, in: environment)
-        try Self.checkBase(stamp, "the release of \(key)", changedAt: before.revision)
+        try Self.checkBase(stamp, .releaseOf(key), changedAt: before.revision)
         if action == .resume, let flag = self.flag(environment, key)?.flag {
             try flag.checkServing()
         }
@@ -102,7 +102,7 @@ extension FlagStore {
         guard before.id == id else {
             throw Refusal(
                 code: .illegalTransition,
-                message: "another release of flag \(key) runs, \(before.id): release \(id) is over"
+                message: .anotherReleaseRuns(key, before.id, id)
             )
         }
         let evaluations = self.evaluations(of: key, in: environment)
@@ -141,8 +141,7 @@ extension FlagStore {
                 + self.raise(
                     .releaseStopped,
                     of: row,
-                    "the release of flag \(row.after.key) ended at step \(before.number), because "
-                        + "\(stamp.actor) changed the flag (\(row.action.rawValue))",
+                    Alert.message(endingReleaseAt: before.number, by: row, stamp),
                     stamp
                 )
         }

@@ -39,20 +39,17 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         guard self.hasEnvironment(environment) else { throw .noEnvironment(environment) }
         guard let flag = self.flag(environment, key)?.flag else {
-            throw .missing("flag \(key)", in: environment)
+            throw .missing(.flag(key), in: environment)
         }
         try Self.checkBase(
             stamp,
-            "flag \(key)",
+            .flag(key),
             changedAt: flag.revision,
             by: flag.updatedBy,
             at: flag.updatedAt
         )
         guard flag.isArchived else {
-            throw Refusal(
-                code: .illegalTransition,
-                message: "flag \(key) in \(environment) is not archived: archive it first"
-            )
+            throw Refusal(code: .illegalTransition, message: .flagNotArchived(key, environment))
         }
         try self.checkOverrides(of: flag, stamp.authority, in: environment)
         self.states[environment]?.remove(key)
@@ -81,9 +78,7 @@ extension FlagStore {
             guard authority.permits(override.accessAction, in: environment) else {
                 throw Refusal(
                     code: .permissionDenied,
-                    message:
-                        "flag \(flag.key) has an override for \(override.level.rawValue) that you "
-                        + "may not remove",
+                    message: .overrideBlocksRemoval(flag.key, override.level.phrase),
                     needed: AccessQuestion(override.accessAction, environment)
                 )
             }
@@ -95,7 +90,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard let before = self.states[id]?.environment else { throw .noEnvironment(id) }
-        try Self.checkBase(stamp, "environment \(id)", changedAt: before.revision)
+        try Self.checkBase(stamp, .environment(id), changedAt: before.revision)
         for stored in self.flags(in: id, includeArchived: true) ?? [] {
             try self.checkOverrides(of: stored.flag, stamp.authority, in: id)
         }
@@ -159,7 +154,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard let before = self.tenants[id]?.organization else { throw .noOrganization(id) }
-        try Self.checkBase(stamp, "organization \(id)", changedAt: before.revision)
+        try Self.checkBase(stamp, .organization(id), changedAt: before.revision)
         for environment in self.environments(of: id) { self.forget(environment.id) }
         for token in self.tokens.all(of: id) { self.tokens.remove(token) }
         if !before.branding.host.isEmpty { self.hosts[before.branding.host] = nil }

@@ -15,7 +15,7 @@ extension FlagStore {
         let before = self.segment(environment, key)
         try Self.checkBase(
             stamp,
-            "segment \(key)",
+            .segment(key),
             changedAt: before?.revision,
             by: before?.updatedBy ?? "",
             at: before?.updatedAt
@@ -25,7 +25,7 @@ extension FlagStore {
             try stamp.authority.demand(.release, in: environment)
         }
         guard before != nil || count < FlagsLimits.segmentsPerEnvironmentMax else {
-            throw .tooMany("segments of \(environment)", FlagsLimits.segmentsPerEnvironmentMax)
+            throw .tooMany(.segmentsOf(environment), FlagsLimits.segmentsPerEnvironmentMax)
         }
         let state = self.states[environment]
         try Refusal.checking { () throws(FlagsError) in
@@ -68,20 +68,17 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         guard self.hasEnvironment(environment) else { throw .noEnvironment(environment) }
         guard let before = self.segment(environment, key) else {
-            throw .missing("segment \(key)", in: environment)
+            throw .missing(.segment(key), in: environment)
         }
         try Self.checkBase(
             stamp,
-            "segment \(key)",
+            .segment(key),
             changedAt: before.revision,
             by: before.updatedBy,
             at: before.updatedAt
         )
         if let user = self.states[environment]?.segmentUsers.firstUser(of: key) {
-            throw Refusal(
-                code: .invalid,
-                message: "segment \(key) is named by the rules of \(user): change that first"
-            )
+            throw Refusal(code: .invalid, message: .segmentInUse(key, user.phrase))
         }
         self.states[environment]?.setSegment(key, nil)
         self.states[environment]?.segmentUsers.replace(

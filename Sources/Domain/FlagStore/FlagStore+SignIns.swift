@@ -25,7 +25,7 @@ extension FlagStore {
     {
         let ended = self.signIns[change.ends]
         guard change.ends.isEmpty || ended != nil else {
-            throw .missing("such sign-in", in: "the cluster")
+            throw .missing(.suchSignIn, in: Phrase.theCluster)
         }
         if let new = change.begins { try self.check(new) }
         var effects = self.end(ended.map { [$0] } ?? [])
@@ -46,7 +46,7 @@ extension FlagStore {
             throw .noOrganization(new.organization)
         }
         guard !new.actor.hasPrefix("member/") || self.authority(ofMember: new.actor) != nil else {
-            throw .missing(new.actor, in: new.organization)
+            throw .missing(.verbatim(new.actor), in: new.organization)
         }
         guard !new.sha256.isEmpty, new.sha256.utf8.allSatisfy({ $0 < 0x80 }),
             self.signIns[new.sha256] == nil

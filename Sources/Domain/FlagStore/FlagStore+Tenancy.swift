@@ -11,14 +11,14 @@ extension FlagStore {
         try Refusal.checking { () throws(FlagsError) in try organization.validate() }
         let id = organization.id
         let before = self.tenants[id]?.organization
-        try Self.checkBase(stamp, "organization \(id)", changedAt: before?.revision)
+        try Self.checkBase(stamp, .organization(id), changedAt: before?.revision)
         var after = organization
         // Release 591e845 stores a placeholder like any other URL.
         if self.cluster.format >= FormatLevel.epochs { try after.resolveLogo(from: before) }
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
         if before == nil, self.tenants.count >= FlagsLimits.organizationsMax {
-            throw .tooMany("organizations", FlagsLimits.organizationsMax)
+            throw .tooMany(.organizations, FlagsLimits.organizationsMax)
         }
         try self.checkHost(of: after)
         after.revision = stamp.revision
@@ -44,10 +44,7 @@ extension FlagStore {
     private func checkHost(of organization: Organization) throws(Refusal) {
         let host = organization.branding.host
         guard let owner = self.hosts[host], owner != organization.id else { return }
-        throw Refusal(
-            code: .alreadyExists,
-            message: "the host \(host) is taken: choose another name"
-        )
+        throw Refusal(code: .alreadyExists, message: .hostTaken(host))
     }
 
     /// Brings up to date which organization a host shows.
@@ -69,7 +66,7 @@ extension FlagStore {
             throw .noOrganization(id.organization)
         }
         let before = self.states[id]?.environment
-        try Self.checkBase(stamp, "environment \(id)", changedAt: before?.revision)
+        try Self.checkBase(stamp, .environment(id), changedAt: before?.revision)
         var after = environment
         // Who does not name them leaves them: a client of release 591e845 does not know them.
         after.approvals = (environment.approvals ?? before?.approvals).flatMap {
@@ -81,7 +78,7 @@ extension FlagStore {
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
         guard before != nil || count < countMax else {
-            throw .tooMany("environments of \(id.organization)", countMax)
+            throw .tooMany(.environmentsOf(id.organization), countMax)
         }
         after.revision = stamp.revision
         self.noteApprovals(before, after)
@@ -110,12 +107,12 @@ extension FlagStore {
             throw .noOrganization(organization)
         }
         let before = plans[plan.id]
-        try Self.checkBase(stamp, "plan \(plan.id)", changedAt: before?.revision)
+        try Self.checkBase(stamp, .plan(plan.id), changedAt: before?.revision)
         var after = plan
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
         guard before != nil || plans.count < FlagsLimits.plansPerOrganizationMax else {
-            throw .tooMany("plans of \(organization)", FlagsLimits.plansPerOrganizationMax)
+            throw .tooMany(.plansOf(organization), FlagsLimits.plansPerOrganizationMax)
         }
         after.revision = stamp.revision
         self.tenants[organization]?.plans[plan.id] = after
@@ -137,18 +134,20 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard let before = self.tenants[organization]?.plans[id] else {
-            throw .missing("plan \(id)", in: organization)
+            throw .missing(.plan(id), in: organization)
         }
-        try Self.checkBase(stamp, "plan \(id)", changedAt: before.revision)
+        try Self.checkBase(stamp, .plan(id), changedAt: before.revision)
         var users = 0
         for company in (self.tenants[organization]?.companies ?? [:]).values
         where company.plan == id { users += 1 }
         guard users == 0 else {
             throw Refusal(
                 code: .invalid,
-                message: "plan \(id) of \(organization) is that of "
-                    + (users == 1 ? "1 company" : "\(users) companies")
-                    + ": give them another one first"
+                message: .planInUse(
+                    id,
+                    organization,
+                    users == 1 ? Phrase.oneCompany : .companyCount(users)
+                )
             )
         }
         self.tenants[organization]?.plans[id] = nil
@@ -164,10 +163,10 @@ extension FlagStore {
             throw .noOrganization(organization)
         }
         guard company.plan.isEmpty || self.tenants[organization]?.plans[company.plan] != nil else {
-            throw .missing("plan \(company.plan)", in: organization)
+            throw .missing(.plan(company.plan), in: organization)
         }
         let before = self.tenants[organization]?.companies[company.id]
-        try Self.checkBase(stamp, "company \(company.id)", changedAt: before?.revision)
+        try Self.checkBase(stamp, .company(company.id), changedAt: before?.revision)
         var after = company
         after.revision = before?.revision ?? .zero
         guard !self.equality.holds(after, before) else { return [] }
@@ -191,9 +190,9 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard let before = self.tenants[organization]?.companies[id] else {
-            throw .missing("company \(id)", in: organization)
+            throw .missing(.company(id), in: organization)
         }
-        try Self.checkBase(stamp, "company \(id)", changedAt: before.revision)
+        try Self.checkBase(stamp, .company(id), changedAt: before.revision)
         self.tenants[organization]?.companies[id] = nil
         let row = self.history(.company, id, of: organization, from: before, to: nil, stamp)
         return [.companyRemoved(organization, id), row]

@@ -12,7 +12,7 @@ extension FlagStore {
         created.revision = stamp.revision
         try Refusal.checking { () throws(FlagsError) in try created.validate() }
         let organization = token.organization
-        let whose = Self.owner(organization)
+
         guard organization.isEmpty || self.tenants[organization] != nil else {
             throw .noOrganization(organization)
         }
@@ -22,21 +22,24 @@ extension FlagStore {
         }
         if !token.member.isEmpty {
             guard let member = self.tenants[organization]?.members[token.member] else {
-                throw .missing("member \(token.member)", in: whose)
+                throw .missing(.member(token.member), in: Self.owner(organization))
             }
             let roles = [member.role] + member.environmentRoles.map(\.role)
             guard roles.contains(where: { $0.rank <= token.role.rank }) else {
                 throw Refusal(
                     code: .invalid,
-                    message: "member \(member.name) is a \(member.role.rawValue), so its token "
-                        + "cannot be a \(token.role.rawValue)'s"
+                    message: .tokenExceedsMember(
+                        member.name,
+                        member.role.rawValue,
+                        token.role.rawValue
+                    )
                 )
             }
         }
         guard self.tokens[organization, token.id] == nil else {
             throw Refusal(
                 code: .alreadyExists,
-                message: "token \(token.id) already exists in \(whose)"
+                message: .tokenExists(token.id, Self.owner(organization))
             )
         }
         guard self.tokens[sha256: token.sha256] == nil else {
@@ -67,15 +70,15 @@ extension FlagStore {
         let worthless = self.tokens.all(of: organization).filter { !$0.isValid(at: now) }
         // Several of a member are revoked at one revision: the first of them by id.
         guard let oldest = worthless.min(by: { $0.revision < $1.revision }) else {
-            throw .tooMany("tokens of \(Self.owner(organization))", countMax)
+            throw .tooMany(.tokensOf(Self.owner(organization)), countMax)
         }
         self.tokens.remove(oldest)
         return [.tokenForgotten(organization, oldest.id)]
     }
 
     /// Whose the tokens of an organization are, in words.
-    private static func owner(_ organization: String) -> String {
-        organization.isEmpty ? "the platform" : organization
+    private static func owner(_ organization: String) -> Phrase {
+        organization.isEmpty ? .thePlatform : .verbatim(organization)
     }
 
     /// From here on the token is worth nothing; it stays in the list.
@@ -85,9 +88,9 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         guard let before = self.tokens[organization, id] else {
-            throw .missing("token \(id)", in: Self.owner(organization))
+            throw .missing(.token(id), in: Self.owner(organization))
         }
-        try Self.checkBase(stamp, "token \(id)", changedAt: before.revision)
+        try Self.checkBase(stamp, .token(id), changedAt: before.revision)
         guard before.revokedAt == nil else { return [] }
         let after = self.revoked(before, stamp)
         let row = self.history(

@@ -13,7 +13,7 @@ extension FlagStore {
     ]
 
     /// Effects of a change that its author may not expect.
-    package func warnings(about command: Command) -> [String] {
+    package func warnings(about command: Command) -> [Phrase] {
         self.audienceWarnings(about: command) + self.measurementWarnings(about: command)
             + self.gateWarnings(about: command)
     }
@@ -21,7 +21,7 @@ extension FlagStore {
     /// What a change names that its organization does not have, so that it reaches nobody.
     ///
     /// An organization that has recorded no plans or companies keeps them elsewhere.
-    private func audienceWarnings(about command: Command) -> [String] {
+    private func audienceWarnings(about command: Command) -> [Phrase] {
         let environment: EnvironmentID
         let audiences: [Audience]
         switch command {
@@ -55,21 +55,26 @@ extension FlagStore {
             return []
         }
         guard let tenant = self.tenants[environment.organization] else { return [] }
-        var warnings: [String] = []
+        var warnings: [Phrase] = []
         if case .startRelease(_, let key, let plan) = command,
             let flag = self.flag(environment, key)?.flag
         {
-            warnings = plan.warnings + self.warnings(about: plan, of: flag)
+            warnings = plan.warningPhrases + self.warnings(about: plan, of: flag)
         }
         let plans = audiences.flatMap(\.plans).filter { tenant.plans[$0] == nil }
         let companies = audiences.flatMap(\.companies).filter { tenant.companies[$0] == nil }
         return warnings
-            + Self.warnings(plans, "plan", environment.organization, tenant.plans.keys)
-            + Self.warnings(companies, "company", environment.organization, tenant.companies.keys)
-            + self.unusual(audiences.flatMap(\.roles), "role", environment, \.roles)
+            + Self.warnings(plans, .unknownPlan, environment.organization, tenant.plans.keys)
+            + Self.warnings(
+                companies,
+                .unknownCompany,
+                environment.organization,
+                tenant.companies.keys
+            )
+            + self.unusual(audiences.flatMap(\.roles), .unusualRole, environment, \.roles)
             + self.unusual(
                 audiences.flatMap(\.regions),
-                "region",
+                .unusualRegion,
                 environment,
                 \.regions,
                 tenant.companies.values.prefix(Self.sampleMax).map(\.region)
@@ -77,64 +82,55 @@ extension FlagStore {
     }
 
     /// That nobody is left who can manage who may do what.
-    private func warnings(aboutLosing name: String, of organization: String) -> [String] {
+    private func warnings(aboutLosing name: String, of organization: String) -> [Phrase] {
         guard let members = self.tenants[organization]?.members,
             members[name]?.role == .organizationAdmin,
             !members.values.contains(where: { $0.role == .organizationAdmin && $0.name != name })
         else { return [] }
-        return [
-            "\(name) is the last organization_admin of \(organization): afterwards only an operator of the "
-                + "cluster can change its members and tokens"
-        ]
+        return [.lastAdmin(name, organization)]
     }
 
     /// What a release takes from users who have the flag, and what it does too late.
-    private func warnings(about plan: ReleasePlan, of flag: Flag) -> [String] {
-        var warnings: [String] = []
+    private func warnings(about plan: ReleasePlan, of flag: Flag) -> [Phrase] {
+        var warnings: [Phrase] = []
         let steps = plan.preview(from: flag, startingAt: max(self.time, flag.start ?? self.time))
         if let first = steps.first, first.rollout < flag.rollout {
-            warnings.append(
-                "the release begins with \(first.rollout) %, and the flag has \(flag.rollout) % "
-                    + "now: the other users lose it"
-            )
+            warnings.append(.releaseShrinks(first.rollout, flag.rollout))
         }
         if let end = flag.end, let late = steps.first(where: { $0.earliestStart >= end }) {
-            warnings.append(
-                "flag \(flag.key) ends at \(end.rfc3339), before step \(late.step + 1) can start"
-            )
+            warnings.append(.flagEndsBeforeStep(flag.key, end.rfc3339, late.step + 1))
         }
         return warnings
     }
 
     private static func warnings(
         _ unknown: [String],
-        _ kind: String,
+        _ entry: Phrase,
         _ organization: String,
         _ known: some Collection<String>
-    ) -> [String] {
+    ) -> [Phrase] {
         guard !known.isEmpty else { return [] }
         return unknown.prefix(Self.warningsMax).map { name in
-            let nearest = self.nearest(to: name, known)
-            return "organization \(organization) has no \(kind) '\(name)'"
-                + (nearest.map { "; did you mean '\($0)'?" } ?? "")
+            let warning = entry(organization, name)
+            return self.nearest(to: name, known).map { .didYouMean(warning, $0) } ?? warning
         }
     }
 
     /// Roles and regions are not recorded: only a name that is nearly one in use is suspicious.
     private func unusual(
         _ names: [String],
-        _ kind: String,
+        _ entry: Phrase,
         _ environment: EnvironmentID,
         _ part: KeyPath<Audience, [String]>,
         _ others: @autoclosure () -> [String] = []
-    ) -> [String] {
+    ) -> [Phrase] {
         guard !names.isEmpty, let state = self.states[environment] else { return [] }
         let flags = state.flags.values.prefix(Self.sampleMax)
         let known = Set(flags.flatMap { $0.compiled.flag.audience[keyPath: part] } + others())
         let unknown = names.filter { name in !known.contains { $0.isSame(as: name) } }
         return unknown.prefix(Self.warningsMax).compactMap { name in
             Self.nearest(to: name, known.sorted()).map {
-                "no other flag and no company has the \(kind) '\(name)'; did you mean '\($0)'?"
+                .didYouMean(entry(name), $0)
             }
         }
     }

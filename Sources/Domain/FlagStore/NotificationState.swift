@@ -32,7 +32,7 @@ package struct NotificationState: Hashable, Sendable {
         if !sender.channels.isEmpty { senders.append(sender) }
         let names = Set(senders.flatMap(\.channels))
         guard max(names.count, senders.count) <= Self.itemsMax else {
-            throw .tooMany("notification channels or senders", Self.itemsMax)
+            throw .tooMany(.channelsOrSenders, Self.itemsMax)
         }
         self.senders = senders.sorted { $0.node < $1.node }
         let known = Dictionary(self.channels.map { ($0.name, $0) }) { first, _ in first }

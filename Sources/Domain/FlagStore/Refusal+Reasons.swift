@@ -2,20 +2,20 @@ internal import Flags
 
 extension Refusal {
     static func noOrganization(_ id: String) -> Refusal {
-        Refusal(code: .notFound, message: "no organization \(id)")
+        Refusal(code: .notFound, message: .noOrganization(id))
     }
 
     static func noEnvironment(_ id: EnvironmentID) -> Refusal {
-        Refusal(code: .notFound, message: "no environment \(id)")
+        Refusal(code: .notFound, message: .noEnvironment(id))
     }
 
     /// There is no such thing in what it would belong to.
-    static func missing(_ what: String, in place: some CustomStringConvertible) -> Refusal {
-        Refusal(code: .notFound, message: "no \(what) in \(place)")
+    static func missing(_ what: Phrase, in place: some CustomStringConvertible) -> Refusal {
+        Refusal(code: .notFound, message: .missingIn(what, place))
     }
 
-    static func tooMany(_ what: String, _ countMax: Int) -> Refusal {
-        Refusal(code: .limitExceeded, message: "there may not be more than \(countMax) \(what)")
+    static func tooMany(_ what: Phrase, _ countMax: Int) -> Refusal {
+        Refusal(code: .limitExceeded, message: .limitReached(countMax, what))
     }
 
     /// Runs a check of `Flags` and words its error as a refusal.
@@ -26,7 +26,7 @@ extension Refusal {
             return try check()
         } catch {
             let code: Code = error.code == .limitExceeded ? .limitExceeded : .invalid
-            throw Refusal(code: code, message: error.message)
+            throw Refusal(code: code, message: error.phrase)
         }
     }
 }

@@ -26,12 +26,7 @@ struct AttributeColumn: Sendable {
         }
         let value = try SheetValue.value(cell, decimalSign: decimalSign)
         guard case .string(let text) = value else { return value }
-        throw SheetProblem(
-            "'\(text.prefix(40))' is a text, and other rows have numbers: correct or empty the cell, "
-                + "or read the column as text",
-            spanish: "'\(text.prefix(40))' es texto y otras filas tienen números: corrige o "
-                + "vacía la celda, o importa la columna como texto"
-        )
+        throw SheetProblem(.textAmongNumbers(text.prefix(40)))
     }
 
     private static func isValue(_ cell: String) -> Bool {

@@ -7,8 +7,8 @@ struct CompanyRowReader {
     var changes = CompanyChanges()
     private(set) var problems: [SheetProblem] = []
 
-    mutating func report(_ message: String, spanish: String) {
-        self.problems.append(SheetProblem(message, spanish: spanish))
+    mutating func report(_ phrase: Phrase) {
+        self.problems.append(SheetProblem(phrase))
     }
 
     mutating func read(_ cell: String, _ heading: Sheet.Heading, _ column: AttributeColumn) {
@@ -24,10 +24,7 @@ struct CompanyRowReader {
                 self.changes.attributes.append(Value.Field(name: heading.text, value: value))
             }
         } catch {
-            self.report(
-                "column '\(heading.text)': \(error.message)",
-                spanish: "columna '\(heading.text)': \(error.spanish)"
-            )
+            self.report(.inColumn(heading.text, error.phrase))
         }
     }
 
@@ -37,14 +34,11 @@ struct CompanyRowReader {
         let fields = [self.changes.name, self.changes.plan, self.changes.region]
         let isTotal = ["total", "totales", "totals", "sum", "suma"].contains(self.id.lowercased())
         guard !isLast || !isTotal || fields.contains(where: { $0 != nil }) else {
-            self.report(
-                "'\(self.id)' looks like the sum of the rows above: remove the row",
-                spanish: "'\(self.id)' parece la suma de las filas anteriores: quita la fila"
-            )
+            self.report(.rowIsTotal(self.id))
             return
         }
         guard !self.id.isEmpty else {
-            self.report("the company has no id", spanish: "falta el ID de la empresa")
+            self.report(.companyWithoutID)
             return
         }
         do throws(FlagsError) {
@@ -53,19 +47,14 @@ struct CompanyRowReader {
             company.plan = ""
             try company.validate()
         } catch {
-            self.report(error.message, spanish: "valor no válido (\(error.message))")
+            self.report(.invalidCompany(error.message))
         }
     }
 
     private static func id(_ cell: String) throws(SheetProblem) -> String {
         let id = try SheetValue.text(cell)
         guard !SheetValue.isScientific(id), !SheetValue.isFormattedNumber(id) else {
-            throw SheetProblem(
-                "'\(id)' is a number that the spreadsheet formatted: format the column as text, "
-                    + "enter the id again, and save",
-                spanish: "la hoja de cálculo dio formato de número a '\(id)': da a la columna "
-                    + "formato de texto, escribe el ID de nuevo y guarda"
-            )
+            throw SheetProblem(.idFormatted(id))
         }
         return id
     }

@@ -20,14 +20,8 @@ package struct CompanySheet: Sendable {
     package private(set) var problems: [SheetProblem] = []
     private let source: (sheet: Sheet, uses: [CompanyColumn], decimalSign: DecimalSign?)
 
-    private static let noRows = SheetProblem(
-        "there are no rows below the header",
-        spanish: "no hay filas debajo del encabezado"
-    )
-    private static let unmatchedColumns = SheetProblem(
-        "import one column as the ID, and at most one each as name, plan and region",
-        spanish: "importa una columna como ID y como máximo una como nombre, plan y región"
-    )
+    private static let noRows = SheetProblem(.noRows)
+    private static let unmatchedColumns = SheetProblem(.unmatchedColumns)
 
     /// The columns that are fields of a company.
     package static let columns = [
@@ -80,10 +74,7 @@ package struct CompanySheet: Sendable {
         guard !sheet.rows.isEmpty else { throw Self.noRows }
         for name in ignored + texts
         where !sheet.headings.contains(where: { Self.isSame($0.text, name) }) {
-            throw SheetProblem(
-                "no column is named '\(name)'",
-                spanish: "ninguna columna se llama '\(name)'"
-            )
+            throw SheetProblem(.noColumn(name))
         }
         let uses = sheet.headings.map { heading -> CompanyColumn in
             if ignored.contains(where: { Self.isSame(heading.text, $0) }) { return .ignored }
@@ -119,10 +110,7 @@ package struct CompanySheet: Sendable {
             }
             reader.finish(isLast: row == sheet.rows.last)
             if !reader.id.isEmpty, let first = rows.updateValue(row.number, forKey: reader.id) {
-                reader.report(
-                    "company '\(reader.id)' is in row \(first), too",
-                    spanish: "la empresa '\(reader.id)' también está en la fila \(first)"
-                )
+                reader.report(.duplicateCompany(reader.id, first))
             }
             self.problems += reader.problems.map { $0.at(row: row.number) }
             guard reader.problems.isEmpty else { continue }
@@ -194,24 +182,15 @@ package struct CompanySheet: Sendable {
             } else {
                 let known = (similar.isEmpty ? plans : similar).map(\.id).sorted().prefix(20)
                     .joined(separator: ", ")
-                let (message, spanish) =
+                let phrase: Phrase =
                     if !similar.isEmpty {
-                        (
-                            "plan '\(name)' can be any of \(known): write the ID",
-                            "el plan '\(name)' puede ser \(known): escribe el ID"
-                        )
+                        .ambiguousPlan(name, known)
                     } else if known.isEmpty {
-                        (
-                            "plan '\(name)' does not exist: create it first",
-                            "el plan '\(name)' no existe: créalo primero"
-                        )
+                        .planToCreate(name)
                     } else {
-                        (
-                            "plan '\(name)' does not exist: expected \(known)",
-                            "el plan '\(name)' no existe: usa \(known)"
-                        )
+                        .planExpected(name, known)
                     }
-                self.problems.append(SheetProblem(message, spanish: spanish, row: entry.row))
+                self.problems.append(SheetProblem(phrase, row: entry.row))
             }
         }
     }

@@ -1,3 +1,5 @@
+internal import Flags
+
 /// A table that people saved from a spreadsheet as text.
 ///
 /// The separator, the encoding and the header are recognised. Empty rows, and rows above the header,
@@ -34,29 +36,17 @@ package struct Sheet: Sendable {
             }
             guard !row.isEmpty else { continue }
             guard rows.count < SheetLimits.rowsMax else {
-                throw SheetProblem(
-                    "the file has more than \(SheetLimits.rowsMax) rows: split it",
-                    spanish: "el archivo tiene más de \(SheetLimits.rowsMax) filas: divídelo"
-                )
+                throw SheetProblem(.tooManyRows(SheetLimits.rowsMax))
             }
             omitted += max(0, found.count - row.cells.count)
             guard omitted <= SheetLimits.omittedCellsMax else {
-                throw SheetProblem(
-                    "the rows lack more than \(SheetLimits.omittedCellsMax) cells: remove unused columns",
-                    spanish:
-                        "a las filas les faltan más de \(SheetLimits.omittedCellsMax) celdas: quita las columnas sin uso"
-                )
+                throw SheetProblem(.tooManyOmittedCells(SheetLimits.omittedCellsMax))
             }
             rows.append(try Self.fitted(row, to: found))
         }
         guard let headings else {
             let names = ([columns[0].name] + columns[0].aliases).joined(separator: ", ")
-            throw SheetProblem(
-                "no header was found: add a row with the names of the columns. One of them must be "
-                    + "'\(columns[0].name)' (also: \(names))",
-                spanish: "no se encontró el encabezado: agrega una fila con los nombres de las "
-                    + "columnas. Una debe ser '\(columns[0].name)' (también: \(names))"
-            )
+            throw SheetProblem(.noHeader(columns[0].name, names))
         }
         self.headings = headings
         self.rows = rows
@@ -76,12 +66,7 @@ package struct Sheet: Sendable {
                 heading.column.map { $0 == other.column } ?? (other.text == heading.text)
             }
             if let same {
-                throw SheetProblem(
-                    "the columns '\(same.text)' and '\(heading.text)' mean the same: remove one",
-                    spanish:
-                        "las columnas '\(same.text)' y '\(heading.text)' significan lo mismo: quita una",
-                    row: row.number
-                )
+                throw SheetProblem(.duplicateColumns(same.text, heading.text), row: row.number)
             }
         }
         let last = headings.lastIndex { !$0.text.isEmpty } ?? 0
@@ -95,13 +80,7 @@ package struct Sheet: Sendable {
     ) throws(SheetProblem) -> SheetRow {
         for (index, cell) in row.cells.enumerated() where !cell.isEmpty {
             guard index < headings.count, !headings[index].text.isEmpty else {
-                throw SheetProblem(
-                    "'\(cell.prefix(40))' in column \(index + 1) has no heading: add one, or check "
-                        + "the separators and quotes of the row",
-                    spanish: "'\(cell.prefix(40))' en la columna \(index + 1) no tiene encabezado: "
-                        + "agrega uno o revisa los separadores y las comillas de la fila",
-                    row: row.number
-                )
+                throw SheetProblem(.cellWithoutHeading(cell.prefix(40), index + 1), row: row.number)
             }
         }
         let missing = max(0, headings.count - row.cells.count)

@@ -1,3 +1,5 @@
+internal import Flags
+
 /// A row of a table, with the texts of its cells.
 package struct SheetRow: Hashable, Sendable {
     /// The number of the row as a spreadsheet shows it.
@@ -35,10 +37,7 @@ struct SheetRowReader {
         var cells: [String] = []
         while true {
             guard cells.count < SheetLimits.columnsMax else {
-                throw self.problem(
-                    "more than \(SheetLimits.columnsMax) columns",
-                    spanish: "más de \(SheetLimits.columnsMax) columnas"
-                )
+                throw self.problem(.tooManyColumns(SheetLimits.columnsMax))
             }
             cells.append(try self.cell())
             guard self.position < self.text.count else { break }
@@ -71,10 +70,7 @@ struct SheetRowReader {
         var bytes: [UInt8] = []
         while true {
             guard self.position < self.text.count else {
-                throw self.problem(
-                    "a quote \" is opened and never closed",
-                    spanish: "unas comillas se abren y no se cierran"
-                )
+                throw self.problem(.unclosedQuote)
             }
             let byte = self.text[self.position]
             self.position += 1
@@ -91,21 +87,14 @@ struct SheetRowReader {
             self.position += 1
         }
         guard self.position == self.text.count || self.isEnd(self.text[self.position]) else {
-            throw self.problem(
-                "text follows a closing quote: write quotes inside of a quoted cell twice",
-                spanish:
-                    "hay texto después de las comillas de cierre: duplica las comillas internas"
-            )
+            throw self.problem(.textAfterQuote)
         }
         return try self.string(bytes[...])
     }
 
     private func string(_ bytes: ArraySlice<UInt8>) throws(SheetProblem) -> String {
         guard bytes.count <= SheetLimits.cellBytesMax else {
-            throw self.problem(
-                "a cell has more than \(SheetLimits.cellBytesMax) bytes",
-                spanish: "una celda tiene más de \(SheetLimits.cellBytesMax) bytes"
-            )
+            throw self.problem(.cellTooLarge(SheetLimits.cellBytesMax))
         }
         let text = String(decoding: bytes, as: UTF8.self).trimmingBlanks
         // Texts that were copied from a page have blanks that only look like others.
@@ -116,8 +105,8 @@ struct SheetRowReader {
         byte == self.separator || byte == Self.lineFeed || byte == Self.carriageReturn
     }
 
-    private func problem(_ message: String, spanish: String) -> SheetProblem {
-        SheetProblem(message, spanish: spanish, row: self.number)
+    private func problem(_ phrase: Phrase) -> SheetProblem {
+        SheetProblem(phrase, row: self.number)
     }
 
     private static let quote = UInt8(ascii: "\"")

@@ -5,27 +5,18 @@ enum SheetText {
     /// The UTF-8 of a file in UTF-8, UTF-16 or Windows-1252.
     static func utf8(_ bytes: [UInt8]) throws(SheetProblem) -> [UInt8] {
         guard bytes.count <= SheetLimits.bytesMax else {
-            throw SheetProblem(
-                "the file has more than \(SheetLimits.bytesMax >> 20) MiB: split it",
-                spanish: "el archivo tiene más de \(SheetLimits.bytesMax >> 20) MiB: divídelo"
-            )
+            throw SheetProblem(.fileTooLarge(SheetLimits.bytesMax >> 20))
         }
         guard !bytes.starts(with: [0x50, 0x4B, 3, 4]), !bytes.starts(with: [0xD0, 0xCF, 0x11])
         else {
-            throw SheetProblem(
-                "the file is a workbook: open it and save the sheet as CSV UTF-8",
-                spanish: "el archivo es un libro: ábrelo y guarda la hoja como CSV UTF-8"
-            )
+            throw SheetProblem(.fileIsWorkbook)
         }
         let text = SavedText.utf8(bytes)
         // A text has no zero bytes, unless its encoding was not recognised.
         if let text, !text.contains(0) { return text }
         let isMarked = bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF])
         guard text == nil, !isMarked, !bytes.contains(0) else {
-            throw SheetProblem(
-                "the file is not a text: save the sheet as CSV UTF-8",
-                spanish: "el archivo no es texto: guarda la hoja como CSV UTF-8"
-            )
+            throw SheetProblem(.fileIsNotText)
         }
         return try self.windows1252(bytes)
     }
@@ -40,21 +31,12 @@ enum SheetText {
             let scalar =
                 (0x80..<0xA0).contains(byte) ? self.upper[Int(byte) - 0x80] : UInt16(byte)
             guard scalar != 0, !isPartlyUTF8 else {
-                throw SheetProblem(
-                    "the text is neither UTF-8 nor UTF-16 nor Windows-1252: save the sheet as CSV "
-                        + "UTF-8",
-                    spanish: "no se reconoce la codificación: guarda la hoja como CSV UTF-8"
-                )
+                throw SheetProblem(.unknownEncoding)
             }
             if let scalar = Unicode.Scalar(scalar) { text += Array(String(scalar).utf8) }
         }
         guard !self.hasSignsWithinWords(text) else {
-            throw SheetProblem(
-                "the text has signs within words, such as 'Pe¤a' for 'Peña': the encoding is "
-                    + "probably that of MS-DOS or an old Macintosh. Save the sheet as CSV UTF-8",
-                spanish: "el texto tiene signos dentro de palabras, como 'Pe¤a' por 'Peña': "
-                    + "guarda la hoja como CSV UTF-8"
-            )
+            throw SheetProblem(.legacyEncoding)
         }
         return text
     }

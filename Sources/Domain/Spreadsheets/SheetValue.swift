@@ -32,17 +32,11 @@ package enum SheetValue {
             return String(cell.dropFirst(2).dropLast())
         }
         guard !cell.hasPrefix("=") else {
-            throw SheetProblem(
-                "'\(cell.prefix(40))' is a formula: save its result instead",
-                spanish: "'\(cell.prefix(40))' es una fórmula: guarda su resultado"
-            )
+            throw SheetProblem(.cellIsFormula(cell.prefix(40)))
         }
         let isError = cell.hasPrefix("#") && (cell.hasSuffix("!") || cell.hasSuffix("?"))
         guard !isError, cell != "#N/A", cell != "#N/D" else {
-            throw SheetProblem(
-                "'\(cell.prefix(40))' is an error of the spreadsheet: correct the cell",
-                spanish: "'\(cell.prefix(40))' es un error de la hoja de cálculo: corrige la celda"
-            )
+            throw SheetProblem(.cellIsError(cell.prefix(40)))
         }
         if cell.first == "'", let second = cell.dropFirst().first, "=+-@".contains(second) {
             return String(cell.dropFirst())
@@ -51,12 +45,7 @@ package enum SheetValue {
     }
 
     static func shortened(_ text: String) -> SheetProblem {
-        SheetProblem(
-            "'\(text)' is a number that the spreadsheet shortened: format the column as a number or "
-                + "text, and save it again",
-            spanish: "la hoja de cálculo abrevió el número '\(text)': da a la columna formato "
-                + "de número o de texto y guarda de nuevo"
-        )
+        SheetProblem(.numberShortened(text))
     }
 
     /// Whether it is a number such as `1E+05`, of which digits may be lost.
@@ -96,12 +85,7 @@ package enum SheetValue {
                 let parts = digits.split(separator: last, omittingEmptySubsequences: false)
                 let isGrouped = self.areGroups(parts)
                 guard !isGrouped || parts.count > 2 else {
-                    throw SheetProblem(
-                        "'\(text)' can be a number with a thousands separator or with decimals: "
-                            + "say which sign is before decimals, point or comma",
-                        spanish:
-                            "'\(text)' puede tener separador de miles o decimales: elige el signo decimal"
-                    )
+                    throw SheetProblem(.ambiguousNumber(text))
                 }
                 decimal = isGrouped ? nil : last
             default: decimal = last

@@ -1,3 +1,5 @@
+package import BanderaValues
+
 /// How a call ended: gRPC's 17 codes, with gRPC's numbers.
 package enum StatusCode: UInt32, Hashable, Sendable, CaseIterable {
     case ok = 0
@@ -19,7 +21,7 @@ package enum StatusCode: UInt32, Hashable, Sendable, CaseIterable {
     case unauthenticated = 16
 }
 
-/// What a program can do about an error.
+/// The details of an error that programs act on.
 package struct ErrorDetail: Hashable, Sendable {
     /// A stable word in upper case, for example `NOT_LEADER`; may be empty.
     package var reason: String
@@ -51,8 +53,10 @@ package struct ErrorDetail: Hashable, Sendable {
 package struct Status: Error, Hashable, Sendable, CustomStringConvertible {
     /// What kind of result it is.
     package var code: StatusCode
-    /// For people.
-    package var message: String
+    /// For people, in English.
+    package let message: String
+    /// The source of the message, which is not sent: a status that was received has none.
+    private var source: Phrase?
     /// For programs.
     package var detail: ErrorDetail?
 
@@ -61,6 +65,15 @@ package struct Status: Error, Hashable, Sendable, CustomStringConvertible {
         self.message = message
         self.detail = detail
     }
+
+    /// Creates a status that this process can word in any language.
+    package init(code: StatusCode, message: Phrase, detail: ErrorDetail? = nil) {
+        self.init(code: code, message: message.english, detail: detail)
+        self.source = message
+    }
+
+    /// The message, with its translation if it has one.
+    package var phrase: Phrase { self.source ?? .untranslated(self.message) }
 
     /// Success, with nothing to say.
     package static let ok = Status(code: .ok)
@@ -73,5 +86,16 @@ package struct Status: Error, Hashable, Sendable, CustomStringConvertible {
     package init(refusing error: WireError) {
         let code: StatusCode = error.code == .tooLarge ? .resourceExhausted : .invalidArgument
         self.init(code: code, message: error.message)
+    }
+
+    /// Compares the fields that are sent.
+    package static func == (lhs: Status, rhs: Status) -> Bool {
+        lhs.code == rhs.code && lhs.message == rhs.message && lhs.detail == rhs.detail
+    }
+
+    /// Hashes the code and the message.
+    package func hash(into hasher: inout Hasher) {
+        hasher.combine(self.code)
+        hasher.combine(self.message)
     }
 }

@@ -36,10 +36,7 @@ struct HistoryCut {
 
     /// The error for a read that needs pruned rows.
     var refusal: LedgerError {
-        LedgerError(
-            .pruned,
-            "the history up to revision \(self.revision) was pruned: choose a later revision or time"
-        )
+        LedgerError(.pruned, .historyPruned(self.revision))
     }
 
     /// Throws `pruned` unless all rows after `revision` still exist.

@@ -101,11 +101,7 @@ extension Ledger {
         try self.read { database in
             let last = try HistoryCut.lastRow(where: "id < ?", Self.historyEnd(revision), database)
             guard try last?.revision == revision || HistoryCut.latest(database) <= revision else {
-                throw LedgerError(
-                    .pruned,
-                    "the time of revision \(revision) was pruned: choose a revision that the "
-                        + "history lists, or a time"
-                )
+                throw LedgerError(.pruned, .revisionTimePruned(revision))
             }
             return last?.time
         }
@@ -149,8 +145,7 @@ extension Ledger {
                 guard count <= limits.historyUndoneMax else {
                     throw LedgerError(
                         .tooFarBack,
-                        "\(path): more than \(limits.historyUndoneMax) changes were made since "
-                            + "revision \(revision): read single flags, or choose a later revision"
+                        .tooFarBack(path, limits.historyUndoneMax, revision)
                     )
                 }
                 if try row.text("environment") == environment.environment { try undoing.undo(row) }
@@ -197,10 +192,7 @@ extension Ledger {
         guard let kept = try Int64.fetchOne(database, sql: sql, arguments: [revision.stored]) else {
             return
         }
-        throw LedgerError(
-            .lost,
-            "revision \(revision) was lost in a recovery or restore: the last one kept is \(kept)"
-        )
+        throw LedgerError(.lost, .revisionLost(revision, kept))
     }
 }
 
@@ -233,8 +225,7 @@ private struct EnvironmentUndoing {
         case ObjectHistoryRow.Kind.environment.rawValue where isRemoval:
             throw LedgerError(
                 .tooFarBack,
-                "the environment \(self.environment) was removed at revision "
-                    + "\(try row.revision("revision")): choose a later one"
+                .environmentRemovedAt(self.environment, try row.revision("revision"))
             )
         case HistoryHeads.flagKind:
             var flag = self.past.removeValue(forKey: subject)

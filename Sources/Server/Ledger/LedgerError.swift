@@ -1,3 +1,4 @@
+package import Flags
 internal import GRDB
 internal import Glibc
 
@@ -41,14 +42,20 @@ package struct LedgerError: Error, Hashable, Sendable, CustomStringConvertible {
 
     /// What went wrong.
     package let code: Code
-    /// What happened to which file, and the way out.
-    package let message: String
+    /// The failure, its file and its remedy.
+    package let phrase: Phrase
+
+    /// The English text.
+    package var message: String { self.phrase.english }
 
     /// Words an error.
-    package init(_ code: Code, _ message: String) {
+    package init(_ code: Code, _ phrase: Phrase) {
         self.code = code
-        self.message = message
+        self.phrase = phrase
     }
+
+    /// Creates an error in English only.
+    package init(_ code: Code, _ message: String) { self.init(code, Phrase.untranslated(message)) }
 
     /// Words an error of the file at `path`.
     ///

@@ -19,11 +19,6 @@ extension Command {
             default: nil
             }
         guard let name, name == "." || name == ".." else { return }
-        throw Status(
-            Refusal(
-                code: .invalid,
-                message: "\"\(name)\" cannot be a name: it means a folder in addresses"
-            )
-        )
+        throw Status(Refusal(code: .invalid, message: .nameMeansFolder(name)))
     }
 }

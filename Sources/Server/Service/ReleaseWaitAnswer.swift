@@ -4,7 +4,6 @@ package import BanderaWire
 internal import Experiments
 package import FlagStore
 internal import Flags
-internal import Markup
 
 extension ReleaseWaitRequest: ServedRequest {
     package func answer(

@@ -35,7 +35,7 @@ extension SignIn {
         } else {
             throw Status(
                 code: .permissionDenied,
-                message: "a sign-in link needs a person's token or an operator's certificate",
+                message: .signInLinkNeedsPerson,
                 detail: ErrorDetail(reason: "permission_denied")
             )
         }

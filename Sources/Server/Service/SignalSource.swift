@@ -12,15 +12,12 @@ package protocol SignalSource: AnyObject, Sendable {
 
 extension ServiceContext {
     /// The warnings of the state, and those that depend on the node's configuration.
-    func warnings(about command: Command) -> [String] {
+    func warnings(about command: Command) -> [Phrase] {
         let warnings = self.store.warnings(about: command)
         guard command.guardrails.contains(where: { $0.metric == nil }),
             self.signals?.hasPrometheus(for: command.organization) == false
         else { return warnings }
-        return warnings + [
-            "no Prometheus server is configured for organization \(command.organization): "
-                + "guardrails with a query cannot pass until an operator adds one"
-        ]
+        return warnings + [.noPrometheus(command.organization)]
     }
 }
 

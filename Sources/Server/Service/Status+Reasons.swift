@@ -5,25 +5,22 @@ package import Ledger
 
 extension Status {
     package static func noEnvironment(_ environment: EnvironmentID) -> Status {
-        Status(code: .notFound, message: "there is no environment \(environment)")
+        Status(code: .notFound, message: .unknownEnvironment(environment))
     }
 
     package static func noFlag(_ key: FlagKey, _ environment: EnvironmentID) -> Status {
-        Status(code: .notFound, message: "there is no flag \(key) in \(environment)")
+        Status(code: .notFound, message: .noFlag(key, environment))
     }
 
     package static func notYet(_ asked: Revision, _ applied: Revision) -> Status {
-        Status(
-            code: .outOfRange,
-            message: "there is no revision \(asked) yet: the last one is \(applied)"
-        )
+        Status(code: .outOfRange, message: .noRevisionYet(asked, applied))
     }
 
     /// Sends a client to another node.
     package static func nodeBehind(retryAfter milliseconds: UInt32) -> Status {
         Status(
             code: .unavailable,
-            message: "this node is cut off from the cluster or behind it; use another node",
+            message: .nodeBehind,
             detail: ErrorDetail(reason: "NODE_BEHIND", retryAfterMilliseconds: milliseconds)
         )
     }
@@ -42,7 +39,7 @@ extension Status {
             }
         self.init(
             code: code,
-            message: refusal.message,
+            message: refusal.phrase,
             detail: ErrorDetail(
                 reason: refusal.code.rawValue,
                 retryAfterMilliseconds: refusal.retryAfterMilliseconds
@@ -56,7 +53,7 @@ extension Status {
         guard let needed = refusal.needed else { return }
         self = Status(
             code: self.code,
-            message: refusal.message + store.advice(on: needed, to: caller),
+            message: store.advising(refusal.phrase, on: needed, to: caller),
             detail: self.detail
         )
     }
@@ -77,14 +74,14 @@ extension Status {
         guard error.code != .pruned, error.code != .lost else {
             self.init(
                 code: .outOfRange,
-                message: error.message,
+                message: error.phrase,
                 detail: ErrorDetail(reason: error.code == .lost ? "REVISION_LOST" : "PRUNED")
             )
             return
         }
         self.init(
             code: error.code == .tooFarBack ? .outOfRange : .unavailable,
-            message: "the records cannot be read: \(error)"
+            message: .recordsUnreadable(error.phrase)
         )
     }
 }

@@ -27,7 +27,7 @@ extension WriteRequest: ServedRequest {
                 guard let flag else {
                     throw Status(
                         code: .notFound,
-                        message: "there was no flag \(key) in \(environment) at revision \(past)"
+                        message: .noFlagAtRevision(key, environment, past)
                     )
                 }
                 return flag
@@ -69,7 +69,7 @@ extension WriteRequest: ServedRequest {
             .write(
                 self,
                 packed: context.packed,
-                warnings: context.warnings(about: self.command)
+                warnings: context.warnings(about: self.command).map(\.english)
             )
         )
     }
@@ -85,7 +85,7 @@ extension WriteRequest: ServedRequest {
         return WriteResponse(
             revision: context.store.applied,
             previews: applied.effects.compactMap { WritePreview($0) },
-            warnings: context.warnings(about: self.command)
+            warnings: context.warnings(about: self.command).map(\.english)
         )
     }
 }
@@ -122,7 +122,7 @@ extension WriteRequest {
         do throws(FlagsError) {
             try self.command.checkPatterns()
         } catch {
-            throw Status(Refusal(code: .invalid, message: error.message))
+            throw Status(Refusal(code: .invalid, message: error.phrase))
         }
     }
 
@@ -145,8 +145,7 @@ extension WriteRequest {
         guard self.format > format else { return }
         throw Status(
             code: .failedPrecondition,
-            message: "some nodes run an earlier release that does not know this command; upgrade "
-                + "all nodes first",
+            message: .upgradeNodesFirst,
             detail: ErrorDetail(reason: "FORMAT_LEVEL")
         )
     }

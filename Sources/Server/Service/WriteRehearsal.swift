@@ -1,12 +1,12 @@
 package import BanderaClientProtocol
 internal import BanderaWire
 internal import FlagStore
-internal import Flags
+package import Flags
 
 /// The effects that a write would have.
 package struct WriteRehearsal {
     package let previews: [WritePreview]
-    package let warnings: [String]
+    package let warnings: [Phrase]
     /// Whether its environment takes it only as a proposal.
     package let needsApproval: Bool
 }

@@ -82,7 +82,7 @@ extension Status {
     /// The host is shutting down.
     package static let answersStopped = Status(
         code: .unavailable,
-        message: "this node is stopping; ask another",
+        message: .nodeStopping,
         detail: ErrorDetail(reason: "SHUTTING_DOWN")
     )
 }

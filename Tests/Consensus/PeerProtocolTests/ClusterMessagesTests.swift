@@ -36,7 +36,13 @@ extension Chance {
         case 0: .done(LogIndex(self.counter()))
         case 1: .again(leader: nil)
         case 2: .again(leader: self.node())
-        default: .refused(code: .notFound, reason: self.string(), message: self.string())
+        default:
+            .refused(
+                code: .notFound,
+                reason: self.string(),
+                message: self.string(),
+                spanish: self.string()
+            )
         }
     }
 

@@ -166,7 +166,7 @@ import Testing
         let log = self.log(["bea": .organizationAdmin, "luis": .releaseManager, "eva": .viewer])
         let viewer = Authority(role: .viewer, organization: "acme")
         let question = AccessQuestion(.release, Log.production)
-        let advice = log.store.advice(on: question, to: viewer)
+        let advice = log.store.advising(.verbatim(""), on: question, to: viewer).english
         #expect(advice.contains("release_manager") && advice.contains("bea, luis"))
         #expect(!advice.contains("eva"))
         // Neither programs nor strangers learn names.
@@ -174,11 +174,11 @@ import Testing
             Authority(role: .serverSDK, organization: "acme", environment: "production"),
             Authority(role: .viewer, organization: "globex"),
         ] {
-            let words = log.store.advice(on: question, to: other)
+            let words = log.store.advising(.verbatim(""), on: question, to: other).english
             #expect(words.contains("release_manager") && !words.contains("bea"))
         }
         // It is not the role that is missing.
         let manager = Authority(role: .releaseManager, organization: "globex")
-        #expect(log.store.advice(on: question, to: manager).isEmpty)
+        #expect(log.store.advising(.verbatim(""), on: question, to: manager).english.isEmpty)
     }
 }

@@ -23,7 +23,7 @@ import Testing
         change(&patch)
         return Self.log().store.warnings(
             about: .updateFlag(Log.production, FlagKey("old"), patch)
-        )
+        ).map(\.english)
     }
 
     @Test func unknownPlansAndCompaniesAreNamedWithTheNearest() {
@@ -77,7 +77,7 @@ import Testing
         ]
         let warnings = log.store.warnings(
             about: .startRelease(Log.production, FlagKey("old"), ReleasePlan(steps: steps))
-        )
+        ).map(\.english)
         #expect(warnings.contains { $0.contains("begins with 5 %, and the flag has 100 %") })
         #expect(warnings.contains { $0.contains("before step 2 can start") })
     }

@@ -139,8 +139,10 @@ import Testing
         )
         #expect(
             throws: SheetProblem(
-                "a quote \" is opened and never closed",
-                spanish: "unas comillas se abren y no se cierran",
+                Phrase(
+                    en: "a quote \" is opened and never closed",
+                    es: "unas comillas se abren y no se cierran"
+                ),
                 row: 2
             )
         ) {

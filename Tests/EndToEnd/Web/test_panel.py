@@ -170,6 +170,17 @@ def test_language_is_remembered(organization, flag):
     assert "Quién lo recibe" in browser.get(flag).text
 
 
+@pytest.mark.parametrize("node", NODES)
+def test_leaders_refusal_is_translated_on_every_node(node: str) -> None:
+    response = Browser().post(
+        f"http://{node}/panel/acme/production/do/cluster-transfer",
+        data={"to": "99"},
+        cookies={"bandera_session": use_link(link_code(), node)},
+        headers={"Accept-Language": "es"},
+    )
+    assert "El nodo 99 no pertenece a este clúster" in response.text
+
+
 def test_files_never_change(viewer, flag):
     links = re.findall(r'(?:href|src)="(/panel/_assets/[^"#]+)', viewer.get(flag).text)
     assert len(set(links)) >= 3

@@ -312,7 +312,7 @@ package struct DocumentReader {
         do {
             return try read()
         } catch {
-            throw FlagsError(error.code, "\(name): \(error.message)", member: error.member)
+            throw FlagsError(error.code, .inMember(name, error.phrase), member: error.member)
                 .within(self.path(name))
         }
     }
@@ -339,6 +339,6 @@ package struct DocumentReader {
 extension Value {
     /// The kind in the words of JSON; those of `kindInWords` are stored and cannot change.
     package var kindInJSON: String {
-        if case .string = self { "a string" } else { self.kindInWords }
+        if case .string = self { "a string" } else { self.kindInWords.english }
     }
 }

@@ -98,14 +98,14 @@ extension Value {
     }
 
     /// What kind of JSON value it is, in words.
-    package var kindInWords: String {
+    package var kindInWords: Phrase {
         switch self {
-        case .null: "null"
-        case .bool: "true or false"
-        case .number: "a number"
-        case .string: "a text"
-        case .array: "an array"
-        case .object: "an object"
+        case .null: .null
+        case .bool: .trueOrFalse
+        case .number: .aNumber
+        case .string: .aText
+        case .array: .anArray
+        case .object: .anObject
         }
     }
 }

@@ -6,16 +6,16 @@ extension JSONReader {
         if isNegative { self.position += 1 }
         let firstDigit = self.position
         let (whole, wholeDigits) = self.digits()
-        guard wholeDigits > 0 else { throw self.failure("expected a digit") }
+        guard wholeDigits > 0 else { throw self.failure(.expectedDigit) }
         guard wholeDigits == 1 || self.bytes[firstDigit] != UInt8(ascii: "0") else {
             self.position = firstDigit
-            throw self.failure("a number may not begin with 0 and another digit")
+            throw self.failure(.leadingZero)
         }
         var isWhole = true
         if self.next == UInt8(ascii: ".") {
             isWhole = false
             self.position += 1
-            guard self.digits().count > 0 else { throw self.failure("expected a digit") }
+            guard self.digits().count > 0 else { throw self.failure(.expectedDigit) }
         }
         if self.next == UInt8(ascii: "e") || self.next == UInt8(ascii: "E") {
             isWhole = false
@@ -23,14 +23,14 @@ extension JSONReader {
             if self.next == UInt8(ascii: "+") || self.next == UInt8(ascii: "-") {
                 self.position += 1
             }
-            guard self.digits().count > 0 else { throw self.failure("expected a digit") }
+            guard self.digits().count > 0 else { throw self.failure(.expectedDigit) }
         }
         // Fifteen digits are exact in a Double.
         if isWhole, wholeDigits <= 15 { return isNegative ? -Double(whole) : Double(whole) }
         let text = String(decoding: self.bytes[start..<self.position], as: UTF8.self)
         guard let number = Double(text), number.isFinite else {
             self.position = start
-            throw self.failure("the number is too great")
+            throw self.failure(.numberTooGreat)
         }
         return number
     }
@@ -84,13 +84,13 @@ extension JSONReader {
             }
             guard byte >= 0x20 else {
                 self.position = index
-                throw self.failure("a control character in a string must be escaped")
+                throw self.failure(.unescapedControl)
             }
             bits |= byte
             index += 1
         }
         self.position = open
-        throw self.failure("the string that starts here does not end")
+        throw self.failure(.unterminatedString)
     }
 
     private mutating func text(
@@ -101,7 +101,7 @@ extension JSONReader {
         if isASCII { return String(decoding: content, as: UTF8.self) }
         guard let text = String(validating: content, as: UTF8.self) else {
             self.position = open
-            throw self.failure("the string that starts here is not valid UTF-8")
+            throw self.failure(.invalidUTF8)
         }
         return text
     }
@@ -119,7 +119,7 @@ extension JSONReader {
         case UInt8(ascii: "u"): content.append(contentsOf: try self.scalar())
         default:
             self.position -= 2
-            throw self.failure("unknown escape sequence")
+            throw self.failure(.unknownEscapeSequence)
         }
     }
 
@@ -139,7 +139,7 @@ extension JSONReader {
         }
         guard let scalar = Unicode.Scalar(code), let encoded = Unicode.UTF8.encode(scalar) else {
             self.position = start
-            throw self.failure("half of a surrogate pair")
+            throw self.failure(.loneSurrogate)
         }
         return encoded
     }
@@ -156,7 +156,7 @@ extension JSONReader {
             case .some(let byte) where byte >= UInt8(ascii: "A") && byte <= UInt8(ascii: "F"):
                 digit = byte - UInt8(ascii: "A") + 10
             default:
-                throw self.failure("expected four hexadecimal digits")
+                throw self.failure(.expectedFourHexadecimalDigits)
             }
             code = code << 4 | UInt32(digit)
             self.position += 1

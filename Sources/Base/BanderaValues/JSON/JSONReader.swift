@@ -99,7 +99,7 @@ public struct JSONReader {
         guard bytes.count <= bounds.bytesMax else {
             throw FlagsError(
                 .limitExceeded,
-                "the JSON text has \(bytes.count) bytes, more than \(bounds.bytesMax)"
+                .tooManyBytes(Phrase.jsonText, bytes.count, bounds.bytesMax)
             )
         }
         var reader = JSONReader(bytes, bounds, source)
@@ -107,7 +107,7 @@ public struct JSONReader {
         let value = try reader.value(depth: 0)
         reader.skipSpace()
         guard reader.position == bytes.count else {
-            throw reader.failure("unexpected text after the JSON value")
+            throw reader.failure(.trailingText)
         }
         return value
     }
@@ -115,10 +115,10 @@ public struct JSONReader {
     private mutating func value(depth: Int) throws(FlagsError) -> Value {
         self.valuesCount += 1
         guard self.valuesCount <= self.bounds.valuesMax else {
-            throw self.failure("more than \(self.bounds.valuesMax) values", .limitExceeded)
+            throw self.failure(.tooManyValues(self.bounds.valuesMax), .limitExceeded)
         }
         guard let next = self.next else {
-            throw self.failure("the text ends, but a value is expected")
+            throw self.failure(.unexpectedEnd)
         }
         switch next {
         case UInt8(ascii: "{"): return try self.object(depth: depth + 1)
@@ -137,7 +137,7 @@ public struct JSONReader {
             if self.source == .settings { return .string(text) }
             guard Value.isRounded(text) else { return .number(number) }
             throw FlagsError(.invalidValue, Value.roundingRefusal(of: text))
-        default: throw self.failure("expected a value")
+        default: throw self.failure(.expectedValue)
         }
     }
 
@@ -163,11 +163,11 @@ public struct JSONReader {
         var isAscending = true
         while true {
             guard self.next == UInt8(ascii: "\"") else {
-                throw self.failure("expected a member name in double quotes")
+                throw self.failure(.expectedMemberName)
             }
             let name = try self.string()
             self.skipSpace()
-            guard self.skip(":") else { throw self.failure("expected a colon") }
+            guard self.skip(":") else { throw self.failure(.expectedColon) }
             self.skipSpace()
             if let last = fields.last, last.name >= name { isAscending = false }
             fields.append(Value.Field(name: name, value: try self.value(depth: depth)))
@@ -185,28 +185,28 @@ public struct JSONReader {
         for index in fields.indices.dropFirst() where fields[index - 1].name == fields[index].name {
             self.position = start
             let name = TextRules.quoted(fields[index].name)
-            throw self.failure("the object that starts here has the member \(name) twice")
+            throw self.failure(.duplicateMember(name))
         }
         return .object(fields)
     }
 
     private mutating func enter(_ depth: Int) throws(FlagsError) {
         guard depth <= self.bounds.depthMax else {
-            throw self.failure("nested deeper than \(self.bounds.depthMax) levels", .limitExceeded)
+            throw self.failure(.nestedTooDeep(self.bounds.depthMax), .limitExceeded)
         }
         self.position += 1
         self.skipSpace()
     }
 
     private mutating func comma(or bracket: Unicode.Scalar) throws(FlagsError) {
-        guard self.skip(",") else { throw self.failure("expected a comma or \(bracket)") }
+        guard self.skip(",") else { throw self.failure(.expectedComma(bracket)) }
         self.skipSpace()
     }
 
     private mutating func word(_ word: StaticString, _ value: Value) throws(FlagsError) -> Value {
         for byte in word.description.utf8 {
             guard self.next == byte else {
-                throw self.failure("expected \(word)")
+                throw self.failure(.expected(word))
             }
             self.position += 1
         }
@@ -233,7 +233,7 @@ public struct JSONReader {
     }
 
     /// An error at the position.
-    func failure(_ message: String, _ code: FlagsError.Code = .invalidDocument) -> FlagsError {
+    func failure(_ message: Phrase, _ code: FlagsError.Code = .invalidDocument) -> FlagsError {
         var line = 1
         var column = 1
         for byte in self.bytes[..<min(self.position, self.bytes.count)] {
@@ -244,10 +244,6 @@ public struct JSONReader {
                 column += 1
             }
         }
-        return FlagsError(
-            code,
-            "JSON, line \(line), column \(column): \(message)",
-            line: line
-        )
+        return FlagsError(code, .inJSON(line, column, message), line: line)
     }
 }

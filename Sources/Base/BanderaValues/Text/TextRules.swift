@@ -37,57 +37,67 @@ package enum TextRules {
     /// Requires 1 through `bytesMax` characters of `alphabet`.
     package static func checkName(
         _ text: String,
-        _ what: String,
+        _ what: @autoclosure () -> Phrase,
         _ alphabet: Alphabet,
         bytesMax: Int
     ) throws(FlagsError) {
         guard !text.isEmpty, text.utf8.count <= bytesMax else {
-            throw FlagsError(
-                .invalidName,
-                "\(what) must have 1 to \(bytesMax) characters, not \(text.utf8.count)"
-            )
+            throw FlagsError(.invalidName, .wrongLength(what(), bytesMax, text.utf8.count))
         }
         for byte in text.utf8 where !alphabet.has(byte) {
             throw FlagsError(
                 .invalidName,
-                "\(what) \(Self.quoted(text)) may only have \(alphabet.description)"
+                .wrongCharacters(what(), Self.abridged(text), alphabet.description)
             )
         }
     }
 
     /// Requires 1 through 64 of `a-z 0-9 -`.
-    package static func checkTenant(_ text: String, _ what: String) throws(FlagsError) {
-        try self.checkName(text, what, .tenant, bytesMax: FlagsLimits.tenantBytesMax)
+    package static func checkTenant(
+        _ text: String,
+        _ what: @autoclosure () -> Phrase
+    ) throws(FlagsError) {
+        try self.checkName(text, what(), .tenant, bytesMax: FlagsLimits.tenantBytesMax)
     }
 
     /// Requires 1 through 128 of `a-z A-Z 0-9 . _ -`.
-    package static func checkIdentifier(_ text: String, _ what: String) throws(FlagsError) {
-        try self.checkName(text, what, .identifier, bytesMax: FlagsLimits.identifierBytesMax)
+    package static func checkIdentifier(
+        _ text: String,
+        _ what: @autoclosure () -> Phrase
+    ) throws(FlagsError) {
+        try self.checkName(text, what(), .identifier, bytesMax: FlagsLimits.identifierBytesMax)
     }
 
     /// Requires a text that may be shown on one line.
-    package static func checkDisplayName(_ text: String, _ what: String) throws(FlagsError) {
-        try self.checkText(text, what, bytesMax: FlagsLimits.nameBytesMax)
+    package static func checkDisplayName(
+        _ text: String,
+        _ what: @autoclosure () -> Phrase
+    ) throws(FlagsError) {
+        try self.checkText(text, what(), bytesMax: FlagsLimits.nameBytesMax)
     }
 
     /// Requires at most `max` of something.
-    package static func checkCount(_ count: Int, _ what: String, max: Int) throws(FlagsError) {
+    package static func checkCount(
+        _ count: Int,
+        _ what: @autoclosure () -> Phrase,
+        max: Int
+    ) throws(FlagsError) {
         guard count <= max else {
-            throw FlagsError(.limitExceeded, "\(count) \(what), more than \(max)")
+            throw FlagsError(.limitExceeded, .tooMany(count, what(), max))
         }
     }
 
     /// Requires texts of 1 through `bytesMax` bytes without control characters.
     package static func checkEntries(
         _ entries: [String],
-        _ what: String,
+        _ what: @autoclosure () -> Phrase,
         bytesMax: Int
     ) throws(FlagsError) {
         for index in entries.indices {
             guard !entries[index].isEmpty else {
-                throw FlagsError(.invalidText, "an empty text among the \(what)")
+                throw FlagsError(.invalidText, .emptyEntry(what()))
             }
-            try self.checkText(entries[index], "an entry of the \(what)", bytesMax: bytesMax)
+            try self.checkText(entries[index], .entryOf(what()), bytesMax: bytesMax)
         }
     }
 
@@ -95,27 +105,27 @@ package enum TextRules {
     /// allowed.
     package static func checkText(
         _ text: String,
-        _ what: String,
+        _ what: @autoclosure () -> Phrase,
         bytesMax: Int,
         allowsLines: Bool = false
     ) throws(FlagsError) {
         guard text.utf8.count <= bytesMax else {
-            throw FlagsError(
-                .limitExceeded,
-                "\(what) has \(text.utf8.count) bytes, more than \(bytesMax)"
-            )
+            throw FlagsError(.limitExceeded, .tooManyBytes(what(), text.utf8.count, bytesMax))
         }
         let span = text.utf8.span
         for index in span.indices where span[index] < 0x20 || span[index] == 0x7F {
             let isLayout = span[index] == 0x09 || span[index] == 0x0A || span[index] == 0x0D
             guard allowsLines && isLayout else {
-                throw FlagsError(.invalidText, "\(what) has a control character")
+                throw FlagsError(.invalidText, .hasControlCharacter(what()))
             }
         }
     }
 
     /// The text in quotes, cut where it is too long for a message.
-    package static func quoted(_ text: String) -> String {
-        text.utf8.count <= 80 ? "\"\(text)\"" : "\"\(text.prefix(40))…\""
+    package static func quoted(_ text: String) -> String { "\"\(Self.abridged(text))\"" }
+
+    /// A text for a message, shortened if it is long.
+    package static func abridged(_ text: String) -> String {
+        text.utf8.count <= 80 ? text : "\(text.prefix(40))…"
     }
 }

@@ -22,10 +22,7 @@ public enum HoldText {
     /// Reads a time, such as `30m`, `1h30m` or `0s`; each unit at most once.
     public static func milliseconds(_ text: String) throws(FlagsError) -> Int64 {
         guard let milliseconds = Self.parse(text) else {
-            throw FlagsError(
-                .invalidText,
-                "\(TextRules.quoted(text)) is not a duration such as 90s, 30m, 1h30m or 2d"
-            )
+            throw FlagsError(.invalidText, .invalidDuration(TextRules.abridged(text)))
         }
         return milliseconds
     }

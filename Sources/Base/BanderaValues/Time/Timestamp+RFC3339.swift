@@ -40,10 +40,7 @@ extension Timestamp {
     /// A date alone is midnight UTC. A leap second is the second after it.
     public init(parsing text: String) throws(FlagsError) {
         guard let moment = Self.parse(text) else {
-            throw FlagsError(
-                .invalidText,
-                "\(TextRules.quoted(text)) is not a time such as 2026-01-31T09:30:00Z"
-            )
+            throw FlagsError(.invalidText, .invalidTime(TextRules.abridged(text)))
         }
         self = moment
     }

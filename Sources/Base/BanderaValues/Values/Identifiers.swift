@@ -74,18 +74,15 @@ public struct FlagKey: Hashable, Comparable, Sendable, Codable, CustomStringConv
 extension EnvironmentID {
     /// Requires both parts to be 1 through 64 of `a-z 0-9 -`.
     public func validate() throws(FlagsError) {
-        try TextRules.checkTenant(self.organization, "the organization's id")
-        try TextRules.checkTenant(self.environment, "the environment's id")
+        try TextRules.checkTenant(self.organization, .organizationID)
+        try TextRules.checkTenant(self.environment, .environmentID)
     }
 
     /// Reads `organization/environment`.
     public init(parsing text: String) throws(FlagsError) {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2 else {
-            throw FlagsError(
-                .invalidName,
-                "\(TextRules.quoted(text)) is not organization/environment"
-            )
+            throw FlagsError(.invalidName, .invalidEnvironmentID(TextRules.abridged(text)))
         }
         self.init(organization: String(parts[0]), environment: String(parts[1]))
         try self.validate()

@@ -16,9 +16,8 @@ extension Value {
     }
 
     /// What to do about such a number.
-    package static func roundingRefusal(of text: String) -> String {
-        "the number \(text) has too many digits to be exact: write it as a string, \"\(text)\", here "
-            + "and wherever it is compared with this"
+    package static func roundingRefusal(of text: String) -> Phrase {
+        .numberNotExact(text, text)
     }
 
     /// The kinds of value that a flag can have, as in OpenFeature.

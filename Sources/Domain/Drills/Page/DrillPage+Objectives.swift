@@ -1,3 +1,4 @@
+internal import BanderaValues
 internal import Markup
 
 extension DrillPage {

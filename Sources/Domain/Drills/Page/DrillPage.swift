@@ -1,3 +1,4 @@
+package import BanderaValues
 package import Markup
 
 /// The report of a drill as one HTML document, which opens from a file and needs no network.

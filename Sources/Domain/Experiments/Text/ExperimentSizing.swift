@@ -46,25 +46,22 @@ package struct ExperimentSizing: Sendable {
         let values = [baseline, baseline + effect]
         try require(
             (2...ExperimentLimits.armsMax).contains(arms) && !weights.contains(0),
-            "an experiment has 2 to \(ExperimentLimits.armsMax) variations, each with a weight above 0"
+            .armsOutOfRange(ExperimentLimits.armsMax)
         )
-        try require((0.0001...0.2).contains(alpha), "alpha must be from 0.0001 to 0.2")
-        try require((0.5...0.999).contains(power), "the power must be from 50 % to 99.9 %")
-        try require(
-            (1...1e9).contains(unitsPerDay ?? 1),
-            "the units per day must be from 1 to 1,000,000,000"
-        )
+        try require((0.0001...0.2).contains(alpha), .alphaOutOfRange)
+        try require((0.5...0.999).contains(power), .powerOutOfRange)
+        try require((1...1e9).contains(unitsPerDay ?? 1), .unitsPerDayOutOfRange)
         try require(
             (1e-9...ExperimentLimits.valueMax).contains(deviation ?? 1),
-            "the standard deviation must be a positive number"
+            .deviationNotPositive
         )
         try require(
             values.allSatisfy { abs($0) <= ExperimentLimits.valueMax },
-            "the baseline or the effect is too large"
+            .baselineTooLarge
         )
         try require(
             deviation != nil || values.allSatisfy { $0 > 0 && $0 < 1 },
-            "a share must be between 0 % and 100 %, with and without the effect"
+            .shareOutOfRange
         )
 
         let sizes = weights.isEmpty ? Array(repeating: 1, count: arms) : weights.map { Double($0) }
@@ -80,7 +77,7 @@ package struct ExperimentSizing: Sendable {
             alpha: alpha / Double(arms - 1)
         )
         let needed = analysis.units(power: power)
-        try require(needed <= 1e12, "the effect is too small to be detected")
+        try require(needed <= 1e12, .effectTooSmall)
         let smallest = (Double(Comparison.unitsMin) / min(shares[0], shares[1])).rounded(.up)
         let units = max(needed, smallest)
         (self.baseline, self.effect, self.power, self.units) = (
@@ -108,6 +105,6 @@ package struct ExperimentSizing: Sendable {
     package var isFeasible: Bool { self.units <= ExperimentLimits.unitsMax }
 }
 
-private func require(_ condition: Bool, _ message: String) throws(FlagsError) {
-    if !condition { throw FlagsError(.invalidPlan, message) }
+private func require(_ condition: Bool, _ message: @autoclosure () -> Phrase) throws(FlagsError) {
+    if !condition { throw FlagsError(.invalidPlan, message()) }
 }

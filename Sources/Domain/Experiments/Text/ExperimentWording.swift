@@ -1,5 +1,5 @@
 package import Flags
-package import Markup
+internal import Markup
 
 /// Describes experiments and guardrails in plain words, for the command line, the panel and alerts.
 ///

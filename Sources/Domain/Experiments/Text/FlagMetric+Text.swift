@@ -30,10 +30,7 @@ extension FlagMetric {
     func requireDirection(in form: TextForm) throws(FlagsError) {
         var form = form
         guard self.isCustom, form.take(oneOf: Self.directions) == nil else { return }
-        throw FlagsError(
-            .invalidPlan,
-            "a guardrail on a custom event needs a direction: add the word lower if less is better, or higher if more is better"
-        )
+        throw FlagsError(.invalidPlan, .guardrailWithoutDirection)
     }
 
     /// Takes the options of a metric from `form`.

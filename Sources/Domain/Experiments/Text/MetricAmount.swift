@@ -56,7 +56,7 @@ package struct MetricAmount: Hashable, Sendable {
         guard self.unit == metric.unit || self.unit == .plain && !metric.isProportion else {
             throw FlagsError(
                 .invalidPlan,
-                "\(self.text) is not a value of \(metric.subject): write it like 2\(metric.unit.rawValue)"
+                .notAMetricValue(self.text, metric.subject, "2" + metric.unit.rawValue)
             )
         }
         return self.number
@@ -74,7 +74,7 @@ package struct MetricAmount: Hashable, Sendable {
         else {
             throw FlagsError(
                 .invalidPlan,
-                "\(self.text) is not a change of \(metric.subject): write 10% for a relative change, or 2\(metric.differenceUnit.rawValue) for an absolute one"
+                .notAMetricChange(self.text, metric.subject, "2" + metric.differenceUnit.rawValue)
             )
         }
         return (self.number, self.unit == .percent)

@@ -84,10 +84,6 @@ extension Experiment {
 
 extension Refusal {
     static func experimentRuns(_ id: Revision, _ key: FlagKey) -> Refusal {
-        Refusal(
-            code: .illegalTransition,
-            message:
-                "experiment \(id) decides who gets flag \(key): stop it first (experiment stop), or roll the flag back"
-        )
+        Refusal(code: .illegalTransition, message: .experimentRuns(id, key))
     }
 }

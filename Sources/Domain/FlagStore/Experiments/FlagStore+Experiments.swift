@@ -14,14 +14,11 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         guard self.hasEnvironment(environment) else { throw .noEnvironment(environment) }
         guard var flag = self.flag(environment, key)?.flag else {
-            throw .missing("flag \(key)", in: environment)
+            throw .missing(.flag(key), in: environment)
         }
         try flag.checkIdle()
         guard flag.isServing else {
-            throw Refusal(
-                code: .illegalTransition,
-                message: "flag \(key) must be active and enabled for an experiment"
-            )
+            throw Refusal(code: .illegalTransition, message: .experimentNeedsServing(key))
         }
         try self.checkRoomForExperiment(of: environment.organization)
         let plan = try Refusal.checking { () throws(FlagsError) in
@@ -74,7 +71,7 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         guard let phase = self.flag(environment, key)?.flag.phase,
             var stored = self.experiment(phase.experiment, of: environment.organization)
-        else { throw .missing("running experiment of flag \(key)", in: environment) }
+        else { throw .missing(.runningExperiment(key), in: environment) }
         let experiment = stored.experiment
         if experiment.isRelease { throw .releaseRuns(experiment.id, key) }
         guard
@@ -82,10 +79,7 @@ extension FlagStore {
                 || experiment.plan.variations.contains(where: { $0.variation.isSame(as: winner) })
         else {
             let names = experiment.plan.variations.map(\.variation).joined(separator: ", ")
-            throw Refusal(
-                code: .invalid,
-                message: "the winner must be a variation of the experiment: \(names)"
-            )
+            throw Refusal(code: .invalid, message: .unknownWinner(names))
         }
         let row = try self.change(key, in: environment, stamp, reason: stamp.reason) { previous in
             var flag = previous
@@ -107,13 +101,10 @@ extension FlagStore {
         let experiments = self.tenants[organization]?.experiments ?? RecentItems()
         let countMax = self.limits.experimentsPerOrganizationMax
         guard experiments.count - experiments.endedCount < countMax else {
-            throw .tooMany("running experiments and guarded releases in an organization", countMax)
+            throw .tooMany(.experimentsInOrganization, countMax)
         }
         guard self.openExperimentHomes.count < self.limits.experimentsMax else {
-            throw .tooMany(
-                "running experiments and guarded releases in a cluster",
-                self.limits.experimentsMax
-            )
+            throw .tooMany(.experimentsInCluster, self.limits.experimentsMax)
         }
     }
 
@@ -144,20 +135,13 @@ extension FlagStore {
     ) throws(Refusal) -> Flag? {
         guard !name.isEmpty else { return nil }
         guard let gate = self.flag(experiment.environment, FlagKey(name))?.flag else {
-            throw .missing("flag \(name)", in: experiment.environment)
+            throw .missing(.flag(name), in: experiment.environment)
         }
         guard gate.isServing, gate.rollout != .none, gate.bucketBy == experiment.plan.unit else {
-            throw Refusal(
-                code: .invalid,
-                message:
-                    "as a group or holdout, flag \(name) must be active, enabled, rolled out and bucketed by \(experiment.plan.unit)"
-            )
+            throw Refusal(code: .invalid, message: .unfitGate(name, experiment.plan.unit))
         }
         guard !flag.targeting.prerequisites.contains(where: { $0.flag == gate.key }) else {
-            throw Refusal(
-                code: .invalid,
-                message: "flag \(name) is already a prerequisite of flag \(flag.key)"
-            )
+            throw Refusal(code: .invalid, message: .alreadyPrerequisite(name, flag.key))
         }
         return gate
     }
@@ -171,11 +155,7 @@ extension FlagStore {
                 $0.weight > 0 && !taken.contains($0.variation)
             })
         else {
-            throw Refusal(
-                code: .illegalTransition,
-                message:
-                    "group \(group.key) has no free slot: each of its weighted variations holds one experiment"
-            )
+            throw Refusal(code: .illegalTransition, message: .noFreeSlot(group.key))
         }
         return slot.variation
     }

@@ -3,7 +3,7 @@ internal import HashTreeCollections
 
 extension FlagStore {
     /// Warns of users that an experiment or a guarded release will miss, and of changes that move its units.
-    func measurementWarnings(about command: Command) -> [String] {
+    func measurementWarnings(about command: Command) -> [Phrase] {
         switch command {
         case .startRelease(let place, let key, let plan) where !plan.guardrails.isEmpty:
             guard let flag = self.flag(place, key)?.flag else { return [] }
@@ -25,15 +25,14 @@ extension FlagStore {
     }
 
     /// Warns if the command changes who gets a flag that running experiments use as a group or holdout.
-    func gateWarnings(about command: Command) -> [String] {
+    func gateWarnings(about command: Command) -> [Phrase] {
         guard !self.openExperimentHomes.isEmpty, let place = command.place,
             let key = command.reassignedFlag
         else { return [] }
         return self.experiments(in: place).map(\.experiment).filter {
             $0.isRunning && [$0.plan.group, $0.plan.holdout].contains(key.rawValue)
         }.prefix(Self.warningsMax).map {
-            "the experiment of flag \($0.flag) uses flag \(key) as its group or holdout: this change "
-                + "can move users into or out of it"
+            .flagGatesExperiment($0.flag, key)
         }
     }
 
@@ -41,19 +40,18 @@ extension FlagStore {
         of key: FlagKey,
         in environment: EnvironmentID,
         gates: [String] = []
-    ) -> [String] {
+    ) -> [Phrase] {
         guard let targeting = self.flag(environment, key)?.flag.targeting,
             !(targeting.rules.isEmpty && targeting.targets.isEmpty && targeting.overrides.isEmpty)
         else { return [] }
         return [Self.unmeasured(key)]
             + gates.filter { !$0.isEmpty }.map {
-                "users that flag \($0) excludes get the off variation of flag \(key), even if a rule, "
-                    + "target or override matches them"
+                .gateExcludes($0, key)
             }
     }
 
-    private static func unmeasured(_ key: FlagKey) -> String {
-        "users that match a rule, target or override of flag \(key) are not measured"
+    private static func unmeasured(_ key: FlagKey) -> Phrase {
+        .exceptionsUnmeasured(key)
     }
 }
 

@@ -27,10 +27,7 @@ extension FlagStore {
             stored.experiment.revision == command.basedOn, stored.experiment.result == nil,
             stored.experiment.isRunning == (command.result == nil)
         else {
-            throw Refusal(
-                code: .stale,
-                message: "experiment \(command.experiment) has changed since it was analyzed"
-            )
+            throw Refusal(code: .stale, message: .experimentChanged(command.experiment))
         }
         let experiment = stored.experiment
         if let result = command.result {
@@ -103,10 +100,7 @@ extension FlagStore {
             weights.allSatisfy({ $0.weight > 0 }),
             weights.reduce(0, { $0 + UInt64($1.weight) }) == WeightedVariation.total
         else {
-            throw Refusal(
-                code: .invalid,
-                message: "the weights do not fit experiment \(experiment.id)"
-            )
+            throw Refusal(code: .invalid, message: .unfitWeights(experiment.id))
         }
         let row = try self.change(
             experiment.flag,

@@ -1,3 +1,4 @@
+internal import Flags
 internal import HashTreeCollections
 
 /// Who names what: the other direction of references that are stored with who names.
@@ -34,14 +35,14 @@ extension ReferenceIndex where Name == String, User == SegmentUser {
 }
 
 /// What can name a segment: the rules of a flag, or another segment.
-enum SegmentUser: Hashable, Comparable, Sendable, CustomStringConvertible {
+enum SegmentUser: Hashable, Comparable, Sendable {
     case flag(String)
     case segment(String)
 
-    var description: String {
+    var phrase: Phrase {
         switch self {
-        case .flag(let key): "flag \(key)"
-        case .segment(let key): "segment \(key)"
+        case .flag(let key): .flag(key)
+        case .segment(let key): .segment(key)
         }
     }
 }

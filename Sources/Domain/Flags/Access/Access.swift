@@ -58,32 +58,32 @@ public enum AccessAction: String, Hashable, Sendable, CaseIterable {
     case uploadReferences
 
     /// What somebody may not do, in words.
-    var words: String {
+    var words: Phrase {
         switch self {
-        case .introduceOneself: "ask who they are"
-        case .openSession: "open a session"
-        case .watchValues: "watch values"
-        case .watchRules: "watch rules"
-        case .evaluate: "evaluate flags"
-        case .reportUsage: "report usage"
-        case .readFlags: "read flags"
-        case .readHistory: "read the history"
-        case .readReleases: "read releases"
-        case .readUsage: "read usage"
-        case .readTenancy: "read organizations"
-        case .readAccess: "read members and tokens"
-        case .readCluster: "read the cluster's state"
-        case .prepare: "change drafts, segments and descriptions"
-        case .release: "change what users get"
-        case .rollBack: "roll flags back"
-        case .overrideBelow: "set overrides"
-        case .overrideOrganization: "set overrides of an organization, or locks"
-        case .overridePlatform: "set overrides of the platform"
-        case .manageTenancy: "change environments, plans and companies"
-        case .manageAccess: "change members and tokens"
-        case .managePlatform: "change organizations, quotas and hosts"
-        case .manageCluster: "manage the cluster"
-        case .uploadReferences: "upload code references"
+        case .introduceOneself: .askWhoTheyAre
+        case .openSession: .openSession
+        case .watchValues: .watchValues
+        case .watchRules: .watchRules
+        case .evaluate: .evaluateFlags
+        case .reportUsage: .reportUsage
+        case .readFlags: .readFlags
+        case .readHistory: .readHistory
+        case .readReleases: .readReleases
+        case .readUsage: .readUsage
+        case .readTenancy: .readOrganizations
+        case .readAccess: .readMembersAndTokens
+        case .readCluster: .readCluster
+        case .prepare: .changeDrafts
+        case .release: .changeWhatUsersGet
+        case .rollBack: .rollFlagsBack
+        case .overrideBelow: .setOverrides
+        case .overrideOrganization: .setOrganizationOverrides
+        case .overridePlatform: .setPlatformOverrides
+        case .manageTenancy: .changeTenancy
+        case .manageAccess: .changeMembersAndTokens
+        case .managePlatform: .changeOrganizations
+        case .manageCluster: .manageCluster
+        case .uploadReferences: .uploadReferences
         }
     }
 }
@@ -129,18 +129,23 @@ extension Authority {
     ///
     /// - Parameter environment: where it was asked for; empty for what belongs to none.
     public func refusal(of action: AccessAction, in environment: String = "") -> String {
-        let place =
+        self.denial(of: action, in: environment).english
+    }
+
+    /// The reason why an action is not permitted, for any language.
+    package func denial(of action: AccessAction, in environment: String) -> Phrase {
+        let place: Phrase =
             switch (self.organization.isEmpty, self.environment.isEmpty) {
-            case (true, _): "the cluster"
-            case (false, true): self.organization
-            case (false, false): "\(self.organization)/\(self.environment)"
+            case (true, _): .theCluster
+            case (false, true): .verbatim(self.organization)
+            case (false, false): .verbatim("\(self.organization)/\(self.environment)")
             }
         guard self.isInScope(action) else {
-            return "a token with the scope \(self.scopes.joined(separator: ", ")) in \(place) "
-                + "may not \(action.words)"
+            return .scopeMayNot(self.scopes.joined(separator: ", "), place, action.words)
         }
-        let role = self.role(in: environment)
-        return "the role \(role.rawValue) in \(place) may not \(action.words) here"
+        let role = self.role(in: environment).rawValue
+        return self.organization.isEmpty
+            ? .clusterRoleMayNot(role, action.words) : .roleMayNot(role, place, action.words)
     }
 
     /// Whether it may hand out `role`: never more than it is itself.

@@ -67,13 +67,16 @@ extension AccessToken {
             throw FlagsError(.invalidToken, "a token cannot have the same scope twice")
         }
         guard !self.environment.isEmpty else {
-            throw FlagsError(.invalidToken, "a token with scopes needs its environment")
+            throw FlagsError(.invalidToken, .scopesWithoutEnvironment)
         }
         guard self.role.rank <= needed.rank else {
             throw FlagsError(
                 .invalidToken,
-                "the scope \(self.scopes.joined(separator: ", ")) requires the role "
-                    + "\(needed.rawValue), not \(self.role.rawValue)"
+                .scopeRequiresRole(
+                    self.scopes.joined(separator: ", "),
+                    needed.rawValue,
+                    self.role.rawValue
+                )
             )
         }
     }

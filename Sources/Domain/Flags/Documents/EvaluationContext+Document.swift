@@ -27,7 +27,7 @@ extension EvaluationContext: Documented {
         }
         try TextRules.checkCount(
             fields.count,
-            "attributes in the context",
+            .attributesInContext,
             max: FlagsLimits.contextAttributesMax
         )
         self.init(targetingKey: "", attributes: fields.filter { $0.value != .null })

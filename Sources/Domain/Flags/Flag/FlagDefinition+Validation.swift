@@ -3,10 +3,7 @@ extension FlagDefinition {
     /// it.
     public func validated() throws(FlagsError) -> FlagDefinition {
         guard self.status == .draft || self.status == .active else {
-            throw FlagsError(
-                .invalidStatus,
-                "a flag begins as draft or active, not \(self.status.rawValue)"
-            )
+            throw FlagsError(.invalidStatus, .invalidFirstStatus(self.status.phrase))
         }
         return try self.validatedInAnyStatus()
     }
@@ -23,12 +20,12 @@ extension FlagDefinition {
         }
         try self.audience.validate("target_")
         try FlagsError.checking("salt") { () throws(FlagsError) in
-            try TextRules.checkText(self.salt, "the salt", bytesMax: FlagsLimits.saltBytesMax)
+            try TextRules.checkText(self.salt, .theSalt, bytesMax: FlagsLimits.saltBytesMax)
         }
         try FlagsError.checking("bucket_by") { () throws(FlagsError) in
             try TextRules.checkText(
                 self.bucketBy,
-                "the attribute to bucket by",
+                .bucketAttribute,
                 bytesMax: FlagsLimits.attributeNameBytesMax
             )
         }
@@ -89,7 +86,7 @@ extension FlagKey {
     public func validate() throws(FlagsError) {
         try TextRules.checkName(
             self.rawValue,
-            "the flag's key",
+            .flagKey,
             .identifier,
             bytesMax: FlagsLimits.keyBytesMax
         )

@@ -25,15 +25,11 @@ extension FlagPatch {
         if target.bucketBy.isEmpty { target.bucketBy = before.bucketBy }
         target = try target.validatedInAnyStatus()
         guard target.key == before.key else {
-            throw FlagsError(.invalidName, "flag \(before.key) cannot become \(target.key)")
+            throw FlagsError(.invalidName, .keyCannotChange(before.key, target.key))
         }
         guard target.salt.isSame(as: before.salt), target.bucketBy.isSame(as: before.bucketBy)
         else {
-            throw FlagsError(
-                .invalidText,
-                "the salt and the attribute to bucket by of flag \(before.key) cannot change: "
-                    + "everybody would fall into another bucket"
-            )
+            throw FlagsError(.invalidText, .bucketingCannotChange(before.key))
         }
         return target
     }

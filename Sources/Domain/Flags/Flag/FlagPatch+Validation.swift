@@ -25,10 +25,10 @@ extension FlagPatch {
         try Command.checkReason(self.reason)
         if let name = self.name { try Flag.checkName(name) }
         if let description = self.description { try Flag.checkDescription(description) }
-        if let plans = self.plans { try Flag.checkAudience(plans, "plans") }
-        if let roles = self.roles { try Flag.checkAudience(roles, "roles") }
-        if let companies = self.companies { try Flag.checkAudience(companies, "companies") }
-        if let regions = self.regions { try Flag.checkAudience(regions, "regions") }
+        if let plans = self.plans { try Flag.checkAudience(plans, .plans) }
+        if let roles = self.roles { try Flag.checkAudience(roles, .roles) }
+        if let companies = self.companies { try Flag.checkAudience(companies, .companies) }
+        if let regions = self.regions { try Flag.checkAudience(regions, .regions) }
         if let variations = self.variations { try Flag.checkVariations(variations) }
         try self.values.check(self.fields)
     }

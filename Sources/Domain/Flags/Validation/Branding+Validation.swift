@@ -7,24 +7,18 @@ extension Branding {
         } else if !self.logo.isEmpty {
             try Self.check(logo: self.logo)
         }
-        try Self.check(color: self.primaryColor, "the primary colour")
-        try Self.check(color: self.accentColor, "the accent colour")
+        try Self.check(color: self.primaryColor, .primaryColor)
+        try Self.check(color: self.accentColor, .accentColor)
         if !self.locale.isEmpty, !Self.isLanguageTag(self.locale) {
-            throw FlagsError(
-                .invalidText,
-                "the locale \(TextRules.quoted(self.locale)) is not a language tag such as es-MX"
-            )
+            throw FlagsError(.invalidText, .invalidLocale(TextRules.abridged(self.locale)))
         }
         if !self.host.isEmpty, !Self.isHost(self.host[...]) {
-            throw FlagsError(
-                .invalidText,
-                "the host \(TextRules.quoted(self.host)) is not a name such as flags.example.com"
-            )
+            throw FlagsError(.invalidText, .invalidHost(TextRules.abridged(self.host)))
         }
     }
 
     private static func check(logo: String) throws(FlagsError) {
-        try TextRules.checkText(logo, "the logo", bytesMax: FlagsLimits.addressBytesMax)
+        try TextRules.checkText(logo, .theLogo, bytesMax: FlagsLimits.addressBytesMax)
         let scheme = "https://"
         let rest = logo.dropFirst(scheme.count)
         let authority = rest.prefix { $0 != "/" && $0 != "?" && $0 != "#" }
@@ -34,11 +28,7 @@ extension Branding {
             port.isEmpty || UInt16(port.dropFirst()) != nil,
             rest.utf8.allSatisfy(Self.mayStandInAddress)
         else {
-            throw FlagsError(
-                .invalidText,
-                "the logo \(TextRules.quoted(logo)) is not an address such as "
-                    + "https://example.com/logo.svg"
-            )
+            throw FlagsError(.invalidText, .invalidLogoURL(TextRules.abridged(logo)))
         }
     }
 
@@ -48,16 +38,13 @@ extension Branding {
             && !#""<>\^`{|}"#.utf8.contains(byte)
     }
 
-    private static func check(color: String, _ what: String) throws(FlagsError) {
+    private static func check(color: String, _ what: @autoclosure () -> Phrase) throws(FlagsError) {
         guard !color.isEmpty else { return }
         let digits = color.utf8.dropFirst()
         guard color.utf8.first == UInt8(ascii: "#"), digits.count == 6,
             digits.allSatisfy({ Unicode.Scalar($0).properties.isASCIIHexDigit })
         else {
-            throw FlagsError(
-                .invalidText,
-                "\(what) \(TextRules.quoted(color)) is not a colour such as #1a2b3c"
-            )
+            throw FlagsError(.invalidText, .invalidColor(what(), TextRules.abridged(color)))
         }
     }
 

@@ -7,22 +7,24 @@ extension Clause {
         guard self.comparison.isKnown else {
             throw FlagsError(
                 .invalidTargeting,
-                "there is no operator \(TextRules.quoted(self.comparison.rawValue)); there are: "
-                    + ClauseOperator.known.map(\.rawValue).joined(separator: ", ")
+                .noOperator(
+                    TextRules.abridged(self.comparison.rawValue),
+                    ClauseOperator.known.map(\.rawValue).joined(separator: ", ")
+                )
             )
         }
         try self.checkAttribute()
         try TextRules.checkCount(
             self.values.count,
-            "values of a clause",
+            .clauseValues,
             max: FlagsLimits.valuesPerClauseMax
         )
         guard self.values.isEmpty == (self.comparison == .exists) else {
             throw FlagsError(
                 .invalidTargeting,
                 self.comparison == .exists
-                    ? "the operator exists takes no values"
-                    : "the operator \(self.comparison) needs at least one value"
+                    ? .existsWithValues
+                    : .operatorWithoutValues(self.comparison)
             )
         }
         for index in self.values.indices { try self.check(self.values[index]) }
@@ -33,13 +35,13 @@ extension Clause {
             throw FlagsError(
                 .invalidTargeting,
                 self.comparison == .segment
-                    ? "the operator segment takes no attribute"
-                    : "a clause without an attribute"
+                    ? .segmentWithAttribute
+                    : .clauseWithoutAttribute
             )
         }
         try TextRules.checkText(
             self.attribute,
-            "the attribute of a clause",
+            .clauseAttribute,
             bytesMax: FlagsLimits.attributeNameBytesMax
         )
         guard self.attribute.utf8.first == UInt8(ascii: "/") else { return }
@@ -51,16 +53,9 @@ extension Clause {
             isAfterTilde = byte == UInt8(ascii: "~")
         }
         guard !isAfterTilde else {
-            throw FlagsError(
-                .invalidTargeting,
-                "the path \(TextRules.quoted(self.attribute)) has a ~ without 0 or 1 behind it"
-            )
+            throw FlagsError(.invalidTargeting, .strayTilde(TextRules.abridged(self.attribute)))
         }
-        try TextRules.checkCount(
-            depth,
-            "parts of an attribute's path",
-            max: FlagsLimits.attributePathDepthMax
-        )
+        try TextRules.checkCount(depth, .pathParts, max: FlagsLimits.attributePathDepthMax)
     }
 
     private func check(_ value: Value) throws(FlagsError) {
@@ -70,7 +65,7 @@ extension Clause {
             case .bool: return
             case .number(let number) where number.isFinite: return
             case .string: try self.checkText(value)
-            default: throw self.wrong(value, "texts, finite numbers, true or false")
+            default: throw self.wrong(value, .scalars)
             }
         case .startsWith, .endsWith, .contains:
             try self.checkText(value)
@@ -79,22 +74,22 @@ extension Clause {
         case .numberEqual, .numberLess, .numberLessOrEqual, .numberGreater,
             .numberGreaterOrEqual:
             guard case .number(let number) = value, number.isFinite else {
-                throw self.wrong(value, "finite numbers")
+                throw self.wrong(value, .finiteNumbers)
             }
         case .before, .after:
             try self.checkMoment(value)
         case .versionEqual, .versionLess, .versionLessOrEqual, .versionGreater,
             .versionGreaterOrEqual:
             guard SemanticVersion(try self.checkText(value)) != nil else {
-                throw self.wrong(value, "versions such as 1.4.0 or 2.0.0-rc.1")
+                throw self.wrong(value, .versions)
             }
         case .inNetwork:
             guard Network(try self.checkText(value)) != nil else {
-                throw self.wrong(value, "networks such as 10.0.0.0/8 or 2001:db8::/32")
+                throw self.wrong(value, .networks)
             }
         case .segment:
-            guard case .string(let key) = value else { throw self.wrong(value, "keys of segments") }
-            try TextRules.checkIdentifier(key, "the key of a segment")
+            guard case .string(let key) = value else { throw self.wrong(value, .segmentKeyList) }
+            try TextRules.checkIdentifier(key, .keyOfSegment)
         default:
             try self.checkText(value)
         }
@@ -105,8 +100,8 @@ extension Clause {
         _ value: Value,
         bytesMax: Int = FlagsLimits.clauseTextBytesMax
     ) throws(FlagsError) -> String {
-        guard case .string(let text) = value else { throw self.wrong(value, "texts") }
-        try TextRules.checkText(text, "a value of a clause", bytesMax: bytesMax)
+        guard case .string(let text) = value else { throw self.wrong(value, .texts) }
+        try TextRules.checkText(text, .clauseValue, bytesMax: bytesMax)
         return text
     }
 
@@ -118,23 +113,21 @@ extension Clause {
             guard let milliseconds = Int64(exactly: number),
                 milliseconds >= FlagsLimits.timestampMin.milliseconds,
                 milliseconds <= FlagsLimits.timestampMax.milliseconds
-            else { throw self.wrong(value, "whole milliseconds within the years 0000 to 9999") }
+            else { throw self.wrong(value, .wholeMilliseconds) }
         default:
-            throw self.wrong(value, "times such as 2026-01-31T09:30:00Z")
+            throw self.wrong(value, .times)
         }
     }
 
-    private func wrong(_ value: Value, _ expected: String) -> FlagsError {
-        let found =
+    private func wrong(_ value: Value, _ expected: Phrase) -> FlagsError {
+        let phrase: Phrase =
             switch value {
-            case .number(let number): "\(number)"
-            case .string(let text): TextRules.quoted(text)
-            default: value.kindInWords
+            case .number(let number): .wrongOperand(self.comparison, expected, number)
+            case .string(let text):
+                .wrongTextOperand(self.comparison, expected, TextRules.abridged(text))
+            default: .wrongOperand(self.comparison, expected, value.kindInWords)
             }
-        return FlagsError(
-            .invalidTargeting,
-            "the operator \(self.comparison) compares with \(expected), not \(found)"
-        )
+        return FlagsError(.invalidTargeting, phrase)
     }
 
     /// About the bytes that it takes on the wire.
@@ -148,18 +141,14 @@ extension Clause {
 extension [Clause] {
     /// Requires at most so many clauses, each valid.
     func validate() throws(FlagsError) {
-        try TextRules.checkCount(
-            self.count,
-            "clauses of a rule",
-            max: FlagsLimits.clausesPerRuleMax
-        )
+        try TextRules.checkCount(self.count, .ruleClauses, max: FlagsLimits.clausesPerRuleMax)
         for index in self.indices {
             do {
                 try self[index].validate()
             } catch {
                 throw FlagsError(
                     error.code,
-                    "clause \(index + 1): \(error.message)",
+                    .inClause(index + 1, error.phrase),
                     member: "clauses[\(index)]"
                 )
             }
@@ -176,6 +165,6 @@ extension [[Clause]] {
                 count += clause.values.count
             }
         }
-        try TextRules.checkCount(count, "regular expressions", max: FlagsLimits.patternsMax)
+        try TextRules.checkCount(count, .regularExpressions, max: FlagsLimits.patternsMax)
     }
 }

@@ -25,14 +25,14 @@ extension CodeScan {
     package func validated() throws(FlagsError) -> CodeScan {
         try TextRules.checkText(
             self.repository,
-            "the repository name",
+            .repositoryName,
             bytesMax: FlagsLimits.identifierBytesMax
         )
         for part in self.repository.split(separator: "/", omittingEmptySubsequences: false) {
-            try TextRules.checkIdentifier(String(part), "the repository name")
+            try TextRules.checkIdentifier(String(part), .repositoryName)
         }
-        try TextRules.checkIdentifier(self.commit, "the commit")
-        try TextRules.checkCount(self.bytes, "bytes in the scan", max: CodeScanLimits.bytesMax)
+        try TextRules.checkIdentifier(self.commit, .theCommit)
+        try TextRules.checkCount(self.bytes, .scanBytes, max: CodeScanLimits.bytesMax)
         for matches in self.flags { try matches.validate() }
         var scan = self
         scan.flags.sort { $0.key < $1.key }
@@ -45,15 +45,15 @@ extension CodeScan {
 
 extension KeyMatches {
     fileprivate func validate() throws(FlagsError) {
-        try TextRules.checkIdentifier(self.key.rawValue, "the flag key")
+        try TextRules.checkIdentifier(self.key.rawValue, .scannedKey)
         try TextRules.checkCount(
             self.locations.count,
-            "locations of flag \(self.key)",
+            .locationsOf(self.key),
             max: CodeScanLimits.locationsMax
         )
         try TextRules.checkEntries(
             self.locations.map(\.path),
-            "paths",
+            .paths,
             bytesMax: CodeScanLimits.pathBytesMax
         )
         guard self.count >= self.locations.count else {

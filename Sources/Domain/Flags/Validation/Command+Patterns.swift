@@ -31,7 +31,7 @@ extension SegmentDefinition {
     public func checkPatterns() throws(FlagsError) {
         for index in self.rules.indices {
             try FlagsError.checking("rules[\(index)]") { () throws(FlagsError) in
-                try self.rules[index].checkPatterns { "rule \(index + 1)" }
+                try self.rules[index].checkPatterns { .inRule(index + 1, $0) }
             }
         }
     }
@@ -41,14 +41,14 @@ extension [Rule] {
     fileprivate func checkPatterns() throws(FlagsError) {
         for (index, rule) in self.enumerated() {
             try FlagsError.checking("rules[\(index)]") { () throws(FlagsError) in
-                try rule.clauses.checkPatterns { "rule \(TextRules.quoted(rule.id))" }
+                try rule.clauses.checkPatterns { .inNamedRule(TextRules.abridged(rule.id), $0) }
             }
         }
     }
 }
 
 extension [Clause] {
-    fileprivate func checkPatterns(_ place: () -> String) throws(FlagsError) {
+    fileprivate func checkPatterns(_ inRule: (Phrase) -> Phrase) throws(FlagsError) {
         for clause in self where clause.comparison == .matches {
             for case .string(let source) in clause.values {
                 do {
@@ -56,11 +56,39 @@ extension [Clause] {
                 } catch {
                     throw FlagsError(
                         .invalidTargeting,
-                        "\(place()): \(TextRules.quoted(source)) is no regular expression: "
-                            + "\(error)"
+                        inRule(
+                            .invalidPattern(
+                                TextRules.abridged(source),
+                                error.phrase(about: source),
+                                error.offset
+                            )
+                        )
                     )
                 }
             }
+        }
+    }
+}
+
+extension PatternError {
+    /// The problem, translated if it is among the common errors of PCRE2.
+    fileprivate func phrase(about source: String) -> Phrase {
+        guard self.code != .tooLong else {
+            return .tooManyBytes(
+                Phrase.thePattern,
+                source.utf8.count,
+                PatternLimits.patternBytesMax
+            )
+        }
+        return switch self.number {
+        case 101: .trailingBackslash
+        case 103: .unknownPatternEscape
+        case 106: .unclosedClass
+        case 108: .reversedRange
+        case 109: .strayQuantifier
+        case 114: .unclosedGroup
+        case 122: .unopenedGroup
+        default: .untranslated(self.message)
         }
     }
 }

@@ -3,7 +3,7 @@ extension Command {
     public static func checkReason(_ reason: String) throws(FlagsError) {
         try TextRules.checkText(
             reason,
-            "the reason",
+            .theReason,
             bytesMax: FlagsLimits.reasonBytesMax,
             allowsLines: true
         )

@@ -26,7 +26,7 @@ extension SegmentDefinition {
         try withoutActuallyEscaping(segment) { (segment) throws(FlagsError) in
             // A segment is itself one level of what an evaluation goes down.
             var walk = DependencyWalk<String>(
-                "segments",
+                .segments,
                 depthMax: FlagsLimits.segmentDepthMax - 1
             ) { (key) throws(FlagsError) in
                 if key == self.key { return self.segmentKeys }
@@ -35,7 +35,7 @@ extension SegmentDefinition {
             }
             let height = try walk.check(from: self.key)
             try DependencyWalk.checkUsers(
-                "segments",
+                .segments,
                 of: self.key,
                 height: height,
                 depthMax: FlagsLimits.segmentDepthMax - 1,
@@ -68,28 +68,25 @@ extension Targeting {
         guard !self.prerequisites.isEmpty else { return }
         for prerequisite in self.prerequisites where prerequisite.flag != key {
             guard let other = flag(prerequisite.flag), !other.isArchived else {
-                throw FlagsError(
-                    .invalidTargeting,
-                    "the prerequisite \(prerequisite.flag) is no flag of this environment"
-                )
+                throw FlagsError(.invalidTargeting, .noPrerequisite(prerequisite.flag))
             }
             for name in prerequisite.variations {
                 try Flag.checkHas(name, other.variations) {
-                    "of the prerequisite \(prerequisite.flag)"
+                    .ofPrerequisite(prerequisite.flag)
                 }
             }
         }
         let own = self.prerequisites.map(\.flag)
         try withoutActuallyEscaping(flag) { (flag) throws(FlagsError) in
             var walk = DependencyWalk<FlagKey>(
-                "prerequisites",
+                .prerequisites,
                 depthMax: FlagsLimits.prerequisiteDepthMax
             ) { (other) throws(FlagsError) in
                 other == key ? own : flag(other)?.targeting.prerequisites.map(\.flag) ?? []
             }
             let height = try walk.check(from: key)
             try DependencyWalk.checkUsers(
-                "prerequisites",
+                .prerequisites,
                 of: key,
                 height: height,
                 depthMax: FlagsLimits.prerequisiteDepthMax,
@@ -99,9 +96,6 @@ extension Targeting {
     }
 
     fileprivate static func noSegment(_ key: String) -> FlagsError {
-        FlagsError(
-            .invalidTargeting,
-            "there is no segment \(TextRules.quoted(key)) in this environment"
-        )
+        FlagsError(.invalidTargeting, .noSegment(TextRules.abridged(key)))
     }
 }

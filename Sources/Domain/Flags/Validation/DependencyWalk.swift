@@ -1,7 +1,7 @@
 /// Follows what things depend on, and refuses a circle, a chain that is too long, and too many
 /// things.
 struct DependencyWalk<Key: Hashable> {
-    private let what: String
+    private let what: Phrase
     /// How many dependencies a chain may have.
     private let depthMax: Int
     /// How many of them it has before it begins here.
@@ -15,7 +15,7 @@ struct DependencyWalk<Key: Hashable> {
     /// `what` is what the things are called in an error, such as `segments`; `depthBefore` counts the
     /// dependencies of a chain of which only the rest is walked.
     init(
-        _ what: String,
+        _ what: Phrase,
         depthMax: Int,
         depthBefore: Int = 0,
         dependencies: @escaping (Key) throws(FlagsError) -> [Key]
@@ -36,8 +36,7 @@ struct DependencyWalk<Key: Hashable> {
         if let index = self.path.firstIndex(of: key) {
             throw FlagsError(
                 .circularDependency,
-                "\(self.what) lead back to where they began: "
-                    + Self.chain(self.path[index...] + [key])
+                .circularDependency(self.what, Self.chain(self.path[index...] + [key]))
             )
         }
         self.path.append(key)
@@ -45,8 +44,7 @@ struct DependencyWalk<Key: Hashable> {
         guard self.depthBefore + self.path.count + (known ?? 0) <= self.depthMax + 1 else {
             throw FlagsError(
                 .limitExceeded,
-                "\(self.what) follow each other more than \(self.depthMax) deep: "
-                    + Self.chain(self.path[...])
+                .dependenciesTooDeep(self.what, self.depthMax, Self.chain(self.path[...]))
             )
         }
         defer { self.path.removeLast() }
@@ -54,7 +52,7 @@ struct DependencyWalk<Key: Hashable> {
         guard self.heights.count < FlagsLimits.dependenciesVisitedMax else {
             throw FlagsError(
                 .limitExceeded,
-                "more than \(FlagsLimits.dependenciesVisitedMax) \(self.what) depend on each other"
+                .tooManyDependencies(FlagsLimits.dependenciesVisitedMax, self.what)
             )
         }
         var height = 0
@@ -74,7 +72,7 @@ extension DependencyWalk {
     /// Requires that no chain through `key` is too long, from the first of those that lead to it to
     /// the end of the longest one from it, which has `height` dependencies.
     static func checkUsers(
-        _ what: String,
+        _ what: Phrase,
         of key: Key,
         height: Int,
         depthMax: Int,

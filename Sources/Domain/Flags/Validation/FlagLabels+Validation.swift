@@ -6,17 +6,13 @@ extension FlagLabels {
     func check(_ fields: FieldSet<Flag.Field>) throws(FlagsError) {
         if fields.contains(.tags) {
             try FlagsError.checking("tags") { () throws(FlagsError) in
-                try TextRules.checkCount(self.tags.count, "tags", max: FlagsLimits.tagsMax)
-                try TextRules.checkEntries(self.tags, "tags", bytesMax: FlagsLimits.tagBytesMax)
+                try TextRules.checkCount(self.tags.count, .tags, max: FlagsLimits.tagsMax)
+                try TextRules.checkEntries(self.tags, .tags, bytesMax: FlagsLimits.tagBytesMax)
             }
         }
         if fields.contains(.owner) {
             try FlagsError.checking("owner") { () throws(FlagsError) in
-                try TextRules.checkText(
-                    self.owner,
-                    "the owner",
-                    bytesMax: FlagsLimits.ownerBytesMax
-                )
+                try TextRules.checkText(self.owner, .theOwner, bytesMax: FlagsLimits.ownerBytesMax)
             }
         }
         if fields.contains(.temporaryUntil) {
@@ -34,18 +30,14 @@ extension FlagLabels {
         var steps = 0
         for variation in variations {
             guard variation.value.kind == .object else {
-                throw FlagsError(
-                    .invalidSchema,
-                    "only a flag whose values are objects may have a schema"
-                )
+                throw FlagsError(.invalidSchema, .schemaNeedsObjects)
             }
             do {
                 try compiled.check(variation.value, &steps)
             } catch {
                 throw FlagsError(
                     error.code,
-                    "variation \(TextRules.quoted(variation.name)) does not conform to the "
-                        + "schema: \(error.message)"
+                    .violatesSchema(TextRules.abridged(variation.name), error.phrase)
                 )
             }
         }

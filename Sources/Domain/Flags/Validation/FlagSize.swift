@@ -72,11 +72,7 @@ struct FlagSize {
         size.add(labels)
         size.add(targeting)
         guard size.bytes <= FlagsLimits.flagBytesMax else {
-            throw FlagsError(
-                .limitExceeded,
-                "variations, audience and targeting have \(size.bytes) bytes, more than "
-                    + "\(FlagsLimits.flagBytesMax); segments hold long lists"
-            )
+            throw FlagsError(.limitExceeded, .flagTooLarge(size.bytes, FlagsLimits.flagBytesMax))
         }
     }
 }

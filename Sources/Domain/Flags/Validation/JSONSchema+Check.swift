@@ -19,20 +19,22 @@ extension JSONSchema {
         guard self.kinds.isEmpty || self.kinds.contains(where: { $0.has(value) }) else {
             throw Self.failure(
                 path,
-                "is \(value.kindInWords), not "
-                    + self.kinds.map(\.rawValue).joined(separator: " or ")
+                .hasWrongType(
+                    value.kindInWords,
+                    Phrase.oneOf(self.kinds.map { .verbatim($0.rawValue) })
+                )
             )
         }
         if let allowed = self.allowed, !allowed.contains(value) {
-            throw Self.failure(path, "is not one of the values that enum or const allow")
+            throw Self.failure(path, .isNotAllowed)
         }
         switch value {
         case .null, .bool: break
         case .number(let number):
-            try self.number.check(number, path, "the number")
+            try self.number.check(number, path, .theNumber)
         case .string(let text):
             guard self.length.min != nil || self.length.max != nil else { break }
-            try self.length.check(Double(text.unicodeScalars.count), path, "the length")
+            try self.length.check(Double(text.unicodeScalars.count), path, .theLength)
         case .array(let elements): try self.check(elements, path, &steps)
         case .object(let fields): try self.check(fields, path, &steps)
         }
@@ -43,11 +45,11 @@ extension JSONSchema {
         _ path: String,
         _ steps: inout Int
     ) throws(FlagsError) {
-        try self.count.check(Double(elements.count), path, "the number of elements")
+        try self.count.check(Double(elements.count), path, .elementCount)
         switch self.items {
         case .anything: break
         case .nothing:
-            guard elements.isEmpty else { throw Self.failure(path, "may have no elements") }
+            guard elements.isEmpty else { throw Self.failure(path, .mayHaveNoElements) }
         case .schema(let schema):
             for index in elements.indices {
                 try schema.check(elements[index], "\(path)/\(index)", &steps)
@@ -62,7 +64,7 @@ extension JSONSchema {
     ) throws(FlagsError) {
         try Self.step(&steps, self.required.count)
         for name in self.required where Self.find(name, fields.count, { fields[$0].name }) == nil {
-            throw Self.failure(path, "must have a member named \(TextRules.quoted(name))")
+            throw Self.failure(path, .lacksMember(TextRules.abridged(name)))
         }
         for field in fields {
             let place = "\(path)/\(field.name)"
@@ -77,10 +79,7 @@ extension JSONSchema {
             switch self.additional {
             case .anything: break
             case .nothing:
-                throw Self.failure(
-                    path,
-                    "may not have a member named \(TextRules.quoted(field.name))"
-                )
+                throw Self.failure(path, .hasExtraMember(TextRules.abridged(field.name)))
             case .schema(let schema): try schema.check(field.value, place, &steps)
             }
         }
@@ -102,16 +101,15 @@ extension JSONSchema {
     private static func step(_ steps: inout Int, _ count: Int) throws(FlagsError) {
         steps += count
         guard steps <= FlagsLimits.schemaStepsMax else {
-            throw FlagsError(
-                .limitExceeded,
-                "checking the value takes more than \(FlagsLimits.schemaStepsMax) steps; make "
-                    + "the schema or the value smaller"
-            )
+            throw FlagsError(.limitExceeded, .tooManySchemaSteps(FlagsLimits.schemaStepsMax))
         }
     }
 
-    fileprivate static func failure(_ path: String, _ message: String) -> FlagsError {
-        FlagsError(.invalidSchema, "\(path.isEmpty ? "the value" : path) \(message)")
+    fileprivate static func failure(_ path: String, _ message: Phrase) -> FlagsError {
+        FlagsError(
+            .invalidSchema,
+            path.isEmpty ? .theValue(message) : .subjectAndPredicate(path, message)
+        )
     }
 }
 
@@ -133,13 +131,13 @@ extension JSONSchema.Bounds {
     fileprivate func check(
         _ number: Double,
         _ path: String,
-        _ what: String
+        _ what: @autoclosure () -> Phrase
     ) throws(FlagsError) {
         if let min = self.min, number < min {
-            throw JSONSchema.failure(path, "is too small: \(what) is \(number), less than \(min)")
+            throw JSONSchema.failure(path, .isTooSmall(what(), number, min))
         }
         if let max = self.max, number > max {
-            throw JSONSchema.failure(path, "is too great: \(what) is \(number), more than \(max)")
+            throw JSONSchema.failure(path, .isTooGreat(what(), number, max))
         }
     }
 }

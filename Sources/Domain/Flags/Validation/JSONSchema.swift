@@ -48,7 +48,7 @@ public struct JSONSchema: Sendable {
 
     /// Compiles `schema`, or says what is wrong with it.
     public init(_ schema: Value) throws(FlagsError) {
-        try schema.check(bytesMax: FlagsLimits.schemaBytesMax) { "the schema" }
+        try schema.check(bytesMax: FlagsLimits.schemaBytesMax) { .theSchema }
         try self.init(schema, path: "")
     }
 

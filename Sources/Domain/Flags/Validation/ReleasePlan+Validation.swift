@@ -3,13 +3,9 @@ extension ReleasePlan {
     /// audience.
     public func validate() throws(FlagsError) {
         guard !self.steps.isEmpty else {
-            throw FlagsError(.invalidPlan, "a release plan needs at least one step")
+            throw FlagsError(.invalidPlan, .noSteps)
         }
-        try TextRules.checkCount(
-            self.steps.count,
-            "steps",
-            max: FlagsLimits.releaseStepsMax
-        )
+        try TextRules.checkCount(self.steps.count, .steps, max: FlagsLimits.releaseStepsMax)
         try Guardrail.validate(self.guardrails)
         for index in self.steps.indices {
             do {
@@ -17,7 +13,7 @@ extension ReleasePlan {
             } catch {
                 throw FlagsError(
                     error.code,
-                    "step \(index + 1): \(error.message)",
+                    .inStep(index + 1, error.phrase),
                     member: "steps[\(index)]"
                 )
             }
@@ -25,22 +21,22 @@ extension ReleasePlan {
     }
 
     /// What is allowed but may be a mistake, for people: empty when nothing is.
-    public var warnings: [String] {
-        var warnings: [String] = []
+    public var warnings: [String] { self.warningPhrases.map(\.english) }
+
+    /// The warnings, for any language.
+    package var warningPhrases: [Phrase] {
+        var warnings: [Phrase] = []
         var greatest: RolloutPercentage?
         for index in self.steps.indices {
             let step = self.steps[index]
             if let rollout = step.rollout {
                 if let greatest, rollout < greatest {
-                    warnings.append(
-                        "step \(index + 1) takes the flag away again from some: "
-                            + "\(rollout) % after \(greatest) %"
-                    )
+                    warnings.append(.stepShrinks(index + 1, rollout, greatest))
                 }
                 greatest = max(rollout, greatest ?? .none)
             }
             if step == ReleaseStep(), self.guardrails.isEmpty {
-                warnings.append("step \(index + 1) does nothing and waits for nothing")
+                warnings.append(.emptyStep(index + 1))
             }
         }
         return warnings
@@ -54,36 +50,38 @@ extension ReleaseStep {
         else {
             throw FlagsError(
                 .invalidPlan,
-                "the hold of \(self.holdMilliseconds) ms is not from 0 to "
-                    + (HoldText.text(milliseconds: FlagsLimits.holdMillisecondsMax) ?? "")
+                .holdOutOfRange(
+                    self.holdMilliseconds,
+                    HoldText.text(milliseconds: FlagsLimits.holdMillisecondsMax) ?? ""
+                )
             )
         }
         try TextRules.checkCount(
             Int(self.approvals),
-            "approvals",
+            .approvals,
             max: FlagsLimits.approvalsPerStepMax
         )
         if let audience = self.audience { try audience.validate() }
-        try Flag.checkAudience(self.regions, "regions")
+        try Flag.checkAudience(self.regions, .regions)
     }
 }
 
 extension Audience {
     /// `prefix` begins the names of the lists where they are members of a flag.
     func validate(_ prefix: String = "") throws(FlagsError) {
-        try Self.check(self.plans, "plans", prefix)
-        try Self.check(self.roles, "roles", prefix)
-        try Self.check(self.companies, "companies", prefix)
-        try Self.check(self.regions, "regions", prefix)
+        try Self.check(self.plans, .plans, member: prefix + "plans")
+        try Self.check(self.roles, .roles, member: prefix + "roles")
+        try Self.check(self.companies, .companies, member: prefix + "companies")
+        try Self.check(self.regions, .regions, member: prefix + "regions")
     }
 
     private static func check(
         _ entries: [String],
-        _ what: String,
-        _ prefix: String
+        _ what: @autoclosure () -> Phrase,
+        member: @autoclosure () -> String
     ) throws(FlagsError) {
-        try FlagsError.checking(prefix + what) { () throws(FlagsError) in
-            try Flag.checkAudience(entries, what)
+        try FlagsError.checking(member()) { () throws(FlagsError) in
+            try Flag.checkAudience(entries, what())
         }
     }
 }

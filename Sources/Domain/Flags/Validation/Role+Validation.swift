@@ -2,19 +2,15 @@ extension TeamMember {
     /// Requires a name of 1 through 128 of `a-z A-Z 0-9 . _ - @`, and a role that people of an
     /// organization can have.
     public func validate() throws(FlagsError) {
-        try TextRules.checkTenant(self.organization, "the organization's id")
+        try TextRules.checkTenant(self.organization, .organizationID)
         try Self.check(name: self.name)
         try Self.check(role: self.role)
         var last = ""
         for exception in self.environmentRoles {
-            try TextRules.checkTenant(exception.environment, "the environment's id")
+            try TextRules.checkTenant(exception.environment, .environmentID)
             try Self.check(role: exception.role)
             guard self.role != .organizationAdmin || exception.role == self.role else {
-                throw FlagsError(
-                    .invalidToken,
-                    "an organization_admin cannot have a lesser role in \(exception.environment): "
-                        + "administrators can change every role, their own too"
-                )
+                throw FlagsError(.invalidToken, .lesserAdminRole(exception.environment))
             }
             guard last < exception.environment else {
                 throw FlagsError(
@@ -31,8 +27,7 @@ extension TeamMember {
             let roles = Role.allCases.filter { $0.isHuman && $0 != .superAdmin }
             throw FlagsError(
                 .invalidToken,
-                "a member cannot be \(role.rawValue), only "
-                    + roles.map(\.rawValue).joined(separator: ", ")
+                .notAMemberRole(role.rawValue, roles.map(\.rawValue).joined(separator: ", "))
             )
         }
     }
@@ -40,7 +35,7 @@ extension TeamMember {
     static func check(name: String) throws(FlagsError) {
         try TextRules.checkName(
             name,
-            "the member's name",
+            .memberName,
             .member,
             bytesMax: FlagsLimits.identifierBytesMax
         )
@@ -50,32 +45,26 @@ extension TeamMember {
 extension AccessToken {
     /// Requires an id, a hash, a place that suits its role, and an expiry after its creation.
     public func validate() throws(FlagsError) {
-        try TextRules.checkIdentifier(self.id, "the token's id")
+        try TextRules.checkIdentifier(self.id, .tokenID)
         guard self.organization.isEmpty == (self.role == .superAdmin) else {
             throw FlagsError(
                 .invalidToken,
                 self.role == .superAdmin
-                    ? "a token of a super_admin belongs to no organization"
-                    : "a token of a \(self.role.rawValue) needs its organization"
+                    ? .superAdminTokenWithOrganization
+                    : .tokenWithoutOrganization(self.role.rawValue)
             )
         }
         if !self.organization.isEmpty {
-            try TextRules.checkTenant(self.organization, "the organization's id")
+            try TextRules.checkTenant(self.organization, .organizationID)
         }
         if !self.environment.isEmpty {
             guard !self.organization.isEmpty else {
-                throw FlagsError(
-                    .invalidToken,
-                    "a token of a super_admin belongs to no environment"
-                )
+                throw FlagsError(.invalidToken, .superAdminTokenWithEnvironment)
             }
-            try TextRules.checkTenant(self.environment, "the environment's id")
+            try TextRules.checkTenant(self.environment, .environmentID)
         }
         guard self.role.isHuman || !self.environment.isEmpty else {
-            throw FlagsError(
-                .invalidToken,
-                "a token of a \(self.role.rawValue) needs its environment"
-            )
+            throw FlagsError(.invalidToken, .tokenWithoutEnvironment(self.role.rawValue))
         }
         try self.checkScopes()
         if !self.member.isEmpty { try TeamMember.check(name: self.member) }
@@ -89,17 +78,13 @@ extension AccessToken {
         guard keys.contains(self.contextKey.utf8.count),
             self.contextKey.utf8.allSatisfy(Self.isHexadecimal)
         else {
-            throw FlagsError(
-                .invalidToken,
-                "the key for contexts must be an Ed25519 key in 64 lower-case hexadecimal digits"
-            )
+            throw FlagsError(.invalidToken, .invalidContextKey)
         }
         try Flag.checkWindow(start: nil, end: self.expiresAt)
         if let expiresAt = self.expiresAt, expiresAt <= self.createdAt {
             throw FlagsError(
                 .invalidToken,
-                "the token's expiry \(expiresAt.rfc3339) must be after its creation "
-                    + self.createdAt.rfc3339
+                .expiryBeforeCreation(expiresAt.rfc3339, self.createdAt.rfc3339)
             )
         }
     }

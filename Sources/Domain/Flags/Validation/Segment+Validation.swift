@@ -4,24 +4,24 @@ extension SegmentDefinition {
     /// Whether the segments that it names exist and lead back to it is not decided here.
     public func validate() throws(FlagsError) {
         try FlagsError.checking("key") { () throws(FlagsError) in
-            try TextRules.checkIdentifier(self.key, "the segment's key")
+            try TextRules.checkIdentifier(self.key, .segmentKey)
         }
-        try TextRules.checkDisplayName(self.name, "the segment's name")
+        try TextRules.checkDisplayName(self.name, .segmentName)
         try Flag.checkDescription(self.description)
         try TextRules.checkText(
             self.attribute,
-            "the attribute of the segment",
+            .segmentAttribute,
             bytesMax: FlagsLimits.attributeNameBytesMax
         )
         try FlagsError.checking("included") { () throws(FlagsError) in
-            try Self.check(self.included, "included entries")
+            try Self.check(self.included, .includedEntries)
         }
         try FlagsError.checking("excluded") { () throws(FlagsError) in
-            try Self.check(self.excluded, "excluded entries")
+            try Self.check(self.excluded, .excludedEntries)
         }
         try TextRules.checkCount(
             self.rules.count,
-            "rules of a segment",
+            .segmentRules,
             max: FlagsLimits.rulesPerSegmentMax
         )
         try self.rules.checkPatternCount()
@@ -29,7 +29,7 @@ extension SegmentDefinition {
             guard !self.rules[index].isEmpty else {
                 throw FlagsError(
                     .invalidTargeting,
-                    "rule \(index + 1) of the segment has no clauses",
+                    .ruleWithoutClauses(index + 1),
                     member: "rules[\(index)]"
                 )
             }
@@ -38,7 +38,7 @@ extension SegmentDefinition {
             } catch {
                 throw FlagsError(
                     error.code,
-                    "rule \(index + 1): \(error.message)",
+                    .inRule(index + 1, error.phrase),
                     member: error.member
                 ).within("rules[\(index)]")
             }
@@ -46,15 +46,17 @@ extension SegmentDefinition {
         guard self.sizeInBytes <= FlagsLimits.segmentBytesMax else {
             throw FlagsError(
                 .limitExceeded,
-                "the segment has \(self.sizeInBytes) bytes, more than "
-                    + "\(FlagsLimits.segmentBytesMax); divide it and name the parts in rules"
+                .segmentTooLarge(self.sizeInBytes, FlagsLimits.segmentBytesMax)
             )
         }
     }
 
-    private static func check(_ entries: [String], _ what: String) throws(FlagsError) {
-        try TextRules.checkCount(entries.count, what, max: FlagsLimits.segmentEntriesMax)
-        try TextRules.checkEntries(entries, what, bytesMax: FlagsLimits.unitBytesMax)
+    private static func check(
+        _ entries: [String],
+        _ what: @autoclosure () -> Phrase
+    ) throws(FlagsError) {
+        try TextRules.checkCount(entries.count, what(), max: FlagsLimits.segmentEntriesMax)
+        try TextRules.checkEntries(entries, what(), bytesMax: FlagsLimits.unitBytesMax)
     }
 
     private var sizeInBytes: Int {

@@ -1,18 +1,18 @@
 /// The checks that a definition and a patch share; `variations` are those of the flag.
 extension Targeting {
     static func check(rules: [Rule], _ variations: [Variation]) throws(FlagsError) {
-        try TextRules.checkCount(rules.count, "rules", max: FlagsLimits.rulesPerFlagMax)
+        try TextRules.checkCount(rules.count, .rules, max: FlagsLimits.rulesPerFlagMax)
         try rules.map(\.clauses).checkPatternCount()
         var ids: Set<String> = []
         for index in rules.indices {
             let rule = rules[index]
             try FlagsError.checking("rules[\(index)]") { () throws(FlagsError) in
-                try TextRules.checkIdentifier(rule.id, "the id of rule \(index + 1)")
+                try TextRules.checkIdentifier(rule.id, .ruleID(index + 1))
             }
             guard ids.insert(rule.id).inserted else {
                 throw FlagsError(
                     .invalidTargeting,
-                    "two rules have the id \(TextRules.quoted(rule.id))",
+                    .duplicateRuleID(TextRules.abridged(rule.id)),
                     member: "rules[\(index)]"
                 )
             }
@@ -23,7 +23,7 @@ extension Targeting {
             } catch {
                 throw FlagsError(
                     error.code,
-                    "rule \(TextRules.quoted(rule.id)): \(error.message)",
+                    .inNamedRule(TextRules.abridged(rule.id), error.phrase),
                     member: error.member
                 ).within("rules[\(index)]")
             }
@@ -33,15 +33,15 @@ extension Targeting {
     private static func check(_ serve: Serve, _ variations: [Variation]) throws(FlagsError) {
         switch serve {
         case .variation(let name):
-            try Flag.checkHas(name, variations) { "to serve" }
+            try Flag.checkHas(name, variations) { .toServe }
         case .split(let split):
             guard !split.weights.isEmpty else {
-                throw FlagsError(.invalidTargeting, "a split without weights")
+                throw FlagsError(.invalidTargeting, .splitWithoutWeights)
             }
             try Self.check(weights: split.weights, variations)
             try TextRules.checkText(
                 split.bucketBy,
-                "the attribute to bucket by",
+                .bucketAttribute,
                 bytesMax: FlagsLimits.attributeNameBytesMax
             )
         }
@@ -52,24 +52,18 @@ extension Targeting {
         _ variations: [Variation]
     ) throws(FlagsError) {
         guard !weights.isEmpty else { return }
-        try TextRules.checkCount(weights.count, "weights", max: FlagsLimits.variationsMax)
+        try TextRules.checkCount(weights.count, .weights, max: FlagsLimits.variationsMax)
         var sum: UInt64 = 0
         for index in weights.indices {
             let name = weights[index].variation
-            try Flag.checkHas(name, variations) { "to give a weight" }
+            try Flag.checkHas(name, variations) { .toGiveWeight }
             for earlier in 0..<index where weights[earlier].variation == name {
-                throw FlagsError(
-                    .invalidTargeting,
-                    "variation \(TextRules.quoted(name)) has two weights"
-                )
+                throw FlagsError(.invalidTargeting, .duplicateWeight(TextRules.abridged(name)))
             }
             sum += UInt64(weights[index].weight)
         }
         guard sum == UInt64(WeightedVariation.total) else {
-            throw FlagsError(
-                .invalidTargeting,
-                "the weights add up to \(Self.percent(sum)) %, not to 100 %"
-            )
+            throw FlagsError(.invalidTargeting, .wrongWeightSum(Self.percent(sum)))
         }
     }
 
@@ -82,22 +76,22 @@ extension Targeting {
     }
 
     static func check(targets: [Target], _ variations: [Variation]) throws(FlagsError) {
-        try TextRules.checkCount(targets.count, "targets", max: FlagsLimits.targetsPerFlagMax)
+        try TextRules.checkCount(targets.count, .targets, max: FlagsLimits.targetsPerFlagMax)
         for target in targets {
-            try Flag.checkHas(target.variation, variations) { "to give to targets" }
+            try Flag.checkHas(target.variation, variations) { .toGiveToTargets }
             try TextRules.checkText(
                 target.attribute,
-                "the attribute of a target",
+                .targetAttribute,
                 bytesMax: FlagsLimits.attributeNameBytesMax
             )
             try TextRules.checkCount(
                 target.values.count,
-                "values of a target",
+                .targetValues,
                 max: FlagsLimits.valuesPerTargetMax
             )
             try TextRules.checkEntries(
                 target.values,
-                "targets of \(TextRules.quoted(target.variation))",
+                .targetsOf(TextRules.abridged(target.variation)),
                 bytesMax: FlagsLimits.unitBytesMax
             )
         }
@@ -109,30 +103,24 @@ extension Targeting {
     ) throws(FlagsError) {
         try TextRules.checkCount(
             prerequisites.count,
-            "prerequisites",
+            .prerequisites,
             max: FlagsLimits.prerequisitesPerFlagMax
         )
         for index in prerequisites.indices {
             let other = prerequisites[index]
             try other.flag.validate()
             guard other.flag != key else {
-                throw FlagsError(.circularDependency, "flag \(key) cannot be its own prerequisite")
+                throw FlagsError(.circularDependency, .ownPrerequisite(key))
             }
             for earlier in 0..<index where prerequisites[earlier].flag == other.flag {
-                throw FlagsError(
-                    .invalidTargeting,
-                    "flag \(other.flag) is a prerequisite twice"
-                )
+                throw FlagsError(.invalidTargeting, .duplicatePrerequisite(other.flag))
             }
             guard !other.variations.isEmpty else {
-                throw FlagsError(
-                    .invalidTargeting,
-                    "the prerequisite \(other.flag) names no variation that it must give"
-                )
+                throw FlagsError(.invalidTargeting, .prerequisiteWithoutVariations(other.flag))
             }
             try TextRules.checkCount(
                 other.variations.count,
-                "variations of a prerequisite",
+                .prerequisiteVariations,
                 max: FlagsLimits.variationsMax
             )
             for name in other.variations { try Flag.checkVariationName(name) }
@@ -141,11 +129,7 @@ extension Targeting {
 
     /// Requires overrides that are sorted, one for each level and subject.
     static func check(overrides: [Override], _ variations: [Variation]) throws(FlagsError) {
-        try TextRules.checkCount(
-            overrides.count,
-            "overrides",
-            max: FlagsLimits.overridesPerFlagMax
-        )
+        try TextRules.checkCount(overrides.count, .overrides, max: FlagsLimits.overridesPerFlagMax)
         for index in overrides.indices {
             try overrides[index].validate(variations)
             guard index == 0 || overrides[index - 1].precedes(overrides[index]) else {
@@ -189,17 +173,12 @@ extension Override {
             throw FlagsError(
                 .invalidTargeting,
                 needsSubject
-                    ? "an override at the level \(self.level.rawValue) needs its subject"
-                    : "an override at the level \(self.level.rawValue) has no subject, not "
-                        + TextRules.quoted(self.subject)
+                    ? .overrideWithoutSubject(self.level.phrase)
+                    : .overrideWithSubject(self.level.phrase, TextRules.abridged(self.subject))
             )
         }
-        try TextRules.checkText(
-            self.subject,
-            "the subject of an override",
-            bytesMax: FlagsLimits.unitBytesMax
-        )
-        try Flag.checkHas(self.variation, variations) { "to override with" }
+        try TextRules.checkText(self.subject, .overrideSubject, bytesMax: FlagsLimits.unitBytesMax)
+        try Flag.checkHas(self.variation, variations) { .toOverrideWith }
     }
 
     /// Whether it stands before `other` in a flag's list.

@@ -1,15 +1,11 @@
 extension Organization {
     /// Requires an id of 1 through 64 of `a-z 0-9 -`, a bounded name and valid branding.
     public func validate() throws(FlagsError) {
-        try TextRules.checkTenant(self.id, "the organization's id")
-        try TextRules.checkDisplayName(self.name, "the organization's name")
+        try TextRules.checkTenant(self.id, .organizationID)
+        try TextRules.checkDisplayName(self.name, .organizationName)
         try self.branding.validate()
         guard Self.isTimeZone(self.timeZone) else {
-            throw FlagsError(
-                .invalidText,
-                "the time zone \(TextRules.quoted(self.timeZone)) is not a name such as "
-                    + "America/Mexico_City"
-            )
+            throw FlagsError(.invalidText, .invalidTimeZone(TextRules.abridged(self.timeZone)))
         }
     }
 
@@ -30,25 +26,18 @@ extension Environment {
     /// Requires a valid id, a bounded name, and no more approvals than there are people.
     public func validate() throws(FlagsError) {
         try self.id.validate()
-        try TextRules.checkDisplayName(self.name, "the environment's name")
+        try TextRules.checkDisplayName(self.name, .environmentName)
         guard self.approvals ?? 0 <= FlagsLimits.approvalsPerStepMax else {
-            throw FlagsError(
-                .limitExceeded,
-                "an environment can ask for at most \(FlagsLimits.approvalsPerStepMax) approvals"
-            )
+            throw FlagsError(.limitExceeded, .tooManyApprovals(FlagsLimits.approvalsPerStepMax))
         }
         let origins = self.origins
         guard origins.count <= FlagsLimits.webOriginsMax else {
-            throw FlagsError(
-                .limitExceeded,
-                "an environment can name at most \(FlagsLimits.webOriginsMax) origins"
-            )
+            throw FlagsError(.limitExceeded, .tooManyOrigins(FlagsLimits.webOriginsMax))
         }
         if let wrong = origins.first(where: { !Self.isOrigin($0) }) {
             throw FlagsError(
                 .invalidText,
-                "\(TextRules.quoted(wrong)) is not an origin such as https://shop.example: a scheme, a "
-                    + "host in lower case and a port other than the usual one, without a path",
+                .invalidOrigin(TextRules.abridged(wrong)),
                 member: "web_origins"
             )
         }
@@ -78,9 +67,9 @@ extension Environment {
 extension Plan {
     /// Requires an id of 1 through 128 of `a-z A-Z 0-9 . _ -` and a bounded name.
     public func validate() throws(FlagsError) {
-        try TextRules.checkTenant(self.organization, "the organization's id")
-        try TextRules.checkIdentifier(self.id, "the plan's id")
-        try TextRules.checkDisplayName(self.name, "the plan's name")
+        try TextRules.checkTenant(self.organization, .organizationID)
+        try TextRules.checkIdentifier(self.id, .planID)
+        try TextRules.checkDisplayName(self.name, .planName)
         try Flag.checkDescription(self.description)
     }
 }
@@ -89,12 +78,12 @@ extension Company {
     /// Requires an id, a plan and a region that are ids or empty, a bounded name and attributes that
     /// are bounded, sorted by name and each once.
     public func validate() throws(FlagsError) {
-        try TextRules.checkTenant(self.organization, "the organization's id")
-        try TextRules.checkIdentifier(self.id, "the company's id")
-        try TextRules.checkDisplayName(self.name, "the company's name")
-        if !self.plan.isEmpty { try TextRules.checkIdentifier(self.plan, "the company's plan") }
+        try TextRules.checkTenant(self.organization, .organizationID)
+        try TextRules.checkIdentifier(self.id, .companyID)
+        try TextRules.checkDisplayName(self.name, .companyName)
+        if !self.plan.isEmpty { try TextRules.checkIdentifier(self.plan, .companyPlan) }
         if !self.region.isEmpty {
-            try TextRules.checkIdentifier(self.region, "the company's region")
+            try TextRules.checkIdentifier(self.region, .companyRegion)
         }
         if !self.attributes.isEmpty { try self.checkAttributes() }
     }
@@ -102,21 +91,21 @@ extension Company {
     private func checkAttributes() throws(FlagsError) {
         try TextRules.checkCount(
             self.attributes.count,
-            "attributes of a company",
+            .attributesOfCompany,
             max: FlagsLimits.companyAttributesMax
         )
         for attribute in self.attributes {
             guard !attribute.name.isEmpty else {
-                throw FlagsError(.invalidName, "an attribute of the company has no name")
+                throw FlagsError(.invalidName, .unnamedAttribute)
             }
             try TextRules.checkText(
                 attribute.name,
-                "the name of an attribute of the company",
+                .companyAttributeName,
                 bytesMax: FlagsLimits.attributeNameBytesMax
             )
         }
         try Value.object(self.attributes).check(
             bytesMax: FlagsLimits.companyAttributesBytesMax
-        ) { "the company's attributes" }
+        ) { .companyAttributes }
     }
 }

@@ -41,15 +41,11 @@ package struct EmbeddedLogo: Hashable, Sendable {
     /// Requires valid base64 of 1 through `FlagsLimits.logoBytesMax` bytes.
     func validate() throws(FlagsError) {
         guard self.byteCount <= FlagsLimits.logoBytesMax else {
-            throw FlagsError(
-                .limitExceeded,
-                "the logo has more than \(FlagsLimits.logoBytesMax) bytes: use a smaller image "
-                    + "or an https URL"
-            )
+            throw FlagsError(.limitExceeded, .logoTooLarge(FlagsLimits.logoBytesMax))
         }
         guard self.byteCount > 0, self.base64.utf8.count.isMultiple(of: 4),
             self.digits.allSatisfy(Self.isDigit)
-        else { throw FlagsError(.invalidText, "the data URL of the logo is not valid base64") }
+        else { throw FlagsError(.invalidText, .invalidLogoData) }
     }
 
     private static func isDigit(_ byte: UInt8) -> Bool {

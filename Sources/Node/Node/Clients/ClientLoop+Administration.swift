@@ -42,7 +42,7 @@ extension ClientLoop {
         guard self.recordHolds.count < NodeLimits.recordHoldsMax else {
             throw Status(
                 code: .resourceExhausted,
-                message: "too many comparisons of this node are going on; try again later",
+                message: .tooManyComparisons,
                 detail: ErrorDetail(
                     reason: "OVERLOADED",
                     retryAfterMilliseconds: NodeLimits.recordHoldRetryMilliseconds
@@ -107,7 +107,7 @@ extension Status {
                 detail: ErrorDetail(reason: "PASSED")
             )
         case .unreadable(let error):
-            self.init(code: .dataLoss, message: "the records cannot be read: \(error)")
+            self.init(code: .dataLoss, message: .recordsUnreadable(error.phrase))
         case nil:
             self.init(code: .unavailable, message: "the records cannot be digested: \(error)")
         }

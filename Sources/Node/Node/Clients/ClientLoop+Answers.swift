@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Doors
+internal import Flags
 internal import Service
 
 /// Answers that take longer than others should wait.
@@ -32,8 +33,7 @@ extension ClientLoop {
 extension Status {
     fileprivate static let tooManyAnswers = Status(
         code: .unavailable,
-        message: "too many lists of this organization wait on this node; try again, or ask another "
-            + "node",
+        message: .tooManyLists,
         detail: ErrorDetail(
             reason: "OVERLOADED",
             retryAfterMilliseconds: NodeLimits.recordReadRetryMilliseconds

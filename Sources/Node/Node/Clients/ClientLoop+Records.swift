@@ -41,7 +41,7 @@ extension ClientLoop {
 extension Status {
     fileprivate static let tooManyReads = Status(
         code: .unavailable,
-        message: "too many reads of the records wait on this node; try again, or ask another node",
+        message: .tooManyRecordReads,
         detail: ErrorDetail(
             reason: "OVERLOADED",
             retryAfterMilliseconds: NodeLimits.recordReadRetryMilliseconds
@@ -50,8 +50,7 @@ extension Status {
 
     static let recordsClosed = Status(
         code: .unavailable,
-        message: "the record store of this node is being replaced, or the node stops; try again, "
-            + "or ask another node",
+        message: .recordsClosed,
         detail: ErrorDetail(
             reason: "RECORDS_CLOSED",
             retryAfterMilliseconds: NodeLimits.recordReadRetryMilliseconds

@@ -54,7 +54,7 @@ struct PanelBridge: PanelBackend {
         guard await self.onLoop({ self.tasks.value.admit($1, to: share) }) else {
             throw Status(
                 code: .unavailable,
-                message: "this organization has too many pages open on this node; try again",
+                message: .tooManyPages,
                 detail: ErrorDetail(reason: "OVERLOADED")
             )
         }

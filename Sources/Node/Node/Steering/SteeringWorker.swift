@@ -3,7 +3,6 @@ internal import Experiments
 internal import FlagStore
 internal import Flags
 internal import Logging
-internal import Markup
 internal import NIOCore
 internal import Replica
 internal import Service

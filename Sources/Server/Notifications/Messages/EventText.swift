@@ -1,5 +1,5 @@
+internal import FlagStore
 internal import Flags
-internal import Markup
 
 /// An event in words, as plain text.
 struct EventText {
@@ -11,10 +11,7 @@ struct EventText {
         let flag =
             self.event.flag.map { "\($0.key) \(self.say("in", "en")) \($0.environment)" } ?? ""
         return switch self.event.subject {
-        case .alert(let alert) where alert.isWarning:
-            "\(self.say("Guardrail warning", "Advertencia de guardrail")): \(flag)"
-        case .alert(let alert):
-            "\(self.name(of: alert.kind) ?? "\(self.say("Alert", "Alerta")) \(alert.kind.rawValue)"): \(flag)"
+        case .alert(let alert): "\(alert.heading.text(in: self.language)): \(flag)"
         case .flag: "\(self.say("Flag changed", "Flag modificado")): \(flag)"
         case .incident(let incident): self.title(of: incident)
         case .test(let node):
@@ -32,7 +29,7 @@ struct EventText {
         case .alert(let alert)
         where alert.kind != .emergencyRollback && alert.message != self.event.reason:
             // The stored message is in English.
-            if self.language == .english || self.name(of: alert.kind) == nil {
+            if self.language == .english {
                 facts.append((self.say("Details", "Detalles"), alert.message))
             }
         case .flag(_, _, let action): facts.append((self.say("Action", "Acción"), action))
@@ -59,14 +56,6 @@ struct EventText {
     }
 
     /// `nil` for a kind without a translation, which is sent with its stored message.
-    private func name(of kind: Alert.Kind) -> String? {
-        let names: [Alert.Kind: String] = [
-            .emergencyRollback: self.say("Emergency rollback", "Rollback de emergencia"),
-            .rollback: "Rollback",
-            .releaseStopped: self.say("Release stopped", "Lanzamiento detenido"),
-        ]
-        return names[kind]
-    }
 
     private func title(of incident: NodeIncident) -> String {
         let node = self.say("Node", "El nodo") + " \(incident.node) "

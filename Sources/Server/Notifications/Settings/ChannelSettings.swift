@@ -1,6 +1,5 @@
 internal import BanderaCrypto
 internal import Flags
-internal import Markup
 internal import WebClient
 
 /// One receiver, and the events that it gets.

@@ -77,10 +77,7 @@ package struct AccessPolicy: Sendable {
             guard let signIn = store.signIn(secret: session), !signIn.isLink,
                 let caller = self.caller(of: signIn, in: store, now: now)
             else {
-                throw Status(
-                    code: .unauthenticated,
-                    message: "the session has ended; sign in again"
-                )
+                throw Status(code: .unauthenticated, message: .sessionEnded)
             }
             return caller
         }
@@ -119,11 +116,11 @@ package struct AccessPolicy: Sendable {
                 environment: question.environment
             )
         else {
+            let denial = caller.authority.denial(of: question.action, in: question.environment)
+            let advised = store?.advising(denial, on: question, to: caller.authority)
             throw Status(
                 code: .permissionDenied,
-                message: "\(caller.actor) is refused: "
-                    + caller.authority.refusal(of: question.action, in: question.environment)
-                    + (store?.advice(on: question, to: caller.authority) ?? ""),
+                message: .callerRefused(caller.actor, advised ?? denial),
                 detail: ErrorDetail(reason: "permission_denied")
             )
         }

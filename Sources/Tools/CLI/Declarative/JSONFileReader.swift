@@ -53,7 +53,7 @@ struct JSONFileReader {
             guard value.kind == .number, Value.isRounded(text) else {
                 return FileNode(.scalar(value), line: line)
             }
-            return FileNode(.invalid(Value.roundingRefusal(of: text)), line: line)
+            return FileNode(.invalid(Value.roundingRefusal(of: text).english), line: line)
         }
     }
 

@@ -66,7 +66,7 @@ enum YAMLScalar {
             digits.allSatisfy({ $0.isASCII && Int(String($0), radix: radix) != nil })
         else { return nil }
         guard let number = UInt64(digits, radix: radix), !Value.isRounded(String(number)) else {
-            return .invalid(Value.roundingRefusal(of: text))
+            return .invalid(Value.roundingRefusal(of: text).english)
         }
         return .scalar(.number(Double(number)))
     }
@@ -104,7 +104,9 @@ enum YAMLScalar {
         guard let number = Double(text), number.isFinite else {
             return .invalid("the number \(text) is too great: for the string, write \"\(text)\"")
         }
-        guard !Value.isRounded(text) else { return .invalid(Value.roundingRefusal(of: text)) }
+        guard !Value.isRounded(text) else {
+            return .invalid(Value.roundingRefusal(of: text).english)
+        }
         return .scalar(.number(number))
     }
 }

@@ -1,5 +1,5 @@
 internal import ArgumentParser
-internal import Markup
+internal import BanderaValues
 
 /// The option of commands that write a report.
 struct LanguageOption: ParsableArguments {

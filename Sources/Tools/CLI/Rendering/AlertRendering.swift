@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 
 /// Prints alerts and the delivery of urgent changes.
@@ -15,7 +16,7 @@ enum AlertRendering {
             rows: response.alerts.map { alert in
                 [
                     alert.id.description, alert.environment.description, alert.flag.rawValue,
-                    alert.isWarning ? "warning" : alert.kind.rawValue, alert.raisedAt.rfc3339,
+                    alert.label, alert.raisedAt.rfc3339,
                     alert.raisedBy, alert.message,
                     alert.deliveries.map(self.text).joined(separator: "; "),
                     alert.acknowledgedAt == nil ? "" : alert.acknowledgedBy,

@@ -1,6 +1,5 @@
 internal import Drills
 internal import Flags
-internal import Markup
 
 /// Drills and their reports, as tables and JSON.
 enum DrillRendering {

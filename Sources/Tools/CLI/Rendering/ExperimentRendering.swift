@@ -1,7 +1,6 @@
 internal import BanderaClientProtocol
 internal import Experiments
 internal import Flags
-internal import Markup
 
 /// Prints experiments and guarded releases.
 struct ExperimentRendering {

@@ -2,6 +2,7 @@ package import BanderaClientProtocol
 package import BanderaTLS
 package import BanderaWire
 package import Doors
+internal import Flags
 package import NIOCore
 package import Service
 
@@ -22,9 +23,7 @@ package final class TaskCall: ServiceCall {
         self.continuation = continuation
         self.timeout = host.eventLoop.assumeIsolated().scheduleTask(deadline: self.deadline) {
             host.abandon(self)
-            self.refuse(
-                Status(code: .deadlineExceeded, message: "the cluster has not answered in time")
-            )
+            self.refuse(Status(code: .deadlineExceeded, message: .clusterTimedOut))
         }
     }
 

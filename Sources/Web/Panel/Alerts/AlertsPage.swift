@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import Experiments
+internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
@@ -61,29 +62,10 @@ struct AlertWords: PanelView {
     let alert: Alert
 
     var title: String {
-        let key = self.alert.flag
-        return switch self.alert.kind {
-        case .emergencyRollback: self.say("\(key) was rolled back", "\(key) fue revertido")
-        case .rollback:
-            self.say(
-                "\(key) was restored to an earlier revision",
-                "\(key) fue restaurado a una revisión anterior"
-            )
-        case .releaseStopped where self.alert.isWarning:
-            self.say("Warning about \(key)", "Advertencia sobre \(key)")
-        case .releaseStopped where self.cause?.experiment.isRelease == true:
-            self.say(
-                "A guardrail paused the release of \(key)",
-                "Un guardrail pausó el lanzamiento de \(key)"
-            )
-        case .releaseStopped where self.cause != nil:
-            self.say(
-                "A guardrail stopped the experiment on \(key)",
-                "Un guardrail detuvo el experimento de \(key)"
-            )
-        case .releaseStopped:
-            self.say("The release of \(key) was stopped", "Se detuvo el lanzamiento de \(key)")
+        let guarded: Alert.Guarded? = self.cause.map {
+            $0.experiment.isRelease ? .release : .experiment
         }
+        return self.alert.summary(guarded: guarded).text(in: self.format.language)
     }
 
     private var cause: AlertCause? { AlertCause(self.alert, in: self.store) }
@@ -97,7 +79,7 @@ struct AlertWords: PanelView {
     var evidence: HTML? {
         guard let cause = self.cause else {
             return RecordedActor(self.alert.raisedBy).isCluster
-                ? .message(self.alert.message, in: self.format.language) : nil
+                ? .message(.untranslated(self.alert.message), in: self.format.language) : nil
         }
         return
             "\(self.wording.sentence(cause.decision, of: cause.experiment)) \(GuardrailsView(context: self.context).reportLink(cause.experiment.id))"

@@ -9,7 +9,7 @@ struct DryRun {
     private(set) var store: CallerView
     /// One for each object that changes.
     private(set) var previews: [WritePreview] = []
-    private(set) var warnings: [String] = []
+    private(set) var warnings: [Phrase] = []
     /// The writes that change something; those that need approval are proposals.
     private(set) var writes: [WriteRequest] = []
     private var positions: [[String]: Int] = [:]

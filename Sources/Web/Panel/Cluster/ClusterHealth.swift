@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Flags
 internal import Markup
 
 /// The health of the cluster and its reason, as one node sees it.

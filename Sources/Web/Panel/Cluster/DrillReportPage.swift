@@ -12,11 +12,11 @@ struct DrillReportPage: PanelPage {
 
     init(_ context: PanelContext) async throws {
         guard context.may(.manageCluster) else {
-            throw Status(code: .permissionDenied, message: "only operators can read drill reports")
+            throw Status(code: .permissionDenied, message: .drillsForOperators)
         }
         guard let drill = await context.drills(named: context.address.rest.joined())?.first
         else {
-            throw Status(code: .notFound, message: "this node has no such drill report")
+            throw Status(code: .notFound, message: .noDrillReport)
         }
         self.context = context
         self.json = drill.json

@@ -86,7 +86,7 @@ struct ImportCompaniesAction: PanelAction {
 extension PanelView {
     /// A problem of a table, in the reader's language.
     func sentence(for problem: SheetProblem) -> String {
-        let text = self.say(problem.message, problem.spanish)
+        let text = problem.phrase.text(in: self.format.language)
         return
             "\(text.prefix(1).uppercased())\(text.dropFirst().prefix(PanelLimits.differenceLettersMax))."
     }

@@ -60,15 +60,11 @@ package enum FormEncoding {
 }
 
 extension Status {
-    static let unreadableForm = Status(
-        code: .invalidArgument,
-        message: "the form cannot be read; reload the page and send it again"
-    )
+    static let unreadableForm = Status(code: .invalidArgument, message: .unreadableForm)
 
     static let formTooLarge = Status(
         code: .resourceExhausted,
-        message: "a form can have at most \(PanelLimits.formBytesMax) bytes and "
-            + "\(PanelLimits.formFieldsMax) fields",
+        message: .formTooLarge(PanelLimits.formBytesMax, PanelLimits.formFieldsMax),
         detail: ErrorDetail(reason: "BODY_TOO_LARGE")
     )
 }

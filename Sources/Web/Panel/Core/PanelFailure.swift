@@ -19,7 +19,7 @@ struct InputError: Error {
 struct PanelFailure {
     let status: Status
     private let language: Language
-    /// Other messages arrive in English and go through ``MessageCatalogue``.
+    /// Whether the message is already in the reader's language.
     private let isTranslated: Bool
 
     init(_ error: any Error, language: Language) {
@@ -29,7 +29,7 @@ struct PanelFailure {
             switch error {
             case let status as Status: status
             case let error as InputError: Status(code: error.code, message: error.message)
-            case let error as FlagsError: Status(code: .invalidArgument, message: error.message)
+            case let error as FlagsError: Status(code: .invalidArgument, message: error.phrase)
             case let error as WireError: Status(code: .invalidArgument, message: error.message)
             default: Status(code: .internal, message: "\(error)")
             }
@@ -54,10 +54,8 @@ struct PanelFailure {
 
     /// The cause.
     var detail: HTML {
-        let message = self.status.message
-        return self.isTranslated
-            ? "\(message)"
-            : .message(message, in: self.language)
+        self.isTranslated
+            ? "\(self.status.message)" : .message(self.status.phrase, in: self.language)
     }
 
     /// What stands in place of a page.

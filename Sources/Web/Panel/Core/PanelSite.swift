@@ -48,7 +48,7 @@ package struct PanelSite: Sendable {
         else {
             throw Status(
                 code: .permissionDenied,
-                message: "this form was sent by another site",
+                message: .foreignForm,
                 detail: ErrorDetail(reason: "FOREIGN_FORM")
             )
         }

@@ -70,7 +70,7 @@ struct GuardrailFields: PanelView {
         do {
             return try isGuardrail ? FlagMetric(guardrailText: text) : FlagMetric(text: text)
         } catch {
-            guard self.format.language != .english, MessageCatalogue.spanish(error.message) == nil
+            guard error.phrase[self.format.language] == nil
             else { throw error }
             throw InputError("«\(text)» no es una métrica como \(Self.examples).")
         }

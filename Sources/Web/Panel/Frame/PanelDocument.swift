@@ -1,3 +1,4 @@
+internal import Flags
 internal import Markup
 
 /// The HTML around a body.

@@ -90,10 +90,7 @@ struct AttentionList: PanelView {
 
     private func alert(_ alert: Alert) -> HTML {
         let (words, id) = (AlertWords(context: self.context, alert: alert), alert.id.description)
-        // The message is in English; after its first colon comes the reason that was given.
-        let reason =
-            alert.kind == .emergencyRollback && !RecordedActor(alert.raisedBy).isCluster
-            ? alert.message.split(separator: ": ", maxSplits: 1).dropFirst().joined() : ""
+        let reason = RecordedActor(alert.raisedBy).isCluster ? "" : alert.rollbackReason
         let details: HTML =
             "<a href=\"\(self.link(.alerts, id))\">\(self.say("Details", "Detalles"))</a>"
         return self.item(

@@ -1,4 +1,5 @@
 internal import BanderaWire
+internal import Flags
 internal import Gateway
 internal import Markup
 internal import TimeZones

@@ -1,3 +1,4 @@
+internal import Flags
 internal import Markup
 
 /// Why signing in or out has failed.

@@ -61,7 +61,7 @@ import Testing
             )
             return Log.withCheckout().store.warnings(
                 about: .startRelease(Log.production, Log.checkout, plan)
-            ).joined()
+            ).map(\.english).joined()
         }
         let all = ReleaseStep(rollout: .all)
         var half = ReleaseStep(rollout: try? RolloutPercentage(percent: 50))

@@ -1,4 +1,5 @@
-package import Markup
+package import BanderaValues
+internal import Markup
 
 /// What people read about drills, in their language: on a page and on a terminal.
 ///

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import BanderaValues
 internal import Drills
 internal import Markup
 

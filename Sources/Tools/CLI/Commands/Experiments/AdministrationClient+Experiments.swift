@@ -1,7 +1,6 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Flags
-internal import Markup
 
 extension AdministrationClient {
     /// An experiment or guarded release of a flag, with its result; without `id`, the newest.

@@ -1,5 +1,4 @@
 internal import Flags
-internal import Markup
 
 /// Warnings about the flag of an experiment.
 enum ExperimentWarnings {

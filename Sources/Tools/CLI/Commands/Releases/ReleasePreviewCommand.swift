@@ -55,7 +55,7 @@ struct ReleasePreviewCommand: AsyncParsableCommand {
             steps: preview,
             guardrails: plan.guardrails
         )
-        for warning in plan.guardrailWarnings(for: flag) { StandardStreams.warn(warning) }
+        for warning in plan.guardrailWarnings(for: flag) { StandardStreams.warn(warning.english) }
         session.answer(ReleaseRendering.document(answer))
     }
 }

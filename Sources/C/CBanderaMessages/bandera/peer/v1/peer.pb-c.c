@@ -2353,7 +2353,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__administration_answer__done_
   (ProtobufCMessageInit) bandera__peer__v1__administration_answer__done__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__administration_answer__refused__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__administration_answer__refused__field_descriptors[4] =
 {
   {
     "status",
@@ -2391,16 +2391,29 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__administration_answer__
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "spanish",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__AdministrationAnswer__Refused, spanish),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__administration_answer__refused__field_indices_by_name[] = {
   2,   /* field[2] = message */
   1,   /* field[1] = reason */
+  3,   /* field[3] = spanish */
   0,   /* field[0] = status */
 };
 static const ProtobufCIntRange bandera__peer__v1__administration_answer__refused__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__administration_answer__refused__descriptor =
 {
@@ -2410,7 +2423,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__administration_answer__refus
   "Bandera__Peer__V1__AdministrationAnswer__Refused",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__AdministrationAnswer__Refused),
-  3,
+  4,
   bandera__peer__v1__administration_answer__refused__field_descriptors,
   bandera__peer__v1__administration_answer__refused__field_indices_by_name,
   1,  bandera__peer__v1__administration_answer__refused__number_ranges,

@@ -380,10 +380,14 @@ struct  Bandera__Peer__V1__AdministrationAnswer__Refused
   uint32_t status;
   ProtobufCBinaryData reason;
   ProtobufCBinaryData message;
+  /*
+   * The message in Spanish, for the panel. Empty if it has no translation, and from earlier releases.
+   */
+  ProtobufCBinaryData spanish;
 };
 #define BANDERA__PEER__V1__ADMINISTRATION_ANSWER__REFUSED__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__administration_answer__refused__descriptor) \
-    , 0, {0,NULL}, {0,NULL} }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 struct  Bandera__Peer__V1__AdministrationAnswer__Again

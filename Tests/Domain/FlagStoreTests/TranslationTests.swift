@@ -1,12 +1,9 @@
 import FlagStore
 import Flags
-import Foundation
-import RepositoryTestKit
 import Testing
 
-@testable import Panel
-
-struct MessageCatalogueTests {
+/// Real refusals and warnings have a Spanish text, in all their parts.
+struct TranslationTests {
     private static let place = EnvironmentID(organization: "acme", environment: "production")
     private static let key = FlagKey("pay")
     private var store = FlagStore()
@@ -35,46 +32,6 @@ struct MessageCatalogueTests {
         }
     }
 
-    @Test func placeholdersAgree() {
-        let templates = MessageCatalogue.templates
-        #expect(Set(templates.map(\.english)).count == templates.count)
-        for template in templates {
-            let english = MessageTemplate.parts(of: template.english).placeholders.map(String.init)
-            let spanish = MessageTemplate.parts(of: template.spanish).placeholders.map(String.init)
-            let expected = template.kinds.enumerated().map { $1 == .word ? "\($0)" : "\($0):\($1)" }
-            #expect(english == expected, "\(template.english)")
-            #expect(spanish.sorted() == english.indices.map { "\($0)" }, "\(template.english)")
-        }
-    }
-
-    @Test func everyLiteralOccursInTheSources() throws {
-        var sources = ""
-        for target in [
-            "Flags", "FlagStore", "BanderaReleases", "Service", "TimeZones", "BanderaPatterns",
-            "Ledger", "Replica", "Node", "Panel", "Experiments", "BanderaValues",
-        ] {
-            for file in try Repository.files(in: Repository.folder(of: target), suffix: ".swift")
-            where !file.contains("MessageCatalogue") {
-                sources += try Repository.text(file)
-            }
-        }
-        // Removes comments, and joins strings that continue on the next line.
-        let code = sources.replacingOccurrences(
-            of: #"(?m)^ *//.*|"\s*\+\s*"|\\\n *"#,
-            with: "",
-            options: .regularExpression
-        )
-        let bytes = Array(code.utf8CString)
-        for template in MessageCatalogue.templates
-        where !MessageCatalogue.patterns.contains(where: { $0.key == template.english }) {
-            let literals = MessageTemplate.parts(of: template.english).literals
-            for part in literals.flatMap({ $0.split { "|\"".contains($0) } }) {
-                let occurs = strstr(bytes, part.trimmingCharacters(in: .whitespaces)) != nil
-                #expect(occurs, "'\(part)' of '\(template.english)'")
-            }
-        }
-    }
-
     @Test(arguments: [
         #""name": "\u0001""#, #""status": "paused""#, #""tags": [""]"#, #""on_variation": "x""#,
         #""variations": [{"name": "on", "value": 1}, {"name": "off", "value": "a"}]"#,
@@ -91,12 +48,12 @@ struct MessageCatalogueTests {
         #""a" 1"#, #""a": 01"#, #""a": [1"#, #""a": tru"#, #""key": 1"#, "",
     ])
     mutating func invalidFlagsAreTranslated(_ members: String) throws {
-        let message: String?
+        let message: Phrase?
         do {
             let document = try JSONReader.value(Array("{\"key\": \"new\", \(members)}".utf8))
             message = self.refusal(.createFlag(Self.place, try FlagDefinition(document: document)))
         } catch {
-            message = error.message
+            message = error.phrase
         }
         Self.expectSpanish(message)
     }
@@ -120,7 +77,7 @@ struct MessageCatalogueTests {
         let clause = Clause(attribute: "a", .matches, [.string(pattern)])
         let command = Command.putSegment(Self.place, SegmentDefinition(key: "a", rules: [[clause]]))
         let error = #expect(throws: FlagsError.self) { try command.checkPatterns() }
-        Self.expectSpanish(error?.message)
+        Self.expectSpanish(error?.phrase)
     }
 
     @Test mutating func refusalsAreTranslated() throws {
@@ -169,32 +126,39 @@ struct MessageCatalogueTests {
         for warning in warnings { Self.expectSpanish(warning) }
     }
 
-    @Test func quotedTextIsCopied() {
+    @Test mutating func quotedTextIsCopied() {
+        let clauses = [
+            Clause(attribute: "a", .exists), Clause(attribute: "", .segment, ["{0} or ñ"]),
+        ]
+        let refusal = self.refusal(
+            .putSegment(Self.place, SegmentDefinition(key: "beta", rules: [clauses]))
+        )
         #expect(
-            MessageCatalogue.spanish(
-                #"rule "the owner": clause 2: the key of a segment "{0} or ñ" may only have a-z"#
-            )
-                == "regla «the owner»: cláusula 2: la clave de un segmento «{0} or ñ» solo puede contener a-z"
+            refusal?[.spanish]
+                == "regla 1: cláusula 2: la clave de un segmento «{0} or ñ» solo puede contener a-z A-Z 0-9 . _ -"
         )
     }
 
-    @Test(arguments: [
-        "", "something new", "clause 2: something new", String(repeating: "step 1: ", count: 100),
-    ])
-    func unknownMessagesHaveNoTranslation(_ message: String) {
-        #expect(MessageCatalogue.spanish(message) == nil)
+    @Test func aStoredRefusalEqualsTheOriginalButHasNoTranslation() {
+        let original = Refusal(code: .notFound, message: Phrase(en: "no {0}", es: "sin {0}")(7))
+        let stored = Refusal(code: .notFound, message: original.message)
+        #expect(stored == original && stored.hashValue == original.hashValue)
+        #expect(original.phrase[.spanish] == "sin 7" && stored.phrase[.spanish] == nil)
     }
 
-    private static func expectSpanish(_ message: String?) {
-        let spanish = message.flatMap(MessageCatalogue.spanish)
-        #expect(spanish?.contains(" the ") == false, "\(message ?? "the command succeeded")")
+    private static func expectSpanish(_ message: Phrase?) {
+        let spanish = message?[.spanish]
+        #expect(
+            spanish?.contains(" the ") == false,
+            "\(message?.english ?? "the command succeeded")"
+        )
     }
 
     private mutating func refusal(
         _ command: Command,
         as authority: Authority = .platform,
         basedOn: Revision? = nil
-    ) -> String? {
+    ) -> Phrase? {
         let stamp = CommandStamp(
             revision: Revision(self.store.applied.rawValue + 1),
             time: Timestamp(milliseconds: 0),
@@ -205,7 +169,7 @@ struct MessageCatalogueTests {
         guard case .refused(let refusal) = self.store.apply(command, stamp: stamp).outcome else {
             return nil
         }
-        return refusal.message
-            + (refusal.needed.map { self.store.advice(on: $0, to: authority) } ?? "")
+        return refusal.needed.map { self.store.advising(refusal.phrase, on: $0, to: authority) }
+            ?? refusal.phrase
     }
 }

@@ -1,4 +1,4 @@
-/// The languages of what people read.
+/// A language of the texts that people read.
 package enum Language: String, CaseIterable, Codable, Sendable {
     case english = "en"
     case spanish = "es"
@@ -6,12 +6,9 @@ package enum Language: String, CaseIterable, Codable, Sendable {
     /// The language of a tag such as `es-MX`.
     package init?(tag: String) { self.init(rawValue: tag.prefix { $0 != "-" }.lowercased()) }
 
-    /// The text in the language: each stands beside its translation, so that none can be missing.
+    /// Chooses between a text and its translation: the short form of ``LocalizedText``.
     package func either(_ english: String, _ spanish: String) -> String {
-        switch self {
-        case .english: english
-        case .spanish: spanish
-        }
+        LocalizedText(en: english, es: spanish)[self]
     }
 
     /// The name of a month, from 1 to 12.

@@ -1,0 +1,128 @@
+internal import Flags
+
+/// Releases, proposals and approvals.
+extension Phrase {
+    static let proposal = Phrase(en: "proposal {0}", es: "la propuesta {0}")
+    static let proposalApplied = Phrase(
+        en: "proposal {0} is applied: nothing is left to decide",
+        es: "la propuesta {0} ya se aplicó"
+    )
+    static let proposalRejected = Phrase(
+        en: "proposal {0} is rejected: nothing is left to decide",
+        es: "la propuesta {0} ya se rechazó"
+    )
+    static let proposalOutdated = Phrase(
+        en: "proposal {0} is outdated: nothing is left to decide",
+        es: "la propuesta {0} quedó desactualizada"
+    )
+    static let notOwnProposal = Phrase(
+        en: "{0} can only withdraw own proposals",
+        es: "{0} solo puede retirar sus propias propuestas"
+    )
+    static let proposalStale = Phrase(
+        en: "{0} after proposal {1} was made: reject it, and propose the change again",
+        es: "{0} después de crearse la propuesta {1}: recházala y vuelve a proponer el cambio"
+    )
+    static let proposerLostRight = Phrase(
+        en:
+            "{0}, who proposed this change, may no longer make it: reject it, and let somebody else propose it",
+        es:
+            "{0} propuso este cambio, pero ya no tiene permiso para hacerlo: recházalo y pide que otra persona lo proponga"
+    )
+    static let wasChanged = Phrase(en: "{0} was changed", es: "{0} cambió")
+    static let segmentRemoved = Phrase(
+        en: "segment {0} was removed",
+        es: "el segmento {0} se eliminó"
+    )
+    static let skipNeedsApproval = Phrase(
+        en:
+            "{0} asks for approvals, so no step of a release can be skipped: abort the release, and propose another one",
+        es:
+            "el entorno {0} requiere aprobaciones, así que no se pueden saltar pasos: aborta el lanzamiento y propón otro"
+    )
+    static let removalNeedsOperator = Phrase(
+        en: "{0} asks for approvals, so only the operators of the cluster can remove it",
+        es:
+            "el entorno {0} requiere aprobaciones, así que solo los operadores del clúster pueden eliminarlo"
+    )
+    static let changeNeedsApproval = Phrase(
+        en:
+            "{0} asks for {1} of every change of what users get: propose it, such as with 'bandera flag update --propose', and let others approve it",
+        es:
+            "el entorno {0} requiere {1} para cambiar lo que reciben los usuarios: propón el cambio para que otros lo aprueben"
+    )
+    static let oneApproval = Phrase(en: "an approval", es: "una aprobación")
+    static let approvalCount = Phrase(en: "{0} approvals", es: "{0} aprobaciones")
+    static let nothingToPropose = Phrase(
+        en: "there is nothing to propose: the change would change nothing",
+        es: "no hay nada que proponer: el cambio no tendría efecto"
+    )
+    static let notProposable = Phrase(
+        en: "only changes of flags, segments, releases and environments can be proposed",
+        es: "solo se pueden proponer cambios de flags, segmentos, lanzamientos y entornos"
+    )
+    static let openProposalsOf = Phrase(
+        en: "open proposals of {0}",
+        es: "propuestas abiertas en {0}"
+    )
+    static let noRunningRelease = Phrase(
+        en: "no release of a flag {0} runs in {1}",
+        es: "el flag {0} no tiene un lanzamiento en curso en {1}"
+    )
+    static let notEnabled = Phrase(en: "not enabled", es: "apagado")
+    static let releaseNeedsServing = Phrase(
+        en: "flag {0} is {1}: a release runs only while its flag is active and enabled",
+        es:
+            "el flag {0} está {1}: un lanzamiento solo avanza mientras su flag está activo y encendido"
+    )
+    static let releaseRuns = Phrase(
+        en:
+            "release {0} decides who gets flag {1}: abort it first (release abort), or roll the flag back",
+        es:
+            "el lanzamiento {0} decide quién recibe el flag {1}: abórtalo primero o haz un rollback del flag"
+    )
+    static let releaseOf = Phrase(en: "the release of {0}", es: "el lanzamiento de {0}")
+    static let anotherReleaseRuns = Phrase(
+        en: "another release of flag {0} runs, {1}: release {2} is over",
+        es: "el flag {0} tiene otro lanzamiento en curso, {1}: el lanzamiento {2} ya terminó"
+    )
+    static let exceptionsUnmeasured = Phrase(
+        en: "users that match a rule, target or override of flag {0} are not measured",
+        es:
+            "no se mide a los usuarios que coinciden con una regla, un target o un override del flag {0}"
+    )
+    static let gateExcludes = Phrase(
+        en:
+            "users that flag {0} excludes get the off variation of flag {1}, even if a rule, target or override matches them",
+        es:
+            "los usuarios que el flag {0} excluye reciben la variación de apagado del flag {1}, aunque coincidan con una regla, un target o un override"
+    )
+    static let flagGatesExperiment = Phrase(
+        en:
+            "the experiment of flag {0} uses flag {1} as its group or holdout: this change can move users into or out of it",
+        es:
+            "el experimento del flag {0} usa el flag {1} como grupo o holdout: este cambio puede agregarle o quitarle usuarios"
+    )
+    static let holdTooShort = Phrase(
+        en:
+            "step {0} holds for less than a minute: it can end before the guardrails see its effect",
+        es:
+            "el paso {0} dura menos de un minuto: puede terminar antes de que los guardrails detecten su efecto"
+    )
+    static let guardrailNeverChecked = Phrase(
+        en:
+            "guardrail {0} is never checked: it needs a control group, and no step has a rollout between 0 % and 100 %; use a threshold, or add such a step",
+        es:
+            "el guardrail {0} nunca se revisa: necesita un grupo de control y ningún paso tiene un rollout entre 0 % y 100 %; usa un umbral o agrega un paso así"
+    )
+    static let releaseShrinks = Phrase(
+        en: "the release begins with {0} %, and the flag has {1} % now: the other users lose it",
+        es:
+            "el lanzamiento empieza con {0} % y el flag tiene ahora {1} %: los demás usuarios lo perderán"
+    )
+    static let flagEndsBeforeStep = Phrase(
+        en: "flag {0} ends at {1}, before step {2} can start",
+        es: "el flag {0} termina el {1}, antes de que pueda empezar el paso {2}"
+    )
+    static let alert = Phrase(en: "alert {0}", es: "la alerta {0}")
+}

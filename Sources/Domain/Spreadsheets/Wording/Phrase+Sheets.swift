@@ -1,0 +1,133 @@
+internal import Flags
+
+/// Problems of imported files, rows and cells.
+extension Phrase {
+    static let invalidCompany = Phrase(en: "{0}", es: "valor no válido ({0})")
+    static let ambiguousPlan = Phrase(
+        en: "plan '{0}' can be any of {1}: write the ID",
+        es: "el plan '{0}' puede ser {1}: escribe el ID"
+    )
+    static let planToCreate = Phrase(
+        en: "plan '{0}' does not exist: create it first",
+        es: "el plan '{0}' no existe: créalo primero"
+    )
+    static let planExpected = Phrase(
+        en: "plan '{0}' does not exist: expected {1}",
+        es: "el plan '{0}' no existe: usa {1}"
+    )
+    static let textAmongNumbers = Phrase(
+        en:
+            "'{0}' is a text, and other rows have numbers: correct or empty the cell, or read the column as text",
+        es:
+            "'{0}' es texto y otras filas tienen números: corrige o vacía la celda, o importa la columna como texto"
+    )
+    static let idFormatted = Phrase(
+        en:
+            "'{0}' is a number that the spreadsheet formatted: format the column as text, enter the id again, and save",
+        es:
+            "la hoja de cálculo dio formato de número a '{0}': da a la columna formato de texto, escribe el ID de nuevo y guarda"
+    )
+    static let companyWithoutID = Phrase(
+        en: "the company has no id",
+        es: "falta el ID de la empresa"
+    )
+    static let rowIsTotal = Phrase(
+        en: "'{0}' looks like the sum of the rows above: remove the row",
+        es: "'{0}' parece la suma de las filas anteriores: quita la fila"
+    )
+    static let inColumn = Phrase(en: "column '{0}': {1}", es: "columna '{0}': {1}")
+    static let duplicateCompany = Phrase(
+        en: "company '{0}' is in row {1}, too",
+        es: "la empresa '{0}' también está en la fila {1}"
+    )
+    static let noColumn = Phrase(
+        en: "no column is named '{0}'",
+        es: "ninguna columna se llama '{0}'"
+    )
+    static let unmatchedColumns = Phrase(
+        en: "import one column as the ID, and at most one each as name, plan and region",
+        es: "importa una columna como ID y como máximo una como nombre, plan y región"
+    )
+    static let noRows = Phrase(
+        en: "there are no rows below the header",
+        es: "no hay filas debajo del encabezado"
+    )
+    static let cellWithoutHeading = Phrase(
+        en:
+            "'{0}' in column {1} has no heading: add one, or check the separators and quotes of the row",
+        es:
+            "'{0}' en la columna {1} no tiene encabezado: agrega uno o revisa los separadores y las comillas de la fila"
+    )
+    static let duplicateColumns = Phrase(
+        en: "the columns '{0}' and '{1}' mean the same: remove one",
+        es: "las columnas '{0}' y '{1}' significan lo mismo: quita una"
+    )
+    static let noHeader = Phrase(
+        en:
+            "no header was found: add a row with the names of the columns. One of them must be '{0}' (also: {1})",
+        es:
+            "no se encontró el encabezado: agrega una fila con los nombres de las columnas. Una debe ser '{0}' (también: {1})"
+    )
+    static let tooManyOmittedCells = Phrase(
+        en: "the rows lack more than {0} cells: remove unused columns",
+        es: "a las filas les faltan más de {0} celdas: quita las columnas sin uso"
+    )
+    static let tooManyRows = Phrase(
+        en: "the file has more than {0} rows: split it",
+        es: "el archivo tiene más de {0} filas: divídelo"
+    )
+    static let cellTooLarge = Phrase(
+        en: "a cell has more than {0} bytes",
+        es: "una celda tiene más de {0} bytes"
+    )
+    static let textAfterQuote = Phrase(
+        en: "text follows a closing quote: write quotes inside of a quoted cell twice",
+        es: "hay texto después de las comillas de cierre: duplica las comillas internas"
+    )
+    static let unclosedQuote = Phrase(
+        en: "a quote \" is opened and never closed",
+        es: "unas comillas se abren y no se cierran"
+    )
+    static let tooManyColumns = Phrase(en: "more than {0} columns", es: "más de {0} columnas")
+    static let legacyEncoding = Phrase(
+        en:
+            "the text has signs within words, such as 'Pe¤a' for 'Peña': the encoding is probably that of MS-DOS or an old Macintosh. Save the sheet as CSV UTF-8",
+        es:
+            "el texto tiene signos dentro de palabras, como 'Pe¤a' por 'Peña': guarda la hoja como CSV UTF-8"
+    )
+    static let unknownEncoding = Phrase(
+        en: "the text is neither UTF-8 nor UTF-16 nor Windows-1252: save the sheet as CSV UTF-8",
+        es: "no se reconoce la codificación: guarda la hoja como CSV UTF-8"
+    )
+    static let fileIsNotText = Phrase(
+        en: "the file is not a text: save the sheet as CSV UTF-8",
+        es: "el archivo no es texto: guarda la hoja como CSV UTF-8"
+    )
+    static let fileIsWorkbook = Phrase(
+        en: "the file is a workbook: open it and save the sheet as CSV UTF-8",
+        es: "el archivo es un libro: ábrelo y guarda la hoja como CSV UTF-8"
+    )
+    static let fileTooLarge = Phrase(
+        en: "the file has more than {0} MiB: split it",
+        es: "el archivo tiene más de {0} MiB: divídelo"
+    )
+    static let ambiguousNumber = Phrase(
+        en:
+            "'{0}' can be a number with a thousands separator or with decimals: say which sign is before decimals, point or comma",
+        es: "'{0}' puede tener separador de miles o decimales: elige el signo decimal"
+    )
+    static let numberShortened = Phrase(
+        en:
+            "'{0}' is a number that the spreadsheet shortened: format the column as a number or text, and save it again",
+        es:
+            "la hoja de cálculo abrevió el número '{0}': da a la columna formato de número o de texto y guarda de nuevo"
+    )
+    static let cellIsError = Phrase(
+        en: "'{0}' is an error of the spreadsheet: correct the cell",
+        es: "'{0}' es un error de la hoja de cálculo: corrige la celda"
+    )
+    static let cellIsFormula = Phrase(
+        en: "'{0}' is a formula: save its result instead",
+        es: "'{0}' es una fórmula: guarda su resultado"
+    )
+}

@@ -1,0 +1,58 @@
+package import Flags
+
+/// Refusals and warnings of the service layer.
+extension Phrase {
+    static let signInLinkNeedsPerson = Phrase(
+        en: "a sign-in link needs a person's token or an operator's certificate",
+        es:
+            "un enlace de inicio de sesión requiere el token de una persona o el certificado de un operador"
+    )
+    static let sessionEnded = Phrase(
+        en: "the session has ended; sign in again",
+        es: "la sesión terminó; vuelve a iniciar sesión"
+    )
+    static let callerRefused = Phrase(
+        en: "{0} is refused: {1}",
+        es: "se denegó el acceso a {0}: {1}"
+    )
+    static let noRevisionYet = Phrase(
+        en: "there is no revision {0} yet: the last one is {1}",
+        es: "la revisión {0} aún no existe: la última es {1}"
+    )
+    static let nodeBehind = Phrase(
+        en: "this node is cut off from the cluster or behind it; use another node",
+        es: "este nodo está aislado del clúster o atrasado; usa otro nodo"
+    )
+    package static let recordsUnreadable = Phrase(
+        en: "the records cannot be read: {0}",
+        es: "no se pueden leer los datos: {0}"
+    )
+    static let upgradeNodesFirst = Phrase(
+        en:
+            "some nodes run an earlier release that does not know this command; upgrade all nodes first",
+        es:
+            "algunos nodos ejecutan una versión anterior que no admite este cambio; actualiza todos los nodos primero"
+    )
+    static let noFlag = Phrase(
+        en: "there is no flag {0} in {1}",
+        es: "no existe el flag {0} en {1}"
+    )
+    static let noFlagAtRevision = Phrase(
+        en: "there was no flag {0} in {1} at revision {2}",
+        es: "el flag {0} no existía en {1} en la revisión {2}"
+    )
+    static let noPrometheus = Phrase(
+        en:
+            "no Prometheus server is configured for organization {0}: guardrails with a query cannot pass until an operator adds one",
+        es:
+            "la organización {0} no tiene un servidor Prometheus: los guardrails con consulta no se cumplirán hasta que un operador configure uno"
+    )
+    static let unknownEnvironment = Phrase(
+        en: "there is no environment {0}",
+        es: "no existe el entorno {0}"
+    )
+    static let nameMeansFolder = Phrase(
+        en: "\"{0}\" cannot be a name: it means a folder in addresses",
+        es: "«{0}» no puede ser un nombre: en las direcciones indica una carpeta"
+    )
+}
