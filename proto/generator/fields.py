@@ -140,7 +140,7 @@ def by_field(contract: Contract, message: Message) -> list[str]:
         "}",
         "}",
         "",
-        "/// Writes a field and its name, if this type has it. `isSparse` omits empty fields.",
+        "/// Writes a field and its name, if this type has it; `isSparse` omits empty fields.",
         f"public func write(_ field: {field}, to json: inout JSONWriter, isSparse: Bool) {{",
         "switch field {",
     ]
@@ -207,7 +207,7 @@ def document(contract: Contract, message: Message) -> list[str]:
         f"static let fields: [{field}] = [{known}]",
         r"private static let names = Self.fields.map(\.rawValue)",
         "",
-        "/// Creates a value from its document. Fields with a default may be missing.",
+        "/// Creates a value from its document, in which fields with a default may be missing.",
         "public init(document: Value) throws(FlagsError) {",
         f'try self.init(try DocumentReader(document, "{message.options["document"]}", Self.names))',
         "}",

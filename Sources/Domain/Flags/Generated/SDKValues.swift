@@ -479,7 +479,7 @@ extension FlagDefinition: Fielded {
         }
     }
 
-    /// Writes a field and its name, if this type has it. `isSparse` omits empty fields.
+    /// Writes a field and its name, if this type has it; `isSparse` omits empty fields.
     public func write(_ field: Flag.Field, to json: inout JSONWriter, isSparse: Bool) {
         switch field {
         case .key: json.member("key", self.key.rawValue, isSparse)
@@ -623,7 +623,7 @@ extension FlagDefinition: Documented {
     ]
     private static let names = Self.fields.map(\.rawValue)
 
-    /// Creates a value from its document. Fields with a default may be missing.
+    /// Creates a value from its document, in which fields with a default may be missing.
     public init(document: Value) throws(FlagsError) {
         try self.init(try DocumentReader(document, "a flag", Self.names))
     }
@@ -1270,7 +1270,7 @@ extension Flag: Fielded {
         }
     }
 
-    /// Writes a field and its name, if this type has it. `isSparse` omits empty fields.
+    /// Writes a field and its name, if this type has it; `isSparse` omits empty fields.
     public func write(_ field: Flag.Field, to json: inout JSONWriter, isSparse: Bool) {
         switch field {
         case .archived: json.member("archived", self.isArchived, isSparse)
@@ -1319,7 +1319,7 @@ extension Flag: Documented {
     ]
     private static let names = Self.fields.map(\.rawValue)
 
-    /// Creates a value from its document. Fields with a default may be missing.
+    /// Creates a value from its document, in which fields with a default may be missing.
     public init(document: Value) throws(FlagsError) {
         try self.init(try DocumentReader(document, "a flag", Self.names))
     }
