@@ -1,9 +1,10 @@
 public import ServiceLifecycle
 
 extension BanderaClient: Service {
-    /// Waits until the program or the client shuts down, and shuts the client down: for a `ServiceGroup`.
+    /// Runs the client in a `ServiceGroup` and shuts it down when the service ends.
     ///
-    /// The client works from its creation on, whether this runs or not.
+    /// The call returns after a graceful shutdown, task cancellation or ``shutdown()``. The client
+    /// starts working when it is created, whether or not you call this method.
     public func run() async throws {
         await cancelWhenGracefulShutdown {
             for await _ in self.changes {}

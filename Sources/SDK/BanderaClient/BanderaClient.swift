@@ -3,7 +3,7 @@ internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
 
-/// A connection to a Bandera cluster that keeps one environment's flags at hand.
+/// A client that connects to a Bandera cluster and evaluates one environment's flags locally.
 ///
 /// ```swift
 /// let client = try BanderaClient(configuration)
@@ -11,20 +11,25 @@ internal import Synchronization
 /// if client.isEnabled(FlagKey("crm_advanced_features"), context: context) { … }
 /// ```
 ///
-/// Every change of the environment is pushed to the client; evaluation is local and immediate. The
-/// client connects to a node of its home region, to the nearest one otherwise, moves when a
-/// connection breaks and goes home when home is back, without missing or repeating a change. When no
-/// node can be reached it goes on with what it has, at start with its last-known-good file, and
-/// evaluations say so (``EvaluationDetails/reason``). Nothing here blocks the calling thread.
+/// The cluster pushes every change in the environment to the client. Evaluation is local and
+/// immediate, and no method blocks the calling thread.
 ///
-/// Call ``shutdown()`` when done. A client that is forgotten without it closes its connection too.
+/// The client connects to a node in its home region, or else to the nearest node. It fails over
+/// when the connection breaks and returns to the home region when that region recovers. It does not
+/// miss or repeat a change.
+///
+/// If no node is reachable, the client keeps using its current flags, or the last-known-good file
+/// at startup. ``EvaluationDetails/reason`` then reports `STALE` or `CACHED`.
+///
+/// Call ``shutdown()`` when you are done. The connection also closes when the client is
+/// deallocated.
 public final class BanderaClient: Sendable {
     let published = PublishedRuleset()
     /// `nil` when nothing is counted.
     let recorder: UsageRecorder?
-    /// What runs around every evaluation, in the configuration's order.
+    /// The hooks that run around every evaluation, in the configured order.
     public let hooks: [any EvaluationHook]
-    /// What evaluations are for where their own context does not say it.
+    /// Default context values, used where an evaluation's own context does not set them.
     public let contextDefaults: EvaluationContext?
     /// Whether the configuration has neither hooks nor context defaults.
     private let isBare: Bool
@@ -36,10 +41,9 @@ public final class BanderaClient: Sendable {
     private let waiters: WaitList
     private let driver: NIOLoopBoundBox<ClientDriver>
 
-    /// Checks the configuration, reads the certificates and starts connecting in the background.
-    ///
-    /// - Throws: ``BanderaError/Code/invalidConfiguration``, naming what cannot work. A cluster that
-    ///   cannot be reached is no error here.
+    /// Validates the configuration, reads the certificates and starts connecting in the background.
+    /// - Throws: ``BanderaError/Code/invalidConfiguration``, with a message that names the invalid
+    ///   setting. An unreachable cluster does not cause an error here.
     public init(_ configuration: ClientConfiguration) throws(BanderaError) {
         let configuration = try configuration.validated()
         let reporter = ClientReporter(configuration, self.broadcast)
@@ -74,39 +78,42 @@ public final class BanderaClient: Sendable {
         self.waiters.shutDown()
     }
 
-    /// Whether an evaluation is only that: without hooks, and without contexts around it.
+    /// Whether evaluations can take the fast path: no hooks, and no default, task or global
+    /// context.
     public var isPlain: Bool { self.isBare && !EvaluationContext.isSurrounded }
 
-    /// The events of the watch from now on.
+    /// The client's events, such as flag and connection changes, from the start of iteration.
     ///
     /// Each consumer has its own bounded buffer.
     public var changes: FlagEvents { FlagEvents(broadcast: self.broadcast) }
 
-    /// Everything up to here is in the ruleset that evaluations use.
+    /// The revision of the ruleset that evaluations use.
     ///
-    /// Zero before there is one.
+    /// The ruleset includes every change up to this revision. The revision is zero until the client
+    /// has a ruleset.
     public var revision: Revision { self.published.publication.revision }
 
-    /// Whether evaluations have a ruleset, be it from the cluster or from the last-known-good file.
+    /// Whether the client has a ruleset, from the cluster or from the last-known-good file.
     public var isReady: Bool { self.published.publication.source != nil }
 
-    /// How far the ruleset can be trusted to be the cluster's.
+    /// The freshness of the ruleset: live, cached or stale.
     public var freshness: Freshness { self.published.publication.freshness }
 
-    /// How far the ruleset can be trusted; `nil` while there is none.
+    /// The freshness of the ruleset, or `nil` if the client has no ruleset.
     public var currentFreshness: Freshness? {
         let publication = self.published.publication
         return publication.source == nil ? nil : publication.freshness
     }
 
-    /// Waits for a ruleset from the cluster, and after `timeout` contents itself with the
-    /// last-known-good file's.
+    /// Waits for a ruleset from the cluster, and falls back to the last-known-good file after
+    /// `timeout`.
     ///
-    /// When every node was tried and the cluster refuses this client, it does not wait any longer.
+    /// The wait ends early if the client has tried every node and the cluster rejects it.
     ///
-    /// - Returns: how fresh the ruleset is.
-    /// - Throws: when there is none, why the cluster refuses the client, such as
-    ///   ``BanderaError/Code/unauthorized``, or ``BanderaError/Code/timedOut``; ``BanderaError/Code/shutDown``.
+    /// - Returns: The freshness of the ruleset.
+    /// - Throws: If there is no ruleset, ``BanderaError/Code/timedOut`` or the cluster's rejection,
+    ///   such as ``BanderaError/Code/unauthorized``. With or without a ruleset,
+    ///   ``BanderaError/Code/shutDown`` or ``BanderaError/Code/cancelled``.
     @discardableResult
     public func waitUntilReady(
         timeout: Duration = .seconds(10)
@@ -121,10 +128,10 @@ public final class BanderaClient: Sendable {
         return self.freshness
     }
 
-    /// Waits until evaluations use a ruleset of at least `revision`, such as the one that a write
+    /// Waits until evaluations use `revision` or a later one, such as the revision that a write
     /// returned.
-    ///
-    /// - Throws: ``BanderaError/Code/timedOut``, ``BanderaError/Code/shutDown``.
+    /// - Throws: ``BanderaError/Code/timedOut``, ``BanderaError/Code/shutDown`` or
+    ///   ``BanderaError/Code/cancelled``.
     public func waitForRevision(
         _ revision: Revision,
         timeout: Duration = .seconds(10)
@@ -132,17 +139,19 @@ public final class BanderaClient: Sendable {
         try await self.waiters.wait(for: .revision(revision), timeout: timeout)
     }
 
-    /// Becomes the client of another context: watches for it, and returns when its values are in use.
+    /// Switches the client to another context and returns when that context's values are in use.
     ///
-    /// Until then evaluations answer with the last values that the client had for this context, marked `CACHED`,
-    /// or with those of the context before, marked `STALE`. When no node answers in time the client goes on
-    /// trying, and the values of another user are gone. A context that is refused has no values: evaluations give
-    /// the defaults, and `INVALID_CONTEXT`.
+    /// Until the new values arrive, evaluations return the cached values for this context with the
+    /// reason `CACHED`, or else the previous context's values with the reason `STALE`. If no node
+    /// responds in time, the client discards the values of any other user and keeps retrying. If
+    /// the context is rejected, evaluations return default values and `INVALID_CONTEXT`.
     ///
-    /// - Throws: ``BanderaError/Code/invalidContext``, or why the cluster refuses the context;
-    ///   ``BanderaError/Code/invalidConfiguration`` when the client was made without a
-    ///   ``ClientConfiguration/context``; ``BanderaError/Code/timedOut`` when there are no values for the context
-    ///   yet, ``BanderaError/Code/shutDown``.
+    /// - Throws: A ``BanderaError`` with one of these codes:
+    ///   - ``BanderaError/Code/invalidContext``, or the code of the cluster's rejection.
+    ///   - ``BanderaError/Code/invalidConfiguration`` if the client was created without a
+    ///     ``ClientConfiguration/context``.
+    ///   - ``BanderaError/Code/timedOut`` if there are no values for the context after `timeout`.
+    ///   - ``BanderaError/Code/shutDown`` or ``BanderaError/Code/cancelled``.
     public func setContext(
         _ context: EvaluationContext,
         timeout: Duration = .seconds(10)
@@ -150,8 +159,10 @@ public final class BanderaClient: Sendable {
         try await self.setContext(context, signature: "", timeout: timeout)
     }
 
-    /// The same with the application server's signature of the context, for a token that requires one: see
-    /// ``ContextSigner``.
+    /// Switches the client to a signed context, for tokens that require a signature.
+    ///
+    /// Your application server creates `signature` with ``ContextSigner``. In all other respects
+    /// this method behaves like ``setContext(_:timeout:)``.
     public func setContext(
         _ context: EvaluationContext,
         signature: String,
@@ -184,11 +195,11 @@ public final class BanderaClient: Sendable {
         }
     }
 
-    /// Reports what was counted until now, and returns when a node has taken it in.
+    /// Sends the pending usage counts and returns when a node has accepted them.
     ///
-    /// Clients report by themselves every few seconds, and when they shut down.
+    /// The client also reports automatically, every few seconds and at shutdown.
     ///
-    /// - Throws: ``BanderaError/Code/unavailable`` when no node is connected; the counts are kept.
+    /// - Throws: ``BanderaError/Code/unavailable`` if no node is connected. The counts are kept.
     public func flush() async throws(BanderaError) {
         let driver = self.driver
         do {
@@ -198,9 +209,11 @@ public final class BanderaClient: Sendable {
         }
     }
 
-    /// Reports what was counted, closes the connection, writes the last-known-good file if it is due, and ends ``changes``.
+    /// Shuts the client down gracefully.
     ///
-    /// Evaluation goes on with the last ruleset, marked `STALE`. Calling it again does nothing.
+    /// The client reports pending usage, closes the connection, writes any pending update to the
+    /// last-known-good file, and ends ``changes``. Evaluations continue to use the last ruleset,
+    /// with the reason `STALE`. Further calls have no effect.
     public func shutdown() async {
         self.broadcast.finish()
         self.waiters.shutDown()

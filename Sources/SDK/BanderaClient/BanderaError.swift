@@ -1,8 +1,8 @@
-/// What went wrong between this program and the cluster.
+/// An error in the client or in its communication with the cluster.
 ///
-/// Errors are equal when their codes are.
+/// Two errors are equal if their codes are equal.
 public struct BanderaError: Error, Sendable {
-    /// What kind of failure it is, and so what can be done about it.
+    /// The category of an error, which determines how to handle it.
     public struct Code: Hashable, Sendable, CustomStringConvertible {
         private enum Base: String {
             case unavailable
@@ -24,40 +24,42 @@ public struct BanderaError: Error, Sendable {
 
         private let base: Base
 
-        /// No node could be reached, or none could serve.
+        /// No node was reachable or able to serve the request.
         ///
-        /// Trying again later is safe.
+        /// It is safe to retry later.
         public static let unavailable = Code(base: .unavailable)
-        /// The time allowed ran out before an answer to a call that changes nothing.
+        /// A wait or a read-only request timed out.
         public static let timedOut = Code(base: .timedOut)
-        /// The credentials were not accepted, or do not permit this.
+        /// The credentials are invalid or lack the required permission.
         public static let unauthorized = Code(base: .unauthorized)
-        /// The cluster judged the request and said no.
+        /// The cluster rejected the request.
         ///
-        /// Trying again gives the same answer.
+        /// A retry gives the same result.
         public static let refused = Code(base: .refused)
-        /// What was to be changed has changed since the revision that the change was based on.
+        /// The object was modified after the revision that the write was based on.
         public static let stale = Code(base: .stale)
-        /// What was asked for does not exist.
+        /// The requested object does not exist.
         public static let notFound = Code(base: .notFound)
-        /// What was to be created exists already.
+        /// The object to create already exists.
         public static let alreadyExists = Code(base: .alreadyExists)
-        /// The write may or may not have happened: look before doing it again.
+        /// The write may or may not have been applied.
+        ///
+        /// Check the current state before you retry.
         public static let outcomeUnknown = Code(base: .outcomeUnknown)
-        /// The configuration cannot work as it is.
+        /// The configuration is invalid.
         public static let invalidConfiguration = Code(base: .invalidConfiguration)
-        /// The context is not one that the cluster would evaluate for.
+        /// The evaluation context is invalid.
         public static let invalidContext = Code(base: .invalidContext)
-        /// The other side does not speak the protocol as agreed.
+        /// The peer violated the protocol.
         public static let protocolViolation = Code(base: .protocolViolation)
-        /// The task that waited was cancelled.
+        /// The waiting task was cancelled.
         public static let cancelled = Code(base: .cancelled)
         /// The client was shut down.
         public static let shutDown = Code(base: .shutDown)
 
-        /// The client's token or certificate expires within days.
+        /// The client's token or certificate expires within 14 days.
         ///
-        /// Nothing has failed yet: replace it before it does.
+        /// This is a warning. Replace the credential before it expires.
         public static let expiring = Code(base: .expiring)
 
         /// The cluster forgot the write session; never leaves this module.
@@ -67,14 +69,14 @@ public struct BanderaError: Error, Sendable {
         public var description: String { self.base.rawValue }
     }
 
-    /// What kind of failure it is.
+    /// The category of the error.
     public let code: Code
-    /// What happened, to what, in words for a person.
+    /// A human-readable message that describes the failure and the affected object.
     public let message: String
     /// The reason code of a node's refusal, such as `NOT_CAUGHT_UP`; empty if there is none.
     package var reason = ""
 
-    /// An error of `code` that says `message`.
+    /// Creates an error with a code and a message.
     public init(_ code: Code, _ message: String) {
         self.code = code
         self.message = message
@@ -82,7 +84,7 @@ public struct BanderaError: Error, Sendable {
 }
 
 extension BanderaError: Hashable {
-    /// Compares codes only: messages are for people.
+    /// Compares the codes and ignores the messages.
     public static func == (lhs: BanderaError, rhs: BanderaError) -> Bool { lhs.code == rhs.code }
 
     /// Hashes the code only.

@@ -1,17 +1,17 @@
 internal import BanderaTLS
 public import Flags
 
-/// Signs who a context is about, on the application's server.
+/// Signs the identity in an evaluation context, on your application server.
 ///
-/// A cluster can require it for the token of an app or a web page (`bandera token create --context-key`):
-/// then nobody who has the token can ask for the values of another user. The server gives each signed-in user
-/// the signature of their own context.
+/// The token of an app or a web page can require signed contexts
+/// (`bandera token create --context-key`). A holder of the token then cannot request another user's
+/// values. Your server gives each signed-in user the signature of their own context.
 public struct ContextSigner: Sendable {
     private let key: TLSConfiguration.PEM
 
-    /// A signer with the private key in a PEM file.
-    ///
-    /// - Throws: ``BanderaError/Code/invalidConfiguration`` when the file has no Ed25519 key.
+    /// Creates a signer from the private key in a PEM file.
+    /// - Throws: ``BanderaError/Code/invalidConfiguration`` if the file is unreadable or contains
+    ///   no Ed25519 key.
     public init(keyPath: String) throws(BanderaError) {
         do throws(TLSError) {
             // Read once: the file may be renewed while contexts are signed.
@@ -27,12 +27,14 @@ public struct ContextSigner: Sendable {
         }
     }
 
-    /// The signature for ``ClientConfiguration/contextSignature`` and
-    /// ``BanderaClient/setContext(_:signature:timeout:)``.
+    /// Returns the signature of `context` in `environment`.
     ///
-    /// It covers the environment, the targeting key, company, plan, role and region, not the attributes.
+    /// Pass it to ``ClientConfiguration/contextSignature`` or
+    /// ``BanderaClient/setContext(_:signature:timeout:)``. The signature covers the environment,
+    /// targeting key, company, plan, role and region. It does not cover custom attributes.
     ///
-    /// - Throws: ``BanderaError/Code/invalidConfiguration`` when one of them has a line break.
+    /// - Throws: ``BanderaError/Code/invalidConfiguration`` if a signed field contains a line
+    ///   break.
     public func signature(
         of context: EvaluationContext,
         in environment: EnvironmentID

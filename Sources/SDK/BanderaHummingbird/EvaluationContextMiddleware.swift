@@ -3,7 +3,7 @@ internal import BanderaClient
 public import Flags
 public import Hummingbird
 
-/// Evaluates flags for the user of each request.
+/// Middleware that sets the evaluation context to the user of each request.
 ///
 /// ```swift
 /// router.add(middleware: EvaluationContextMiddleware { request, context in
@@ -12,19 +12,21 @@ public import Hummingbird
 /// router.get("search") { _, _ in flags.isEnabled(.newSearch) ? newSearch() : search() }
 /// ```
 ///
-/// Behind it, evaluations that name no context are for the request's user, in every task that the request
-/// starts. Add it after the middleware that finds out who the user is.
+/// Later middleware, handlers and their child tasks evaluate flags for the request's user without
+/// passing a context. Add this middleware after your authentication middleware.
 public struct EvaluationContextMiddleware<Context: RequestContext>: RouterMiddleware {
     private let user: @Sendable (Request, Context) async throws -> EvaluationContext?
 
-    /// A middleware that asks `user` who a request is from; `nil` leaves everything as it is.
+    /// Creates middleware that calls `user` to get the evaluation context of each request.
+    ///
+    /// If `user` returns `nil`, the current context is not changed.
     public init(
         _ user: @escaping @Sendable (Request, Context) async throws -> EvaluationContext?
     ) {
         self.user = user
     }
 
-    /// Answers the request with the user's context around it.
+    /// Calls `next` with the user's context as the task's evaluation context.
     @concurrent
     public func handle(
         _ request: Request,

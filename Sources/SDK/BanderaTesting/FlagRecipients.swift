@@ -1,7 +1,7 @@
 internal import BanderaClient
 public import Flags
 
-/// Whom a flag is set for in a test.
+/// The users that receive a flag value in a test.
 public struct FlagRecipients: Sendable {
     fileprivate let clauses: [Clause]
 
@@ -11,7 +11,7 @@ public struct FlagRecipients: Sendable {
 
     private init(_ clauses: [Clause]) { self.clauses = clauses }
 
-    /// These users: the targeting keys of contexts.
+    /// The users with these targeting keys.
     public static func user(_ ids: String...) -> FlagRecipients {
         FlagRecipients("", ids.map { .string($0) })
     }
@@ -41,7 +41,7 @@ public struct FlagRecipients: Sendable {
         FlagRecipients(name, values)
     }
 
-    /// Those who are among the others, too.
+    /// Returns the users that match both these recipients and `others`.
     public func and(_ others: FlagRecipients) -> FlagRecipients {
         FlagRecipients(self.clauses + others.clauses)
     }

@@ -2,16 +2,16 @@ public import BanderaClient
 public import Flags
 
 extension InMemoryFlags {
-    /// An evaluation that was made.
+    /// A recorded flag evaluation.
     public struct RecordedEvaluation: Hashable, Sendable, CustomStringConvertible {
         /// The flag's key.
         public let key: String
-        /// Who it was evaluated for.
+        /// The context that the flag was evaluated for.
         public let context: EvaluationContext
-        /// What came out.
+        /// The result of the evaluation.
         public let evaluation: Evaluation
 
-        /// What came out, for whom.
+        /// The flag's key, the result and the targeting key.
         public var description: String {
             let value =
                 self.evaluation.value?.description ?? self.evaluation.errorCode?.rawValue ?? ""
@@ -19,15 +19,15 @@ extension InMemoryFlags {
         }
     }
 
-    /// An event that was tracked.
+    /// A recorded usage event.
     public struct RecordedEvent: Hashable, Sendable {
-        /// What happened.
+        /// The tracked event.
         public let event: UsageEvent
         /// The flag's key.
         public let key: String
-        /// The variation that it was counted for.
+        /// The variation that the event was counted for.
         public let variation: String?
-        /// Whom it happened to.
+        /// The context of the user that the event belongs to.
         public let context: EvaluationContext
     }
 }

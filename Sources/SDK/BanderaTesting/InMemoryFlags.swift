@@ -2,9 +2,9 @@ public import BanderaClient
 public import Flags
 internal import Synchronization
 
-/// Flags for tests: evaluated by the same code as in a `BanderaClient`, without a cluster.
+/// In-memory flags for tests, which use the evaluator of `BanderaClient` without a cluster.
 ///
-/// Code that takes `some FlagEvaluating` cannot tell the difference.
+/// Pass an instance to any code that takes `some FlagEvaluating`.
 ///
 /// ```swift
 /// @Test func theNewSearchIsUsedWhenItIsOn() {
@@ -16,13 +16,16 @@ internal import Synchronization
 /// }
 /// ```
 ///
-/// A flag that was set to a value gives it to everybody (`STATIC`), or to whom it was set for; a flag that was
-/// defined is evaluated with its rollout, audience, rules and segments. Every evaluation and every tracked event
-/// is recorded. Changes are told to ``changes`` and `events` before `set` returns. All of it may be
-/// used from any thread.
+/// `set` serves a value to all users (with the reason `STATIC`) or to specific recipients. `define`
+/// creates a complete flag, which is evaluated with its rollout, audience, rules and segments.
+///
+/// Every evaluation and tracked event is recorded. Changes are published to ``changes`` and
+/// `events` before `set` returns. All methods are thread-safe.
 public final class InMemoryFlags: FlagEvaluating {
 
-    /// How many evaluations, and how many events, are kept; the first ones stay.
+    /// The maximum number of records in each list of evaluations or events.
+    ///
+    /// Records beyond the limit are discarded.
     public static let recordsMax = 100_000
 
     fileprivate struct State {
@@ -36,17 +39,17 @@ public final class InMemoryFlags: FlagEvaluating {
 
     private static let environment = EnvironmentID(organization: "test", environment: "memory")
 
-    /// What runs around every evaluation.
+    /// The hooks that run around every evaluation.
     public let hooks: [any EvaluationHook]
-    /// What evaluations are for where their own context does not say it.
+    /// Default context values, used where an evaluation's own context does not set them.
     public let contextDefaults: EvaluationContext?
     private let broadcast = FlagEventBroadcast()
     private let state: Mutex<State>
 
-    /// Flags without any flag.
+    /// Creates an instance with no flags.
     ///
-    /// - Parameter freshness: the state to begin in; `nil` is that of a client that has not reached
-    ///   its cluster yet, whose evaluations give `PROVIDER_NOT_READY`.
+    /// `freshness` is the initial state. Pass `nil` to simulate a client that has not reached its
+    /// cluster yet. Evaluations then fail with `PROVIDER_NOT_READY`.
     public init(
         hooks: [any EvaluationHook] = [],
         contextDefaults: EvaluationContext? = nil,
@@ -59,9 +62,8 @@ public final class InMemoryFlags: FlagEvaluating {
         self.state = Mutex(state)
     }
 
-    /// The flags of a JSON file, such as an export of an environment: `bandera export -o json`.
-    ///
-    /// - Throws: `BanderaError`, when the file cannot be read or a cluster would refuse what is in it.
+    /// Loads flags from a JSON file, such as the output of `bandera export -o json`.
+    /// - Throws: `BanderaError` if the file is unreadable or a cluster would reject its contents.
     public convenience init(file path: String) throws(BanderaError) {
         self.init()
         let ruleset = try FlagFile.ruleset(path, revision: Revision(1))
@@ -78,7 +80,7 @@ public final class InMemoryFlags: FlagEvaluating {
 
     deinit { self.broadcast.finish() }
 
-    /// Gives everybody `value`, whatever the flag was before.
+    /// Replaces the flag with one that serves `value` to all users.
     public func set(_ key: FlagKey, to value: some FlagRepresentable) {
         let definition = FlagDefinition(key, givingEverybody: value.flagValue)
         self.change { state, revision in
@@ -86,13 +88,15 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// Gives everybody `value`, whatever the flag was before.
+    /// Replaces the flag with one that serves `value` to all users.
     public func set<FlagValue>(_ key: TypedFlagKey<FlagValue>, to value: FlagValue) {
         self.set(key.key, to: value)
     }
 
-    /// Gives `value` to the recipients; everybody else keeps what the flag gave them before, or the caller's
-    /// default.
+    /// Serves `value` to the recipients.
+    ///
+    /// Other users keep their previous value, or receive the caller's default value if the flag is
+    /// new.
     ///
     /// ```swift
     /// flags.set(.newSearch, to: true, for: .user("ana"))
@@ -114,8 +118,10 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// Gives `value` to the recipients; everybody else keeps what the flag gave them before, or the key's
-    /// default.
+    /// Serves `value` to the recipients.
+    ///
+    /// Other users keep their previous value, or receive the key's default value if the flag is
+    /// new.
     public func set<FlagValue>(
         _ key: TypedFlagKey<FlagValue>,
         to value: FlagValue,
@@ -127,9 +133,8 @@ public final class InMemoryFlags: FlagEvaluating {
         self.set(key.key, to: value, for: recipients)
     }
 
-    /// Defines a whole flag, with audience, rollout and rules, in place of what it was before.
-    ///
-    /// - Throws: `FlagsError`, when a cluster would refuse the definition too.
+    /// Creates or replaces a complete flag, with its audience, rollout and rules.
+    /// - Throws: `FlagsError` if a cluster would reject the definition.
     public func define(_ definition: FlagDefinition) throws(FlagsError) {
         let definition = try definition.validated()
         self.change { state, revision in
@@ -137,9 +142,8 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// Defines a segment that rules can ask for, in place of what it was before.
-    ///
-    /// - Throws: `FlagsError`, when a cluster would refuse the definition too.
+    /// Creates or replaces a segment that rules can refer to.
+    /// - Throws: `FlagsError` if a cluster would reject the definition.
     public func define(_ definition: SegmentDefinition) throws(FlagsError) {
         try definition.validate()
         self.change { state, revision in
@@ -156,7 +160,7 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// Takes a flag away; evaluations of it give the caller's default.
+    /// Removes a flag, so that its evaluations return the caller's default value.
     public func remove(_ key: FlagKey) {
         self.change { state, revision in
             guard var flag = state.ruleset[key]?.flag else { return nil }
@@ -166,12 +170,12 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// Takes a flag away; evaluations of it give the caller's default.
+    /// Removes a flag, so that its evaluations return the caller's default value.
     public func remove<FlagValue>(_ key: TypedFlagKey<FlagValue>) { self.remove(key.key) }
 
-    /// How fresh evaluations say that they are; `nil` makes them fail as before the first contact.
+    /// The freshness that evaluations report, or `nil` to make them fail with `PROVIDER_NOT_READY`.
     ///
-    /// Setting it tells ``changes`` and `events` what a client would.
+    /// Setting a non-`nil` value publishes the matching event to ``changes`` and `events`.
     public var freshness: Freshness? {
         get { self.state.withLock { $0.freshness } }
         set {
@@ -181,32 +185,32 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// The time that flags are evaluated at; `nil` is now.
+    /// The time at which flags are evaluated, or `nil` for the current time.
     public var time: Timestamp? {
         get { self.state.withLock { $0.time } }
         set { self.state.withLock { $0.time = newValue } }
     }
 
-    /// The evaluations that were made, in order.
+    /// The recorded evaluations, oldest first.
     public var evaluations: [RecordedEvaluation] { self.state.withLock { $0.evaluations } }
 
-    /// The evaluations of one flag, in order.
+    /// Returns the recorded evaluations of one flag, oldest first.
     public func evaluations(of key: FlagKey) -> [RecordedEvaluation] {
         self.evaluations.filter { $0.key == key.rawValue }
     }
 
-    /// The evaluations of one flag, in order.
+    /// Returns the recorded evaluations of one flag, oldest first.
     public func evaluations<FlagValue>(of key: TypedFlagKey<FlagValue>) -> [RecordedEvaluation] {
         self.evaluations(of: key.key)
     }
 
-    /// The events that were tracked, in order.
+    /// The recorded usage events, oldest first.
     public var trackedEvents: [RecordedEvent] { self.state.withLock { $0.events } }
 
-    /// The events that were tracked under names of their own, in order.
+    /// The recorded custom events, oldest first.
     public var namedEvents: [TrackedEvent] { self.state.withLock { $0.namedEvents } }
 
-    /// Forgets which evaluations were made and which events were tracked.
+    /// Clears the recorded evaluations and events.
     public func removeRecords() {
         self.state.withLock { state in
             state.evaluations = []
@@ -215,10 +219,10 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// Ends ``changes``, as a client does that is shut down.
+    /// Ends ``changes``, to simulate a client shutdown.
     public func finish() { self.broadcast.finish() }
 
-    /// What the flag named `key` is for `context`, as it comes; recorded.
+    /// Evaluates a flag without a default value, type conversion or hooks, and records the result.
     public func evaluate(
         _ key: FlagKey,
         context: borrowing EvaluationContext
@@ -235,7 +239,7 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// The same without being recorded.
+    /// Evaluates a flag like ``evaluate(_:context:)``, but does not record the result.
     public func preview(
         _ key: FlagKey,
         context: borrowing EvaluationContext
@@ -244,7 +248,7 @@ public final class InMemoryFlags: FlagEvaluating {
         return self.state.withLock { $0.answer($0.evaluate(key, context)) }
     }
 
-    /// What all flags are for `context`; not recorded.
+    /// Evaluates all client-side flags for `context`, without recording the results.
     public func allValues(for context: EvaluationContext = .unsaid) -> FlagValues {
         self.state.withLock { state in
             FlagValues(.rules(state.ruleset), for: context, now: state.now)
@@ -252,12 +256,12 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// What is known of the flag named `key`, beside its values.
+    /// Returns a flag's metadata, such as its name, owner and tags.
     public func metadata(of key: FlagKey) -> FlagMetadata {
         self.state.withLock { FlagMetadata($0.ruleset[key]?.flag) }
     }
 
-    /// Records an event.
+    /// Records a custom event.
     public func track(_ event: TrackedEvent) {
         self.state.withLock { state in
             guard state.namedEvents.count < Self.recordsMax else { return }
@@ -265,7 +269,7 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// Records an event.
+    /// Records a usage event.
     public func track(
         _ event: UsageEvent,
         _ key: FlagKey,
@@ -286,7 +290,7 @@ public final class InMemoryFlags: FlagEvaluating {
         }
     }
 
-    /// Everything that is set, defined and removed from now on.
+    /// The flag, segment and freshness changes that occur after iteration starts.
     public var changes: FlagEvents { FlagEvents(broadcast: self.broadcast) }
 
     /// The same as ``freshness``.

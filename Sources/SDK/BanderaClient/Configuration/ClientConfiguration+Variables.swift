@@ -2,13 +2,19 @@ internal import BanderaPlatform
 internal import Flags
 
 extension ClientConfiguration {
-    /// The configuration that the variables of `bandera` give, as in `.bandera/env` of `cluster/up`.
+    /// Creates a configuration from the environment variables that the `bandera` command uses.
     ///
-    /// `BANDERA_ENDPOINTS`, `BANDERA_ENVIRONMENT`, `BANDERA_CA`, and `BANDERA_TOKEN` or `BANDERA_CERTIFICATE` and
-    /// `BANDERA_KEY` are needed; `BANDERA_REGION`, `BANDERA_CLUSTER`, `HTTPS_PROXY` and `NO_PROXY` count when they are set.
-    /// `BANDERA_FLAG_FILE` names a file to take flags from instead: see ``file(_:)``.
+    /// `cluster/up` writes these variables to `.bandera/env`.
     ///
-    /// - Throws: ``BanderaError/Code/invalidConfiguration``, naming the variable.
+    /// - Required: `BANDERA_ENDPOINTS`, `BANDERA_ENVIRONMENT`, `BANDERA_CA`, and either
+    ///   `BANDERA_TOKEN` or both `BANDERA_CERTIFICATE` and `BANDERA_KEY`.
+    /// - Optional: `BANDERA_REGION`, `BANDERA_CLUSTER`, `HTTPS_PROXY` and `NO_PROXY`.
+    ///
+    /// If `BANDERA_FLAG_FILE` is set, the client reads flags from that file and needs no other
+    /// variable. See ``file(_:environment:)``.
+    ///
+    /// - Throws: ``BanderaError/Code/invalidConfiguration``, with a message that names the missing
+    ///   or invalid variable.
     public static func fromEnvironment() throws(BanderaError) -> ClientConfiguration {
         try self.from(variables: { name in unsafe getenv(name).map { unsafe String(cString: $0) } })
     }

@@ -2,68 +2,74 @@ public import Flags
 public import Logging
 package import NIOPosix
 
-/// What a ``BanderaClient`` needs to know: where the nodes are, where home is, whose flags, and how
-/// it proves who it is.
+/// The settings of a ``BanderaClient``, such as endpoints, home region, environment and
+/// credentials.
 public struct ClientConfiguration: Sendable {
-    /// How the client proves who it is.
+    /// The credentials that authenticate a client.
     ///
-    /// Paths name PEM files, which are read again when they change.
+    /// Paths refer to PEM files. The client reloads the files when they change.
     public enum Credentials: Hashable, Sendable {
         /// Mutual TLS.
         case certificate(authority: String, certificate: String, key: String)
-        /// TLS that verifies the server only, and a bearer token.
+        /// A bearer token, sent over TLS with server authentication only.
         ///
-        /// For a token that changes while the program runs, see ``ClientConfiguration/tokenSource``.
+        /// To rotate the token at run time, use ``ClientConfiguration/tokenSource``.
         case token(String, authority: String)
     }
 
-    /// Nodes to begin with, nearest first.
+    /// The nodes to contact first, nearest first.
     ///
-    /// The topology adds the others after the first connection.
+    /// The client discovers the other nodes after its first connection.
     public var endpoints: [Endpoint]
-    /// The region whose nodes are preferred.
+    /// The home region, whose nodes the client prefers.
     ///
-    /// Empty means none is home.
+    /// An empty string means no preference.
     public var region: String
-    /// Whose flags are evaluated.
+    /// The environment whose flags the client evaluates.
     public var environment: EnvironmentID
-    /// How the client proves who it is.
+    /// The credentials that authenticate the client.
     public var credentials: Credentials
-    /// Where the token comes from, when it is renewed while the program runs; asked at each connection.
+    /// The source of a token that is rotated at run time.
     ///
-    /// It takes the place of the one in ``credentials``.
+    /// The client reads the token for each connection. It overrides the token in ``credentials``.
     public var tokenSource: TokenSource?
-    /// The cluster's name.
+    /// The expected name of the cluster.
     ///
-    /// Empty accepts whichever cluster the certificate authority vouches for.
+    /// An empty string accepts any cluster whose certificates the certificate authority signed.
     public var cluster: String
-    /// The proxy through which nodes are reached.
+    /// The HTTP proxy for connections to nodes, or `nil` to connect directly.
     public var proxy: HTTPProxy?
-    /// Where the last ruleset that was received is kept for a start without the cluster.
+    /// The path of the file that caches the last ruleset, so the client can start without the
+    /// cluster.
     ///
-    /// `nil` keeps none.
+    /// `nil` disables the file.
     public var lastKnownGoodPath: String?
-    /// Who this client is, when it is only ever one: an app or a browser with the credential of a
-    /// client SDK, which is not given rules but values.
+    /// The context of a single-user client, such as an app or a browser with a client SDK
+    /// credential.
     ///
-    /// The node evaluates for this context and pushes a value when it changes; the client answers
-    /// every evaluation with these values. Change it with ``BanderaClient/setContext(_:timeout:)``.
-    /// `nil`, for servers, keeps the rules here and evaluates for any context.
+    /// A single-user client receives values instead of rules. The node evaluates flags for this
+    /// context and pushes each value that changes. Every evaluation returns these values. To change
+    /// the context, call ``BanderaClient/setContext(_:timeout:)``.
+    ///
+    /// On servers, leave this `nil`. The client then holds the rules and evaluates any context.
     public var context: EvaluationContext?
-    /// The application server's signature of ``context``, for a token that requires one: see
-    /// ``ContextSigner``.
+    /// The signature of ``context``, for tokens that require one.
+    ///
+    /// Your application server creates it with ``ContextSigner``.
     public var contextSignature = ""
-    /// What evaluations are for where their own context does not say it, such as this server's region.
+    /// Default context values, such as this server's region.
+    ///
+    /// Values in an evaluation's own context take precedence.
     public var contextDefaults: EvaluationContext?
     /// Whether evaluations and events are counted and reported.
     public var usage: UsageReporting
-    /// Takes the events that the program has named, on the thread that tracks them.
+    /// A callback that receives each custom event, on the thread that tracks the event.
     public var onTrack: (@Sendable (TrackedEvent) -> Void)?
-    /// What runs around every evaluation.
+    /// The hooks that run around every evaluation.
     public var hooks: [any EvaluationHook]
-    /// How long things may take.
+    /// The client's timeouts, intervals and delays.
     public var timing: ClientTiming
-    /// Where connections and errors are logged.
+    /// The logger for connection events and errors.
     public var logger = Logger(label: "bandera.client")
     /// Where flags come from.
     var source = Source.cluster
@@ -81,7 +87,7 @@ public struct ClientConfiguration: Sendable {
         case nothing
     }
 
-    /// A configuration with the default timing and no last-known-good file.
+    /// Creates a configuration for connecting to a cluster.
     public init(
         endpoints: [Endpoint],
         region: String = "",
@@ -106,11 +112,12 @@ public struct ClientConfiguration: Sendable {
         self.timing = timing
     }
 
-    /// Flags from a JSON file instead of a cluster, for development.
+    /// Creates a configuration that reads flags from a JSON file, for development.
     ///
-    /// The file is read again when it changes. Nothing is counted.
+    /// The client reloads the file when it changes. It does not connect to a cluster or count
+    /// usage.
     ///
-    /// Of an export with several environments, `environment` names the one to use.
+    /// If the file is an export of several environments, `environment` selects one.
     public static func file(
         _ path: String,
         environment: EnvironmentID? = nil
@@ -122,9 +129,10 @@ public struct ClientConfiguration: Sendable {
         return configuration
     }
 
-    /// Flags from the last-known-good file alone, or none: evaluations give the callers' defaults.
+    /// Creates a configuration that reads flags only from the last-known-good file.
     ///
-    /// Nothing is counted, and no connection is opened.
+    /// Without that file, evaluations return the caller's default value. The client opens no
+    /// connection and does not count usage.
     public static func offline(
         environment: EnvironmentID = "local/offline",
         lastKnownGoodPath: String? = nil
@@ -148,7 +156,7 @@ public struct ClientConfiguration: Sendable {
 }
 
 extension ClientConfiguration: CustomStringConvertible, CustomReflectable {
-    /// Where the client connects to, for which environment; never a token.
+    /// A summary of the flag source and the environment that never includes a token.
     public var description: String {
         switch self.source {
         case .file(let path): return "flags from the file \(path)"
@@ -159,14 +167,14 @@ extension ClientConfiguration: CustomStringConvertible, CustomReflectable {
         }
     }
 
-    /// What can be shown to anybody.
+    /// A mirror that omits secrets.
     public var customMirror: Mirror {
         Mirror(self, children: ["description": self.description], displayStyle: .struct)
     }
 }
 
 extension ClientConfiguration.Credentials: CustomStringConvertible, CustomReflectable {
-    /// The kind of credentials and their files; never the token.
+    /// The kind of credentials and the certificate's path, but never the token.
     public var description: String {
         switch self {
         case .certificate(_, let certificate, _): "the certificate \(certificate)"
@@ -174,7 +182,7 @@ extension ClientConfiguration.Credentials: CustomStringConvertible, CustomReflec
         }
     }
 
-    /// What can be shown to anybody.
+    /// A mirror that omits the token.
     public var customMirror: Mirror {
         Mirror(self, children: ["description": self.description], displayStyle: .enum)
     }

@@ -1,33 +1,35 @@
-/// How long a client waits, and for what.
+/// The timeouts, intervals and delays of a client.
 public struct ClientTiming: Hashable, Sendable {
-    /// From the socket to a connection that can be used, TLS included.
+    /// The timeout for establishing a connection, including the TLS handshake.
     public var connectTimeout = Duration.seconds(3)
-    /// How long a node may take before the next one is tried beside it.
+    /// The time to wait for a connection to one node before trying the next node in parallel.
     public var raceDelay = Duration.milliseconds(250)
-    /// Unanswered calls to a node fail after this.
+    /// The timeout for a request to a node.
     public var callTimeout = Duration.seconds(5)
-    /// Silence after which a node is asked for a sign of life.
+    /// The idle time after which the client sends a keep-alive ping.
     public var keepAliveInterval = Duration.seconds(3)
-    /// Silence after that question after which the client goes to another node.
+    /// The time to wait for a response to a keep-alive ping before failing over to another node.
     public var keepAliveTimeout = Duration.seconds(2)
-    /// How long an endpoint that failed once is left alone; doubles with each failure in a row.
+    /// The initial backoff for a failed endpoint, which doubles with each consecutive failure.
     public var backoffMin = Duration.milliseconds(50)
-    /// The longest time that an endpoint is left alone.
+    /// The maximum backoff for a failed endpoint.
     public var backoffMax = Duration.seconds(5)
-    /// How often a client that is away looks at the nodes of its home region.
+    /// The interval between probes of the home region while the client is connected elsewhere.
     public var homeProbeInterval = Duration.seconds(1)
-    /// How long home must have been healthy before the client goes back to it.
+    /// The time that the home region must stay healthy before the client returns to it.
     public var homeStableFor = Duration.seconds(5)
-    /// Without a connection for this long, evaluations are marked `STALE`.
+    /// The time without a connection after which evaluations report the reason `STALE`.
     public var staleAfter = Duration.seconds(15)
-    /// How long an acknowledgement waits for more revisions to share its message.
+    /// The time that an acknowledgement is delayed so that it can cover several revisions.
     ///
-    /// Rollbacks are acknowledged at once, and other changes of rules at most once a second.
+    /// The client acknowledges rollbacks immediately, and other rule changes at most once a second.
     public var acknowledgementDelay = Duration.milliseconds(20)
-    /// How long after a change the last-known-good file is written; later changes share the write.
+    /// The delay between a change and the write of the last-known-good file.
+    ///
+    /// The write includes any further changes that arrive during the delay.
     public var saveDelay = Duration.seconds(1)
 
-    /// The defaults.
+    /// Creates the default timing.
     public init() {}
 
     func validate() throws(BanderaError) {

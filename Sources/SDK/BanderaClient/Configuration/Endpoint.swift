@@ -1,17 +1,18 @@
-/// Where a node listens for clients, and what is known of it before it was ever reached.
+/// The client address of a node, with its region and ID if they are known.
 public struct Endpoint: Hashable, Sendable {
-    /// A host name or an address; an IPv6 address without its brackets.
+    /// The host name or IP address, without brackets for IPv6.
     public let host: String
     /// The client port, 1 through 65,535.
     public let port: Int
     /// The node's region.
     ///
-    /// Empty while unknown: the topology tells it after the first connection.
+    /// The string is empty if the region is unknown. The client discovers regions after its first
+    /// connection.
     public var region: String
-    /// The node's id, when it is known.
+    /// The node's ID, or `nil` if it is unknown.
     public var node: UInt64?
 
-    /// An endpoint whose parts are known to be well formed.
+    /// Creates an endpoint without validating its parts.
     public init(host: String, port: Int, region: String = "", node: UInt64? = nil) {
         self.host = host
         self.port = port
@@ -19,7 +20,7 @@ public struct Endpoint: Hashable, Sendable {
         self.node = node
     }
 
-    /// Reads `host:port` or `[address]:port`; `nil` when `text` is neither.
+    /// Parses `host:port` or `[address]:port`, and returns `nil` for any other string.
     public init?(_ text: String, region: String = "") {
         guard let colon = text.lastIndex(of: ":"), colon != text.startIndex else { return nil }
         var host = text[..<colon]
@@ -37,7 +38,7 @@ public struct Endpoint: Hashable, Sendable {
         self.init(host: String(host), port: port, region: region)
     }
 
-    /// The identity of the endpoint: `host:port`.
+    /// The `host:port` string that identifies the endpoint.
     public var address: String {
         self.host.contains(":") ? "[\(self.host)]:\(self.port)" : "\(self.host):\(self.port)"
     }

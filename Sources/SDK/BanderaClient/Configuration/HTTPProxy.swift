@@ -1,16 +1,19 @@
-/// An HTTP proxy that opens tunnels to nodes (`CONNECT`).
+/// An HTTP proxy that tunnels connections to nodes with `CONNECT`.
 ///
-/// TLS runs through the tunnel: the proxy sees which node is asked for, and nothing else.
+/// TLS runs inside the tunnel, so the proxy sees the node's address but not the traffic.
 public struct HTTPProxy: Hashable, Sendable, CustomStringConvertible, CustomReflectable {
-    /// Where the proxy listens.
+    /// The proxy's host and port.
     public let endpoint: Endpoint
     /// `user:password`; empty when the proxy asks for none.
     let credentials: String
-    /// Hosts that are reached without the proxy, as in the variable `NO_PROXY`: names, which include what ends
-    /// with them, addresses, or `*`.
+    /// The hosts that bypass the proxy, as in the `NO_PROXY` environment variable.
+    ///
+    /// Each entry is a domain name (which includes its subdomains), an IP address, or `*`.
     public var exceptions: [String] = []
 
-    /// A proxy; `user` and `password` are sent as they are (Basic authentication).
+    /// Creates a proxy configuration.
+    ///
+    /// The client sends `user` and `password` unencrypted, with Basic authentication.
     public init(_ endpoint: Endpoint, user: String = "", password: String = "") {
         self.endpoint = endpoint
         self.credentials = user.isEmpty ? "" : "\(user):\(password)"
@@ -25,7 +28,9 @@ public struct HTTPProxy: Hashable, Sendable, CustomStringConvertible, CustomRefl
         }
     }
 
-    /// Reads `http://user:password@host:port`, as in the variable `HTTPS_PROXY`; `nil` for anything else.
+    /// Parses a proxy URL of the form `http://user:password@host:port`, as in `HTTPS_PROXY`.
+    ///
+    /// The scheme and the credentials are optional. Returns `nil` for any other form.
     public init?(url: String) {
         var rest = url[...]
         if rest.lowercased().hasPrefix("http://") { rest = rest.dropFirst("http://".count) }
@@ -41,10 +46,10 @@ public struct HTTPProxy: Hashable, Sendable, CustomStringConvertible, CustomRefl
         self.credentials = credentials
     }
 
-    /// The proxy's address; never its password.
+    /// The proxy's address, without the password.
     public var description: String { self.endpoint.address }
 
-    /// What can be shown to anybody.
+    /// A mirror that omits the credentials.
     public var customMirror: Mirror {
         Mirror(self, children: ["endpoint": self.endpoint], displayStyle: .struct)
     }

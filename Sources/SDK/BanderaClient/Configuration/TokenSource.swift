@@ -2,9 +2,10 @@ internal import Flags
 internal import NIOCore
 internal import NIOPosix
 
-/// Where a client gets its token from, at each connection.
+/// A source that provides the client's token for each connection.
 ///
-/// A token that ends while the client is connected ends the connection, and the next one has the new token.
+/// If the token expires or is revoked, the connection closes and the client reconnects with the
+/// source's current token.
 public struct TokenSource: Sendable {
     private enum Kind: Sendable {
         case file(String)
@@ -13,12 +14,13 @@ public struct TokenSource: Sendable {
 
     private let kind: Kind
 
-    /// The text of a file, such as a secret that the platform mounts and renews.
+    /// Reads the token from a file, such as a secret that your platform mounts and rotates.
     public static func file(_ path: String) -> TokenSource { TokenSource(kind: .file(path)) }
 
-    /// What `token` returns.
+    /// Gets the token from a closure.
     ///
-    /// It is called at each attempt to connect, and may take its time: evaluations do not wait for it.
+    /// The client calls `token` for each connection attempt. Evaluations do not wait for it. If the
+    /// closure does not return in time, the attempt fails and the client retries.
     public static func closure(
         _ token: @escaping @Sendable () async throws -> String
     ) -> TokenSource {

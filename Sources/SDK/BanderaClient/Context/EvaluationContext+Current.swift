@@ -1,11 +1,11 @@
 public import Flags
 internal import Synchronization
 
-/// Contexts that hold around a call, so that it does not have to name them.
+/// Task-local and global contexts, which apply without being passed to each call.
 ///
-/// An evaluation is for the context of the call, over the client's ``FlagEvaluating/contextDefaults``, over that
-/// of the task, over that of the program, as in OpenFeature (specification, section 3.2.3): what one of them
-/// does not say, the next one does.
+/// An evaluation merges four contexts, as in OpenFeature (specification, section 3.2.3). From
+/// highest to lowest precedence, they are the call's context, the client's
+/// ``FlagEvaluating/contextDefaults``, the task's context and the global context.
 extension EvaluationContext {
     @TaskLocal private static var ofTask: EvaluationContext?
     private static let ofProgram = Mutex<EvaluationContext?>(nil)
@@ -15,12 +15,12 @@ extension EvaluationContext {
     /// Whether there may be a context of the task or of the program.
     static var isSurrounded: Bool { self.hasSurroundings.load(ordering: .relaxed) }
 
-    /// The context of the current task, such as that of the request's user; `nil` when there is none.
+    /// The context of the current task, such as the user of a request, or `nil` if none is set.
     public static var current: EvaluationContext? {
         self.isSurrounded ? self.ofTask : nil
     }
 
-    /// What is the same for every evaluation of the program, such as its version.
+    /// The context that applies to every evaluation in the process, such as the app's version.
     public static var global: EvaluationContext? {
         get { self.ofProgram.withLock { $0 } }
         set {
@@ -29,7 +29,7 @@ extension EvaluationContext {
         }
     }
 
-    /// Runs `operation`, and the tasks that it starts, with `context` over the one that holds already.
+    /// Runs `operation` and its child tasks with `context` merged over the current task's context.
     public static func withCurrent<Success>(
         _ context: EvaluationContext,
         operation: () throws -> Success
@@ -41,7 +41,7 @@ extension EvaluationContext {
         )
     }
 
-    /// Runs `operation`, and the tasks that it starts, with `context` over the one that holds already.
+    /// Runs `operation` and its child tasks with `context` merged over the current task's context.
     public static func withCurrent<Success>(
         _ context: EvaluationContext,
         operation: () async throws -> Success

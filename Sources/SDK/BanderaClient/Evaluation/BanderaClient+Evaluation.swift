@@ -4,11 +4,11 @@ public import Flags
 
 /// Evaluation: local, immediate, callable from any thread.
 extension BanderaClient: FlagEvaluating {
-    /// What the flag named `key` is for `context`, by what the client knows now.
+    /// Evaluates a flag for `context` with the client's current ruleset.
     ///
-    /// A client that has a ``ClientConfiguration/context`` answers for that one, whatever `context`
-    /// says. The evaluation is counted, unless ``ClientConfiguration/usage`` is off or there is no
-    /// such flag.
+    /// A client with a ``ClientConfiguration/context`` uses that context and ignores the argument.
+    /// The evaluation is counted unless ``ClientConfiguration/usage`` is off or the flag does not
+    /// exist.
     public func evaluate(
         _ key: FlagKey,
         context: borrowing EvaluationContext
@@ -43,7 +43,7 @@ extension BanderaClient: FlagEvaluating {
         )
     }
 
-    /// The same without being counted.
+    /// Evaluates a flag like ``evaluate(_:context:)``, but does not count the evaluation.
     public func preview(
         _ key: FlagKey,
         context: borrowing EvaluationContext
@@ -56,17 +56,19 @@ extension BanderaClient: FlagEvaluating {
         )
     }
 
-    /// What all flags are for `context`: what a front end starts with.
+    /// Evaluates all client-side flags for `context`, for example to bootstrap a front end.
     ///
-    /// Without drafts and flags that are not for client-side SDKs. A client that has a
-    /// ``ClientConfiguration/context`` answers for that one.
+    /// The result omits drafts and flags that are not available to client-side SDKs. A client with
+    /// a ``ClientConfiguration/context`` uses that context and ignores the argument.
     public func allValues(for context: EvaluationContext = .unsaid) -> FlagValues {
         guard let source = self.published.publication.source else { return FlagValues() }
         let whole = context.whole(over: self.contextDefaults)
         return FlagValues(source, for: whole, now: self.published.time.now)
     }
 
-    /// What is known of the flag named `key`, beside its values.
+    /// Returns a flag's metadata, such as its name, owner and tags.
+    ///
+    /// The metadata is empty for an unknown flag and in a single-user client.
     public func metadata(of key: FlagKey) -> FlagMetadata {
         guard case .rules(let ruleset)? = self.published.publication.source else {
             return FlagMetadata()
@@ -74,8 +76,10 @@ extension BanderaClient: FlagEvaluating {
         return FlagMetadata(ruleset[key]?.flag)
     }
 
-    /// Hands an event that the program has named to ``ClientConfiguration/onTrack``, and to the
-    /// experiments and guardrails that measure it.
+    /// Tracks a custom event.
+    ///
+    /// The event goes to ``ClientConfiguration/onTrack`` and to the experiments and guardrails that
+    /// measure it.
     public func track(_ event: TrackedEvent) {
         self.onTrack?(event)
         guard let recorder = self.recorder, UnitEvent.isMetric(event.name),
@@ -90,10 +94,11 @@ extension BanderaClient: FlagEvaluating {
         }
     }
 
-    /// Counts that something happened to whom `context` describes.
+    /// Counts a usage event of a flag for the user in `context`.
     ///
-    /// Nothing is counted while ``ClientConfiguration/usage`` is off, or for a flag that does not
-    /// exist. Never waits: what there is no room for is counted in ``usage``.
+    /// The event is ignored if ``ClientConfiguration/usage`` is off or the flag does not exist. The
+    /// call never blocks. If the buffer is full, the event is discarded and counted in
+    /// ``UsageStatistics/dropped``.
     public func track(
         _ event: UsageEvent,
         _ key: FlagKey,
@@ -118,7 +123,7 @@ extension BanderaClient: FlagEvaluating {
         }
     }
 
-    /// What became of the evaluations and events that were counted, up to the last report.
+    /// Delivery statistics for counted evaluations and events, as of the last report.
     public var usage: UsageStatistics { self.recorder?.statistics ?? UsageStatistics() }
 }
 

@@ -1,27 +1,29 @@
 public import Flags
 
-/// What a flag evaluated to and why, as in OpenFeature (specification, section 1.4).
+/// The result of a flag evaluation, as in OpenFeature (specification, section 1.4).
 public struct EvaluationDetails<FlagValue: Sendable>: Sendable {
-    /// The flag's value, or the default that the caller gave when there is an `errorCode`.
+    /// The flag's value, or the caller's default value if `errorCode` is set.
     public let value: FlagValue
-    /// The variation's name; `nil` when the default is returned.
+    /// The name of the variation, or `nil` if the default value was returned.
     public let variant: String?
-    /// Why this value.
+    /// The reason for the value.
     ///
-    /// `CACHED` and `STALE` say that it may be out of date.
+    /// `CACHED` and `STALE` mean that the value may be out of date.
     public let reason: EvaluationReason
-    /// Set exactly when `value` is the caller's default.
+    /// The error code, which is set if and only if the evaluation fell back to the default value.
     public let errorCode: EvaluationErrorCode?
-    /// The flag that was asked for.
+    /// The key of the evaluated flag.
     public let flagKey: FlagKey
-    /// The revision that the answer is true of.
+    /// The revision at which the flag was evaluated.
     public let revision: Revision
-    /// What is known of the flag, such as who answers for it; empty for a client of one user.
+    /// The flag's metadata, such as its owner.
+    ///
+    /// The metadata is empty in a single-user client.
     public internal(set) var flagMetadata = FlagMetadata()
     /// What the error code does not say.
     var trouble: EvaluationTrouble?
 
-    /// The details of one evaluation.
+    /// Creates the details of an evaluation.
     public init(
         value: FlagValue,
         variant: String?,
@@ -38,7 +40,7 @@ public struct EvaluationDetails<FlagValue: Sendable>: Sendable {
         self.revision = revision
     }
 
-    /// What went wrong, in words; `nil` without an `errorCode`.
+    /// A human-readable error message, or `nil` if `errorCode` is `nil`.
     public var errorMessage: String? {
         switch (self.errorCode, self.trouble) {
         case (nil, _): nil
@@ -57,7 +59,7 @@ public struct EvaluationDetails<FlagValue: Sendable>: Sendable {
 }
 
 extension EvaluationDetails: Equatable where FlagValue: Equatable {
-    /// Compares what was evaluated, not what is known of the flag.
+    /// Compares the results and ignores the flag metadata and the error message.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.value == rhs.value && lhs.variant == rhs.variant && lhs.reason == rhs.reason
             && lhs.errorCode == rhs.errorCode && lhs.flagKey == rhs.flagKey
@@ -66,7 +68,7 @@ extension EvaluationDetails: Equatable where FlagValue: Equatable {
 }
 
 extension EvaluationDetails: CustomStringConvertible {
-    /// The flag, its value and why.
+    /// The flag's key, value, variation and reason, and any error message.
     public var description: String {
         let why = self.errorMessage.map { ": \($0)" } ?? ""
         let variant = self.variant.map { " '\($0)'" } ?? ""
@@ -114,18 +116,20 @@ extension DecodingError {
     }
 }
 
-/// What is known of a flag beside its values, as in OpenFeature (specification, section 1.4.14).
+/// The metadata of a flag, as in OpenFeature (specification, section 1.4.14).
 public struct FlagMetadata: Sendable, CustomStringConvertible {
     private let flag: Flag?
 
-    /// Nothing.
+    /// Creates empty metadata.
     public init() { self.flag = nil }
 
     /// What `flag` says about itself.
     package init(_ flag: Flag?) { self.flag = flag }
 
-    /// `name`, `owner`, `tags` (with commas), `temporary_until` and the `revision` of its last change; only
-    /// what there is.
+    /// The metadata entries by name.
+    ///
+    /// The names are `name`, `owner`, `tags` (comma-separated), `temporary_until` and `revision`
+    /// (of the flag's last change). Empty entries are omitted.
     public var values: [String: Value] {
         guard let flag = self.flag else { return [:] }
         let texts = [
@@ -138,23 +142,27 @@ public struct FlagMetadata: Sendable, CustomStringConvertible {
         return values
     }
 
-    /// The values.
+    /// The entries, sorted by name.
     public var description: String {
         let words = self.values.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }
         return "[\(words.joined(separator: ", "))]"
     }
 
-    /// One of ``values``.
+    /// Returns the entry of ``values`` with the given name.
     public subscript(name: String) -> Value? { self.values[name] }
 }
 
-/// How far a client's ruleset can be trusted to be the cluster's.
+/// The state of a client's ruleset relative to the cluster.
 public enum Freshness: Hashable, Sendable {
-    /// A watch is connected, or was until a moment ago.
+    /// The client is connected, or was disconnected less than ``ClientTiming/staleAfter`` ago.
     case live
-    /// The ruleset came from the last-known-good file; no node was reached yet.
+    /// The ruleset comes from a cache, such as the last-known-good file, and no node has confirmed
+    /// it yet.
     case cached
-    /// No node was reached for longer than the configured age.
+    /// The ruleset may be out of date.
+    ///
+    /// The client has been disconnected for longer than ``ClientTiming/staleAfter``, has shut down,
+    /// or is waiting for the values of a new context.
     case stale
 
     /// The reason to report in place of `reason`, which says how a value was chosen from rules

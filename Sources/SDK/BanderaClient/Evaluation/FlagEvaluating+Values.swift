@@ -1,10 +1,11 @@
 public import Flags
 
-/// Values of the types that programs use.
+/// Typed evaluation methods.
 ///
-/// Without a `context`, an evaluation is for the ones around it: see ``EvaluationContext/withCurrent(_:operation:)``.
+/// If you omit `context`, the evaluation uses the default, task and global contexts. See
+/// ``EvaluationContext/withCurrent(_:operation:)``.
 extension FlagEvaluating {
-    /// Whether the Boolean flag named `key` is on for `context`; false when it has no value.
+    /// Returns whether a Boolean flag is on for `context`, or `false` if the evaluation fails.
     public func isEnabled(
         _ key: FlagKey,
         context: borrowing EvaluationContext = .unsaid
@@ -12,7 +13,7 @@ extension FlagEvaluating {
         self.boolValue(key, default: false, context: context)
     }
 
-    /// Whether the Boolean flag that `key` names is on for `context`, or its default.
+    /// Returns whether a Boolean flag is on, or the key's default value if the evaluation fails.
     public func isEnabled(
         _ key: TypedFlagKey<Bool>,
         context: borrowing EvaluationContext = .unsaid
@@ -20,7 +21,7 @@ extension FlagEvaluating {
         self.boolValue(key.key, default: key.defaultValue, context: context)
     }
 
-    /// The value of the flag that `key` names, or its default.
+    /// Returns a flag's value, or the key's default value if the evaluation fails.
     public func value<FlagValue>(
         _ key: TypedFlagKey<FlagValue>,
         context: borrowing EvaluationContext = .unsaid,
@@ -35,7 +36,7 @@ extension FlagEvaluating {
             .value(default: key.defaultValue, for: context)
     }
 
-    /// The value of the flag that `key` names, or its default, and why.
+    /// Evaluates a flag and returns its value, or the key's default value, with the details.
     public func details<FlagValue>(
         _ key: TypedFlagKey<FlagValue>,
         context: borrowing EvaluationContext = .unsaid,
@@ -46,7 +47,7 @@ extension FlagEvaluating {
             .details(default: key.defaultValue, for: context)
     }
 
-    /// The Boolean that the flag gives `context`, or `fallback`.
+    /// Returns a flag's Boolean value for `context`, or `fallback` if the evaluation fails.
     public func boolValue(
         _ key: FlagKey,
         default fallback: Bool,
@@ -59,7 +60,7 @@ extension FlagEvaluating {
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }
 
-    /// The string that the flag gives `context`, or `fallback`.
+    /// Returns a flag's string value for `context`, or `fallback` if the evaluation fails.
     public func stringValue(
         _ key: FlagKey,
         default fallback: String,
@@ -72,7 +73,7 @@ extension FlagEvaluating {
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }
 
-    /// The number that the flag gives `context`, or `fallback`.
+    /// Returns a flag's numeric value for `context`, or `fallback` if the evaluation fails.
     public func numberValue(
         _ key: FlagKey,
         default fallback: Double,
@@ -85,7 +86,7 @@ extension FlagEvaluating {
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }
 
-    /// The whole number that the flag gives `context`, or `fallback`.
+    /// Returns a flag's integer value for `context`, or `fallback` if the evaluation fails.
     public func intValue(
         _ key: FlagKey,
         default fallback: Int,
@@ -98,7 +99,7 @@ extension FlagEvaluating {
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }
 
-    /// The object or array that the flag gives `context`, or `fallback`.
+    /// Returns a flag's object or array for `context`, or `fallback` if the evaluation fails.
     public func objectValue(
         _ key: FlagKey,
         default fallback: Value,
@@ -111,9 +112,10 @@ extension FlagEvaluating {
         return EvaluationCall(self, key).value(default: fallback, for: context)
     }
 
-    /// The Boolean that the flag gives `context`, and why.
+    /// Evaluates a Boolean flag for `context` and returns the value with its details.
     ///
-    /// `hooks` are called in addition to the client's, within theirs; `hints` are handed to all.
+    /// `hooks` run in addition to the client's hooks, nested inside them. All hooks receive
+    /// `hints`.
     public func boolDetails(
         _ key: FlagKey,
         default fallback: Bool,
@@ -124,9 +126,10 @@ extension FlagEvaluating {
         EvaluationCall(self, key, hooks, hints).details(default: fallback, for: context)
     }
 
-    /// The string that the flag gives `context`, and why.
+    /// Evaluates a string flag for `context` and returns the value with its details.
     ///
-    /// `hooks` are called in addition to the client's, within theirs; `hints` are handed to all.
+    /// `hooks` run in addition to the client's hooks, nested inside them. All hooks receive
+    /// `hints`.
     public func stringDetails(
         _ key: FlagKey,
         default fallback: String,
@@ -137,9 +140,10 @@ extension FlagEvaluating {
         EvaluationCall(self, key, hooks, hints).details(default: fallback, for: context)
     }
 
-    /// The number that the flag gives `context`, and why.
+    /// Evaluates a numeric flag for `context` and returns the value with its details.
     ///
-    /// `hooks` are called in addition to the client's, within theirs; `hints` are handed to all.
+    /// `hooks` run in addition to the client's hooks, nested inside them. All hooks receive
+    /// `hints`.
     public func numberDetails(
         _ key: FlagKey,
         default fallback: Double,
@@ -150,9 +154,10 @@ extension FlagEvaluating {
         EvaluationCall(self, key, hooks, hints).details(default: fallback, for: context)
     }
 
-    /// The whole number that the flag gives `context`, and why.
+    /// Evaluates an integer flag for `context` and returns the value with its details.
     ///
-    /// `hooks` are called in addition to the client's, within theirs; `hints` are handed to all.
+    /// `hooks` run in addition to the client's hooks, nested inside them. All hooks receive
+    /// `hints`.
     public func intDetails(
         _ key: FlagKey,
         default fallback: Int,
@@ -163,9 +168,10 @@ extension FlagEvaluating {
         EvaluationCall(self, key, hooks, hints).details(default: fallback, for: context)
     }
 
-    /// The object or array that the flag gives `context`, and why.
+    /// Evaluates an object or array flag for `context` and returns the value with its details.
     ///
-    /// `hooks` are called in addition to the client's, within theirs; `hints` are handed to all.
+    /// `hooks` run in addition to the client's hooks, nested inside them. All hooks receive
+    /// `hints`.
     public func objectDetails(
         _ key: FlagKey,
         default fallback: Value,
@@ -178,6 +184,6 @@ extension FlagEvaluating {
 }
 
 extension EvaluationContext {
-    /// A context that says nothing: what evaluations that do not name one have.
+    /// The empty context, which evaluations use when the caller passes none.
     public static let unsaid = EvaluationContext(targetingKey: "")
 }

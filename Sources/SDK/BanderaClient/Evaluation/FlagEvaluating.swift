@@ -1,33 +1,36 @@
 public import Flags
 
-/// Whatever flags can be evaluated with: a ``BanderaClient`` in programs, `InMemoryFlags` of
-/// `BanderaTesting` in their tests.
+/// A type that evaluates feature flags.
 ///
-/// Write code against `some FlagEvaluating` (or `any FlagEvaluating`) and it can be tested without a
-/// cluster. Evaluation is immediate and callable from any thread: no call waits for the network or
-/// throws. When there is no value, the caller's default is returned and the details say why.
+/// Use ``BanderaClient`` in production and `InMemoryFlags` from `BanderaTesting` in tests. Code
+/// that takes `some FlagEvaluating` or `any FlagEvaluating` can be tested without a cluster.
+///
+/// Evaluation is immediate and thread-safe. It never waits for the network and never throws. If an
+/// evaluation fails, it returns the caller's default value, and the details contain the error.
 public protocol FlagEvaluating: Sendable {
-    /// What the flag named `key` is for `context`, as it comes: without default, type or hooks.
+    /// Evaluates a flag for `context` without a default value, type conversion or hooks.
     ///
-    /// Everything else here is made of this. The evaluation is counted, unless counting is off.
+    /// The typed evaluation methods are built on this one. The evaluation is counted unless usage
+    /// reporting is off.
     func evaluate(_ key: FlagKey, context: borrowing EvaluationContext) -> EvaluationAnswer
 
-    /// The same without being counted.
+    /// Evaluates a flag like ``evaluate(_:context:)``, but does not count the evaluation.
     func preview(_ key: FlagKey, context: borrowing EvaluationContext) -> EvaluationAnswer
 
-    /// What is called before and after every evaluation, in this order before it.
+    /// The hooks that run around every evaluation, in the order of their `before` stage.
     var hooks: [any EvaluationHook] { get }
 
-    /// What evaluations are for where their own context does not say it.
+    /// Default context values, used where an evaluation's own context does not set them.
     var contextDefaults: EvaluationContext? { get }
 
-    /// Whether an evaluation is only that: without hooks, and without contexts around it.
+    /// Whether evaluations can take the fast path: no hooks, and no default, task or global
+    /// context.
     var isPlain: Bool { get }
 
-    /// Counts that something happened to whom `context` describes.
+    /// Counts a usage event of a flag for the user in `context`.
     ///
-    /// - Parameter variation: the ``EvaluationDetails/variant`` that they were given; `nil` counts
-    ///   for the one that the flag gives them now.
+    /// `variation` is the ``EvaluationDetails/variant`` that the user received. If it is `nil`, the
+    /// event counts for the variation that the flag currently serves to the user.
     func track(
         _ event: UsageEvent,
         _ key: FlagKey,
@@ -35,26 +38,27 @@ public protocol FlagEvaluating: Sendable {
         context: borrowing EvaluationContext
     )
 
-    /// Takes an event that the program has named.
+    /// Tracks a custom event.
     func track(_ event: TrackedEvent)
 
-    /// What all flags are for `context`: what a front end starts with.
+    /// Evaluates all client-side flags for `context`, for example to bootstrap a front end.
     ///
-    /// Without those that are not for client-side SDKs. They are not counted.
+    /// The result omits flags that are not available to client-side SDKs. These evaluations are not
+    /// counted.
     func allValues(for context: EvaluationContext) -> FlagValues
 
-    /// What is known of the flag named `key`, beside its values.
+    /// Returns a flag's metadata, such as its name, owner and tags.
     func metadata(of key: FlagKey) -> FlagMetadata
 
-    /// Everything that happens to the flags from now on.
+    /// The flag changes and status events that occur after iteration starts.
     var changes: FlagEvents { get }
 
-    /// What state evaluations are in now: `nil` while there is nothing to evaluate with.
+    /// The freshness of the ruleset, or `nil` if there is no ruleset.
     var currentFreshness: Freshness? { get }
 }
 
 extension FlagEvaluating {
-    /// Counts the evaluation, too.
+    /// Calls ``evaluate(_:context:)``, so this default implementation does count the evaluation.
     public func preview(
         _ key: FlagKey,
         context: borrowing EvaluationContext
@@ -62,34 +66,34 @@ extension FlagEvaluating {
         self.evaluate(key, context: context)
     }
 
-    /// None.
+    /// The default implementation returns `nil`.
     public var contextDefaults: EvaluationContext? { nil }
 
-    /// Whether there are neither hooks nor contexts.
+    /// Whether there are no hooks and no default, task or global context.
     public var isPlain: Bool {
         self.hooks.isEmpty && self.contextDefaults == nil && !EvaluationContext.isSurrounded
     }
 
-    /// Does nothing.
+    /// The default implementation ignores the event.
     public func track(_ event: TrackedEvent) {}
 
-    /// None.
+    /// The default implementation returns no values.
     public func allValues(for context: EvaluationContext) -> FlagValues { FlagValues() }
 
-    /// Nothing.
+    /// The default implementation returns empty metadata.
     public func metadata(of key: FlagKey) -> FlagMetadata { FlagMetadata() }
 }
 
-/// What an evaluation came to, before it is given a type.
+/// The untyped result of an evaluation, with its freshness and revision.
 public struct EvaluationAnswer: Hashable, Sendable {
-    /// The flag's value, or why there is none.
+    /// The flag's value or the error code.
     public var evaluation: Evaluation
-    /// How far it can be trusted to be the cluster's.
+    /// The freshness of the ruleset that was used.
     public var freshness: Freshness
-    /// The revision that it is true of.
+    /// The revision at which the flag was evaluated.
     public var revision: Revision
 
-    /// An answer.
+    /// Creates an evaluation result.
     public init(evaluation: Evaluation, freshness: Freshness, revision: Revision) {
         self.evaluation = evaluation
         self.freshness = freshness

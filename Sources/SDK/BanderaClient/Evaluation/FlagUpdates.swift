@@ -1,10 +1,11 @@
 public import Flags
 
-/// The values that one flag has for one context: first the present one, then each that differs from the last.
+/// An asynchronous sequence of one flag's values for one context.
 ///
-/// Ends when the client shuts down.
+/// The sequence yields the current value first, then a new value each time it changes. It ends when
+/// the client shuts down.
 public struct FlagUpdates<FlagValue: FlagRepresentable>: AsyncSequence, Sendable {
-    /// What the sequence is made of.
+    /// The type of the flag's values.
     public typealias Element = FlagValue
     /// The sequence never fails.
     public typealias Failure = Never
@@ -17,13 +18,13 @@ public struct FlagUpdates<FlagValue: FlagRepresentable>: AsyncSequence, Sendable
         self.value = value
     }
 
-    /// Starts listening.
+    /// Creates an iterator that subscribes to changes.
     public func makeAsyncIterator() -> AsyncIterator {
         // Listens first and looks then: nothing that happens in between is missed.
         AsyncIterator(events: self.changes.makeAsyncIterator(), value: self.value)
     }
 
-    /// One consumer's place in the sequence.
+    /// An iterator over the flag's values.
     public struct AsyncIterator: AsyncIteratorProtocol {
         fileprivate var events: FlagEvents.AsyncIterator
         fileprivate let value: @Sendable () -> FlagValue
@@ -58,13 +59,13 @@ public struct FlagUpdates<FlagValue: FlagRepresentable>: AsyncSequence, Sendable
 }
 
 extension FlagEvaluating {
-    /// The values of the flag that `key` names for `context`, from now on.
+    /// Returns a sequence of a flag's current and future values for `context`.
     ///
     /// ```swift
     /// for await limit in client.updates(of: .requestsPerMinute, for: user) { limiter.limit = limit }
     /// ```
     ///
-    /// They are not counted as evaluations, and hooks are not called.
+    /// The values are not counted as evaluations, and hooks do not run.
     public func updates<FlagValue>(
         of key: TypedFlagKey<FlagValue>,
         for context: EvaluationContext = .unsaid

@@ -1,18 +1,20 @@
 internal import BanderaClientProtocol
 public import Flags
 
-/// What flags are for one context, all at the same revision: what a front end starts with.
+/// The values of all client-side flags for one context at one revision.
+///
+/// Use them to bootstrap a front end:
 ///
 /// ```swift
 /// let page = "<script>window.flags = \(client.allValues(for: user).json)</script>"
 /// ```
 public struct FlagValues: Sendable {
-    /// The revision that the values are true of.
+    /// The revision at which the flags were evaluated.
     public let revision: Revision
-    /// The flags, sorted by key, and what each is.
+    /// The result for each flag, sorted by key.
     public let evaluations: [(key: FlagKey, evaluation: Evaluation)]
 
-    /// No values.
+    /// Creates an empty set of values.
     public init() {
         self.revision = .zero
         self.evaluations = []
@@ -46,7 +48,7 @@ public struct FlagValues: Sendable {
         FlagValues(self.revision, self.evaluations.filter { isKept($0.evaluation) })
     }
 
-    /// The value of a flag; `nil` when it has none.
+    /// Returns a flag's value, or `nil` if the flag is missing or its evaluation failed.
     public subscript(key: FlagKey) -> Value? {
         var (low, high) = (0, self.evaluations.count)
         while low < high {
@@ -57,9 +59,9 @@ public struct FlagValues: Sendable {
         return self.evaluations[low].evaluation.value
     }
 
-    /// The answer to a bulk evaluation of OFREP, which OpenFeature's web providers read.
+    /// The values as an OFREP bulk evaluation response, which OpenFeature's web providers read.
     ///
-    /// It can stand in a page's `<script>` as it is: nothing in it ends the element.
+    /// The JSON is escaped so that you can embed it directly in a `<script>` element.
     public var json: String {
         var writer = JSONWriter()
         writer.beginObject()

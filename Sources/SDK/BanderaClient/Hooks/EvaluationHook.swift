@@ -1,11 +1,12 @@
 public import Flags
 
-/// Code that runs around evaluations, as in OpenFeature (specification, section 4): to add to the
-/// context, to log, to measure, to check.
+/// Code that runs around evaluations, as in OpenFeature (specification, section 4).
 ///
-/// A client's hooks (``ClientConfiguration/hooks``) come first, then those of the call; after the
-/// evaluation it is the other way around. All stages run on the evaluating thread, one after the
-/// other. An evaluation without hooks does not pay for them.
+/// Use hooks to extend the context, or to log, measure or validate evaluations.
+///
+/// Before the evaluation, the client's hooks (``ClientConfiguration/hooks``) run first, then the
+/// call's hooks. After the evaluation, the order is reversed. All stages run sequentially on the
+/// evaluating thread. Evaluations without hooks have no overhead.
 ///
 /// ```swift
 /// struct Trace: EvaluationHook {
@@ -15,25 +16,27 @@ public import Flags
 /// }
 /// ```
 public protocol EvaluationHook: Sendable {
-    /// Before the evaluation; what a returned context says counts over what the call's says.
+    /// Runs before the evaluation and can return a context to merge over the call's context.
     ///
-    /// When it throws, the flag is not evaluated and the caller gets the default.
+    /// If this method throws, the flag is not evaluated and the caller receives the default value.
     func before(_ call: HookContext) throws -> EvaluationContext?
 
-    /// After an evaluation that gave a value; when it throws, the caller gets the default.
+    /// Runs after a successful evaluation.
+    ///
+    /// If this method throws, the caller receives the default value.
     func after(_ call: HookContext, _ details: EvaluationDetails<Value>) throws
 
-    /// After an evaluation that gave no value, or a stage that threw.
+    /// Runs after an evaluation fails or a hook throws.
     ///
-    /// `error` is an ``EvaluationFailure`` or what was thrown.
+    /// `error` is an ``EvaluationFailure`` or the thrown error.
     func error(_ call: HookContext, _ error: any Error)
 
-    /// At the end, whatever happened; `details` is what the caller gets.
+    /// Runs last in every evaluation, with the details that the caller receives.
     func finally(_ call: HookContext, _ details: EvaluationDetails<Value>)
 }
 
 extension EvaluationHook {
-    /// Keeps the context.
+    /// The default implementation leaves the context unchanged.
     public func before(_ call: HookContext) throws -> EvaluationContext? { nil }
 
     /// Does nothing.
@@ -46,18 +49,18 @@ extension EvaluationHook {
     public func finally(_ call: HookContext, _ details: EvaluationDetails<Value>) {}
 }
 
-/// The evaluation that a hook runs around.
+/// The inputs of an evaluation, as passed to a hook.
 public struct HookContext: Hashable, Sendable {
-    /// Which flag.
+    /// The key of the flag being evaluated.
     public let flagKey: FlagKey
-    /// What the caller wants when there is no value; also says of which kind the value must be.
+    /// The caller's default value, which also indicates the expected type.
     public let defaultValue: Value
-    /// Who it is evaluated for, as the hooks before this one left it.
+    /// The evaluation context, including changes from earlier hooks.
     public internal(set) var context: EvaluationContext
-    /// What the caller has to say to hooks.
+    /// The hints that the caller passed to the hooks.
     public let hints: [String: Value]
 
-    /// An evaluation of `flagKey` for `context`.
+    /// Creates a hook context for an evaluation of `flagKey`.
     public init(
         flagKey: FlagKey,
         defaultValue: Value,
@@ -71,16 +74,16 @@ public struct HookContext: Hashable, Sendable {
     }
 }
 
-/// An evaluation that gave no value, as hooks are told of it.
+/// The error that hooks receive when an evaluation fails.
 public struct EvaluationFailure: Error, Hashable, Sendable, CustomStringConvertible {
-    /// Why there is no value.
+    /// The cause of the failure.
     public let code: EvaluationErrorCode
-    /// Which flag.
+    /// The key of the evaluated flag.
     public let flagKey: FlagKey
     /// What the code does not say.
     var trouble: EvaluationTrouble?
 
-    /// A failure.
+    /// Creates a failure with an error code and a flag key.
     public init(code: EvaluationErrorCode, flagKey: FlagKey) {
         self.code = code
         self.flagKey = flagKey

@@ -31,7 +31,7 @@ public final class SentryFlagsHook: EvaluationHook {
         ]
     }
 
-    /// Runs `operation`, and the tasks that it starts, with an empty list of results of their own.
+    /// Runs `operation` and its child tasks with a separate, initially empty list of results.
     public func withScope<Success>(
         _ operation: () async throws -> Success
     ) async rethrows -> Success {
@@ -40,7 +40,7 @@ public final class SentryFlagsHook: EvaluationHook {
         return try await Self.$scopes.withValue(scopes, operation: operation)
     }
 
-    /// Keeps the value that the caller gets, also if it is the default.
+    /// Records the Boolean value that the caller receives, even if it is the default value.
     public func finally(_ call: HookContext, _ details: EvaluationDetails<Value>) {
         guard case .bool(let result) = details.value else { return }
         self.scope.results.withLock { results in

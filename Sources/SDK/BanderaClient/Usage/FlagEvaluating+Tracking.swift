@@ -1,9 +1,8 @@
 public import Flags
 
-/// Events: of the kinds that metrics are made of, and of the program's own.
+/// Methods that track usage events and custom events.
 extension FlagEvaluating {
-    /// Counts that something happened to whom `context` describes, for the variation that the flag
-    /// gives them now.
+    /// Counts a usage event for the variation that the flag currently serves to `context`.
     public func track(
         _ event: UsageEvent,
         _ key: FlagKey,
@@ -12,10 +11,10 @@ extension FlagEvaluating {
         self.track(event, key, within: context)
     }
 
-    /// Counts that something happened to whom `context` describes.
+    /// Counts a usage event of a flag for the user in `context`.
     ///
-    /// `variation` is the ``EvaluationDetails/variant`` that they were given; `nil` counts for the one that the
-    /// flag gives them now.
+    /// `variation` is the ``EvaluationDetails/variant`` that the user received. If it is `nil`, the
+    /// event counts for the variation that the flag currently serves to the user.
     public func track<FlagValue>(
         _ event: UsageEvent,
         _ key: TypedFlagKey<FlagValue>,
@@ -25,7 +24,7 @@ extension FlagEvaluating {
         self.track(event, key.key, variation: variation, within: context)
     }
 
-    /// Reports an event that the program has named.
+    /// Tracks a custom event with the given name.
     public func track(
         _ name: String,
         value: Double? = nil,
@@ -42,10 +41,11 @@ extension FlagEvaluating {
         )
     }
 
-    /// Reports an outcome, such as the value of an order, to all experiments and guardrails that measure it.
+    /// Reports an outcome, such as an order's value, to the experiments and guardrails that measure
+    /// it.
     ///
-    /// This is a ``TrackedEvent`` without data. The names of ``UsageEvent``s are reserved: track those with
-    /// their flag.
+    /// This method tracks a ``TrackedEvent`` without data. The names of ``UsageEvent`` cases are
+    /// reserved. Track those events with their flag.
     public func track(metric: String, value: Double? = nil, context: EvaluationContext = .unsaid) {
         self.track(metric, value: value, context: context)
     }

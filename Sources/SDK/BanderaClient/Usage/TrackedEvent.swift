@@ -1,20 +1,21 @@
 public import Flags
 
-/// Something that a program reports under a name of its own, as in OpenFeature (specification, section 6).
+/// A custom event that your application names, as in OpenFeature (specification, section 6).
 ///
-/// It goes to ``ClientConfiguration/onTrack``: to the program's analytics. It also counts for the experiments and
-/// guardrails with a metric of this name. The events of one flag are ``UsageEvent``s.
+/// The client passes the event to ``ClientConfiguration/onTrack``, where you can forward it to your
+/// analytics. The event also counts for experiments and guardrails that have a metric with the same
+/// name. For events of a specific flag, use ``UsageEvent``.
 public struct TrackedEvent: Hashable, Sendable {
-    /// What happened, such as `checkout`.
+    /// The event's name, such as `checkout`.
     public var name: String
-    /// How much; `nil` when it only happened.
+    /// The event's numeric value, or `nil` if it has none.
     public var value: Double?
-    /// What else there is to say.
+    /// Additional data about the event.
     public var data: [String: Value]
-    /// Whom it happened to.
+    /// The context of the user that the event belongs to.
     public var context: EvaluationContext
 
-    /// An event.
+    /// Creates a custom event.
     public init(
         _ name: String,
         value: Double? = nil,

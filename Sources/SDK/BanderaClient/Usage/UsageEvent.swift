@@ -1,7 +1,7 @@
-/// Something that happened to somebody who was given a flag's variation.
+/// An event that occurred for a user who received a flag's variation.
 ///
-/// Events are what a flag's metrics are made of: its error rate, its effect on performance, the score
-/// that users give it. Count them with ``FlagEvaluating/track(_:_:variation:context:)``.
+/// A flag's metrics, such as error rate, latency and feedback score, are computed from these
+/// events. Count them with ``FlagEvaluating/track(_:_:variation:context:)``.
 public enum UsageEvent: Hashable, Sendable {
     /// The feature was shown.
     case view
@@ -9,38 +9,41 @@ public enum UsageEvent: Hashable, Sendable {
     case click
     /// The feature failed.
     case error
-    /// The feature led to what it is for.
+    /// The feature led to a conversion.
     case conversion
-    /// The feature took this long; compared between those who have it and those who have not.
+    /// The feature's latency, which is compared between users with and without the feature.
     case latency(Duration)
     /// A user's score, 0 through 5.
     ///
-    /// Anything else is not counted.
+    /// Scores outside this range are ignored.
     case feedback(Double)
 }
 
-/// Whether a client counts what flags are used for, and how often it reports that to its node.
+/// The setting that controls whether and how often a client reports flag usage.
 public enum UsageReporting: Hashable, Sendable {
-    /// Nothing is counted.
+    /// The client does not count or report usage.
     case off
-    /// What was counted is reported about this often, a little sooner or later by chance so that
-    /// clients that start together do not report together.
+    /// The client reports usage at about this interval.
+    ///
+    /// Random jitter prevents clients that start together from reporting at the same time.
     case on(interval: Duration)
 
-    /// Every five seconds.
+    /// The default, which reports every five seconds.
     public static let standard = UsageReporting.on(interval: .seconds(5))
 }
 
-/// What became of the evaluations and events that a client counted.
+/// Delivery statistics for the evaluations and events that a client counted.
 public struct UsageStatistics: Hashable, Sendable {
-    /// Evaluations and events that a node has taken in.
+    /// The number of evaluations and events that a node accepted.
     public var reported: UInt64 = 0
-    /// Evaluations, events and users that there was no room to count, here or on the node.
+    /// The number of evaluations, events and users that the client or the node discarded at a
+    /// limit.
     public var dropped: UInt64 = 0
-    /// Evaluations and events that were reported to another node after the first did not answer: if
-    /// that has counted them all the same, they are counted twice.
+    /// The number of evaluations and events that may have been counted twice.
+    ///
+    /// The client resent them to another node because the first node did not respond.
     public var uncertain: UInt64 = 0
 
-    /// Nothing was counted yet.
+    /// Creates statistics with all counts at zero.
     public init() {}
 }

@@ -1,7 +1,7 @@
 public import Flags
 
 extension Bool: FlagRepresentable {
-    /// The Boolean that `evaluation` gives, or `fallback`.
+    /// Resolves `evaluation` to a Boolean, or to `fallback` on an error or a type mismatch.
     public static func resolve(
         _ evaluation: Evaluation,
         default fallback: Bool
@@ -9,12 +9,12 @@ extension Bool: FlagRepresentable {
         evaluation.bool(default: fallback)
     }
 
-    /// The Boolean as flags hold it.
+    /// The Boolean as a flag value.
     public var flagValue: Value { .bool(self) }
 }
 
 extension String: FlagRepresentable {
-    /// The string that `evaluation` gives, or `fallback`.
+    /// Resolves `evaluation` to a string, or to `fallback` on an error or a type mismatch.
     public static func resolve(
         _ evaluation: Evaluation,
         default fallback: String
@@ -22,12 +22,12 @@ extension String: FlagRepresentable {
         evaluation.string(default: fallback)
     }
 
-    /// The string as flags hold it.
+    /// The string as a flag value.
     public var flagValue: Value { .string(self) }
 }
 
 extension Double: FlagRepresentable {
-    /// The number that `evaluation` gives, or `fallback`.
+    /// Resolves `evaluation` to a number, or to `fallback` on an error or a type mismatch.
     public static func resolve(
         _ evaluation: Evaluation,
         default fallback: Double
@@ -35,12 +35,14 @@ extension Double: FlagRepresentable {
         evaluation.number(default: fallback)
     }
 
-    /// The number as flags hold it.
+    /// The number as a flag value.
     public var flagValue: Value { .number(self) }
 }
 
 extension Int: FlagRepresentable {
-    /// The whole number that `evaluation` gives, or `fallback`; a number with a fraction is none.
+    /// Resolves `evaluation` to an integer, or to `fallback` on an error or a type mismatch.
+    ///
+    /// A number with a fractional part is a type mismatch.
     public static func resolve(
         _ evaluation: Evaluation,
         default fallback: Int
@@ -51,12 +53,13 @@ extension Int: FlagRepresentable {
         return evaluation.resolution(Int(exactly: number), default: fallback)
     }
 
-    /// The number as flags hold it.
+    /// The integer as a flag value.
     public var flagValue: Value { .number(Double(self)) }
 }
 
 extension Value: FlagRepresentable {
-    /// The object or array that `evaluation` gives, or `fallback`.
+    /// Resolves `evaluation` to an object or array, or to `fallback` on an error or a type
+    /// mismatch.
     public static func resolve(
         _ evaluation: Evaluation,
         default fallback: Value

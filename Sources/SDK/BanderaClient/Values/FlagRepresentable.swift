@@ -1,26 +1,28 @@
 public import Flags
 
-/// A type that a flag's value can be asked for as.
+/// A type that a flag's value can be converted to.
 ///
-/// `Bool`, `String`, `Int`, `Double` and ``Value`` are, and arrays and dictionaries of these. Make your
-/// own by declaring it: an enum with raw values, or a `Codable` structure for a flag whose values are objects.
+/// `Bool`, `String`, `Int`, `Double` and ``Value`` conform, as do arrays and dictionaries of these
+/// types. An enum with raw values only needs to declare the conformance. So does a `Codable`
+/// structure, for a flag whose values are objects.
 ///
 /// ```swift
 /// enum Theme: String, FlagRepresentable { case light, dark }
 /// struct Limits: Codable, FlagRepresentable { var seats: Int; var regions: [String] }
 /// ```
 ///
-/// A value that does not fit the type gives the default, and the error `TYPE_MISMATCH`.
+/// If the flag's value does not match the type, the evaluation returns the default value and the
+/// error `TYPE_MISMATCH`.
 public protocol FlagRepresentable: Sendable {
-    /// What `evaluation` gives as this type: `fallback` when it failed or is of another kind.
+    /// Resolves `evaluation` to this type, or to `fallback` on an error or a type mismatch.
     static func resolve(_ evaluation: Evaluation, default fallback: Self) -> Resolution<Self>
 
-    /// The value as flags hold it.
+    /// This instance as a flag value.
     var flagValue: Value { get }
 }
 
 extension FlagRepresentable where Self: RawRepresentable, RawValue: FlagRepresentable {
-    /// The case whose raw value `evaluation` gives, or `fallback`.
+    /// Resolves `evaluation` to the case with the matching raw value, or else to `fallback`.
     public static func resolve(
         _ evaluation: Evaluation,
         default fallback: Self
@@ -28,12 +30,12 @@ extension FlagRepresentable where Self: RawRepresentable, RawValue: FlagRepresen
         evaluation.rawResolution(default: fallback)
     }
 
-    /// The raw value as flags hold it.
+    /// The raw value as a flag value.
     public var flagValue: Value { self.rawValue.flagValue }
 }
 
 extension FlagRepresentable where Self: Decodable {
-    /// What is decoded from the value that `evaluation` gives, or `fallback`.
+    /// Decodes the value of `evaluation`, or resolves to `fallback` if that fails.
     public static func resolve(
         _ evaluation: Evaluation,
         default fallback: Self
@@ -44,13 +46,13 @@ extension FlagRepresentable where Self: Decodable {
 }
 
 extension FlagRepresentable where Self: Encodable {
-    /// What the value is encoded as; null when it cannot be.
+    /// The encoded value, or null if encoding fails.
     public var flagValue: Value { (try? ValueEncoder.encode(self)) ?? .null }
 }
 
 // An enum with raw values that is Codable as well would have two of each.
 extension FlagRepresentable where Self: RawRepresentable & Codable, RawValue: FlagRepresentable {
-    /// The case whose raw value `evaluation` gives, or `fallback`.
+    /// Resolves `evaluation` to the case with the matching raw value, or else to `fallback`.
     public static func resolve(
         _ evaluation: Evaluation,
         default fallback: Self
@@ -58,7 +60,7 @@ extension FlagRepresentable where Self: RawRepresentable & Codable, RawValue: Fl
         evaluation.rawResolution(default: fallback)
     }
 
-    /// The raw value as flags hold it.
+    /// The raw value as a flag value.
     public var flagValue: Value { self.rawValue.flagValue }
 }
 

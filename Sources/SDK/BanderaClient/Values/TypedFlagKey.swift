@@ -1,6 +1,6 @@
 public import Flags
 
-/// A flag's key together with the type of its values and the default, written down once.
+/// A flag key with a value type and a default value, declared in one place.
 ///
 /// ```swift
 /// extension TypedFlagKey<Bool> {
@@ -10,14 +10,14 @@ public import Flags
 /// if flags.value(.newSearch, context: context) { … }
 /// ```
 ///
-/// A flag whose values are of another type gives the default, like a flag that does not exist.
+/// If the flag does not exist or has values of another type, evaluations return the default value.
 public struct TypedFlagKey<FlagValue: FlagRepresentable>: Sendable {
-    /// Which flag.
+    /// The flag's key.
     public let key: FlagKey
-    /// What is returned when the flag has no value for somebody.
+    /// The value to return if the evaluation fails.
     public let defaultValue: FlagValue
 
-    /// Names a flag, unchecked, and says what to return without it.
+    /// Creates a typed key with a default value, without validating `key`.
     public init(_ key: String, default defaultValue: FlagValue) {
         self.key = FlagKey(key)
         self.defaultValue = defaultValue

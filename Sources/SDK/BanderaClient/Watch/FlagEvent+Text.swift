@@ -1,7 +1,7 @@
 internal import Flags
 
 extension FlagEvent: CustomStringConvertible {
-    /// What happened, in a few words.
+    /// A short description of the event.
     public var description: String {
         switch self {
         case .replaced(let revision): "received all flags as of revision \(revision)"
@@ -19,7 +19,7 @@ extension FlagEvent: CustomStringConvertible {
 }
 
 extension ProviderEvent: CustomStringConvertible {
-    /// The event as OpenFeature names it, and what it is about.
+    /// The event's OpenFeature name and its details.
     public var description: String { OpenFeatureEvent(of: self).description }
 }
 

@@ -1,27 +1,30 @@
 public import Flags
 
-/// What a consumer of ``BanderaClient/changes`` is told.
+/// An event in ``BanderaClient/changes``.
 public enum FlagEvent: Hashable, Sendable {
-    /// A complete ruleset replaced the previous one: at start, or after too long an absence.
+    /// A complete ruleset replaced the previous one, at startup or after a long disconnection.
     case replaced(Revision)
-    /// One flag changed, or a segment that flags refer to.
+    /// A flag or a segment changed.
     case changed(Change)
-    /// These flags have other values for the client's context, sorted: the events of a client that
-    /// has a ``ClientConfiguration/context``.
-    case valuesChanged([FlagKey])
-    /// The consumer was too slow: this many events before the next one are missing.
+    /// The values of these flags, sorted by key, changed for the client's context.
     ///
-    /// The client's own ruleset is complete all the same.
+    /// Only a client with a ``ClientConfiguration/context`` emits this event.
+    case valuesChanged([FlagKey])
+    /// This many events were discarded before the next one, because the consumer was too slow.
+    ///
+    /// The client's ruleset is still complete.
     case dropped(Int)
-    /// The watch is connected to this endpoint.
+    /// The client connected to this endpoint.
     case connected(Endpoint)
-    /// The watch is not connected; evaluation goes on with what is known.
+    /// The client is disconnected, and evaluations continue with the current ruleset.
     case disconnected
-    /// Evaluations have something to evaluate with that is this fresh: from the file, from the
-    /// cluster, or from the cluster again.
+    /// A ruleset with this freshness is available.
+    ///
+    /// The client emits this event when it loads the file, receives flags from the cluster, or
+    /// recovers.
     case ready(Freshness)
-    /// No node that is up to date was reached for longer than ``ClientTiming/staleAfter``.
+    /// The client has not reached an up-to-date node for longer than ``ClientTiming/staleAfter``.
     case stale
-    /// Something went wrong that does not mend itself.
+    /// An error occurred that needs your attention.
     case failed(BanderaError)
 }

@@ -1,11 +1,11 @@
 internal import Synchronization
 
-/// The events of a client from now on, as an asynchronous sequence.
+/// An asynchronous sequence of the client events that occur after iteration starts.
 ///
-/// Each iteration has its own bounded buffer; when its consumer is too slow the oldest events are
-/// dropped and ``FlagEvent/dropped(_:)`` takes their place. It ends when the client shuts down.
+/// Each iterator has its own bounded buffer. If the consumer is too slow, ``FlagEvent/dropped(_:)``
+/// replaces the oldest events. The sequence ends when the client shuts down.
 public struct FlagEvents: AsyncSequence, Sendable {
-    /// What the sequence is made of.
+    /// The type of the events.
     public typealias Element = FlagEvent
     /// The sequence never fails.
     public typealias Failure = Never
@@ -15,12 +15,12 @@ public struct FlagEvents: AsyncSequence, Sendable {
     /// The events that `broadcast` hands out.
     package init(broadcast: FlagEventBroadcast) { self.broadcast = broadcast }
 
-    /// Starts listening.
+    /// Creates an iterator that subscribes to events.
     public func makeAsyncIterator() -> AsyncIterator {
         AsyncIterator(subscription: FlagEventSubscription(self.broadcast))
     }
 
-    /// One consumer's place in the sequence.
+    /// An iterator over the events.
     public struct AsyncIterator: AsyncIteratorProtocol {
         let subscription: FlagEventSubscription
 

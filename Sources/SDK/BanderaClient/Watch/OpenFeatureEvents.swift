@@ -1,23 +1,27 @@
 public import Flags
 
-/// An event of a provider by the names of OpenFeature (specification, section 5).
+/// A provider event, as defined by OpenFeature (specification, section 5).
 ///
-/// Like ``ProviderEvent``, with the changes of a client's context. Later releases may add kinds.
+/// Unlike ``ProviderEvent``, this type also covers changes of the client's context. Later releases
+/// may add kinds.
 public struct OpenFeatureEvent: Hashable, Sendable, CustomStringConvertible {
-    /// What kind of event it is.
+    /// The type of an OpenFeature event.
     public struct Kind: Hashable, Sendable, CustomStringConvertible {
         /// The name, such as `PROVIDER_READY`.
         public let rawValue: String
 
-        /// Evaluations have something to evaluate with, or are up to date again after ``stale``.
+        /// The client is ready to evaluate flags, or has recovered after ``stale`` or an error.
         public static let ready = Kind(rawValue: "PROVIDER_READY")
-        /// The flags in ``OpenFeatureEvent/flagsChanged`` may evaluate to something else than before.
+        /// The flags in ``OpenFeatureEvent/flagsChanged`` may now evaluate to different values.
         public static let configurationChanged = Kind(rawValue: "PROVIDER_CONFIGURATION_CHANGED")
         /// No node was reached for longer than ``ClientTiming/staleAfter``.
         public static let stale = Kind(rawValue: "PROVIDER_STALE")
-        /// Something went wrong that does not mend itself.
+        /// An error occurred that needs your attention.
         public static let error = Kind(rawValue: "PROVIDER_ERROR")
-        /// The client changes its context: until ``contextChanged`` the values are those of before.
+        /// The client is switching to another context.
+        ///
+        /// Until ``contextChanged``, evaluations may return cached values or the previous context's
+        /// values.
         public static let reconciling = Kind(rawValue: "PROVIDER_RECONCILING")
         /// The values of the new context are in use.
         public static let contextChanged = Kind(rawValue: "PROVIDER_CONTEXT_CHANGED")
@@ -26,14 +30,16 @@ public struct OpenFeatureEvent: Hashable, Sendable, CustomStringConvertible {
         public var description: String { self.rawValue }
     }
 
-    /// What kind of event it is.
+    /// The type of the event.
     public let kind: Kind
-    /// Which flags ``Kind/configurationChanged`` is about; none means that any may have changed.
+    /// The flags affected by ``Kind/configurationChanged``.
+    ///
+    /// An empty array means that any flag may have changed.
     public let flagsChanged: [FlagKey]
-    /// What went wrong, for ``Kind/error``.
+    /// The error of a ``Kind/error`` event.
     public let error: BanderaError?
 
-    /// An event.
+    /// Creates an event.
     public init(_ kind: Kind, flagsChanged: [FlagKey] = [], error: BanderaError? = nil) {
         self.kind = kind
         self.flagsChanged = flagsChanged
@@ -50,7 +56,7 @@ public struct OpenFeatureEvent: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The kind, and what it is about.
+    /// The event's kind, with its error or changed flags.
     public var description: String {
         if let error = self.error { return "\(self.kind): \(error)" }
         guard self.kind == .configurationChanged else { return self.kind.description }
@@ -59,9 +65,9 @@ public struct OpenFeatureEvent: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-/// The OpenFeature events of a client: first the state that there is, then what follows.
+/// An asynchronous sequence of a client's OpenFeature events, starting with the current state.
 public struct OpenFeatureEvents: AsyncSequence, Sendable {
-    /// What the sequence is made of.
+    /// The type of the events.
     public typealias Element = OpenFeatureEvent
     /// The sequence never fails.
     public typealias Failure = Never
@@ -74,14 +80,14 @@ public struct OpenFeatureEvents: AsyncSequence, Sendable {
         self.freshness = freshness
     }
 
-    /// Starts listening.
+    /// Creates an iterator that subscribes to events.
     public func makeAsyncIterator() -> AsyncIterator {
         // Listens first and looks then: what happens in between is told twice rather than never.
         let events = self.changes.makeAsyncIterator()
         return AsyncIterator(events: events, translation: ProviderTranslation(self.freshness()))
     }
 
-    /// One consumer's place in the sequence.
+    /// An iterator over the events.
     public struct AsyncIterator: AsyncIteratorProtocol {
         private let events: FlagEvents.AsyncIterator
         private var translation: ProviderTranslation
@@ -124,12 +130,14 @@ public struct OpenFeatureEvents: AsyncSequence, Sendable {
 }
 
 extension FlagEvaluating {
-    /// The events that OpenFeature names, from now on: first of all the state that there is.
+    /// The OpenFeature events, starting with the current state.
     public var openFeatureEvents: OpenFeatureEvents {
         OpenFeatureEvents(changes: self.changes) { self.currentFreshness }
     }
 
-    /// The events that OpenFeature names, but for those of a changing context: see ``openFeatureEvents``.
+    /// The OpenFeature events, except for context changes.
+    ///
+    /// To receive context changes too, use ``openFeatureEvents``.
     public var events: ProviderEvents {
         ProviderEvents(changes: self.changes) { self.currentFreshness }
     }

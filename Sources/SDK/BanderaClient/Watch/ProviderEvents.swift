@@ -1,27 +1,30 @@
 public import Flags
 
-/// What OpenFeature calls the events of a provider (specification, section 5).
+/// A provider event, as defined by OpenFeature (specification, section 5).
 public enum ProviderEvent: Hashable, Sendable {
-    /// Evaluations have something to evaluate with, or all is well again after ``stale`` or an error.
+    /// The client is ready to evaluate flags, or has recovered after ``stale`` or an error.
     case ready
-    /// These flags may evaluate to something else than before; none means that any may.
-    case configurationChanged([FlagKey])
-    /// No node was reached for longer than ``ClientTiming/staleAfter``; evaluation goes on with what
-    /// is known.
-    case stale
-    /// Something went wrong that does not mend itself, such as credentials that are not accepted.
+    /// These flags may now evaluate to different values.
     ///
-    /// The client goes on trying.
+    /// An empty array means that any flag may have changed.
+    case configurationChanged([FlagKey])
+    /// No node was reached for longer than ``ClientTiming/staleAfter``.
+    ///
+    /// Evaluations continue with the current ruleset.
+    case stale
+    /// An error occurred that needs your attention, such as rejected credentials.
+    ///
+    /// The client keeps retrying.
     case error(BanderaError)
 }
 
-/// The provider events of a client: first the state that there is, then what follows.
+/// An asynchronous sequence of a client's provider events, starting with the current state.
 ///
-/// The same news as ``BanderaClient/changes``, by the names of OpenFeature, with the same bounded
-/// buffer for each consumer: when events had to be dropped, ``ProviderEvent/configurationChanged(_:)``
-/// without flags takes their place.
+/// The sequence translates ``BanderaClient/changes`` to OpenFeature events. Each consumer has its
+/// own bounded buffer. If the buffer overflows, ``ProviderEvent/configurationChanged(_:)`` with an
+/// empty array replaces the discarded events.
 public struct ProviderEvents: AsyncSequence, Sendable {
-    /// What the sequence is made of.
+    /// The type of the events.
     public typealias Element = ProviderEvent
     /// The sequence never fails.
     public typealias Failure = Never
@@ -34,14 +37,14 @@ public struct ProviderEvents: AsyncSequence, Sendable {
         self.freshness = freshness
     }
 
-    /// Starts listening.
+    /// Creates an iterator that subscribes to events.
     public func makeAsyncIterator() -> AsyncIterator {
         // Listens first and looks then: what happens in between is told twice rather than never.
         let events = self.changes.makeAsyncIterator()
         return AsyncIterator(events: events, translation: ProviderTranslation(self.freshness()))
     }
 
-    /// One consumer's place in the sequence.
+    /// An iterator over the events.
     public struct AsyncIterator: AsyncIteratorProtocol {
         private var events: FlagEvents.AsyncIterator
         private var translation: ProviderTranslation
