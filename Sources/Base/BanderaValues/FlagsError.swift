@@ -1,8 +1,8 @@
-/// Why a definition, a patch, a name or a text was not accepted.
+/// A validation error in a definition, a patch, a name or a string.
 ///
-/// Two errors are equal when their codes are; the message is for people.
+/// Two errors are equal if their codes are equal. Messages are not compared.
 public struct FlagsError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// The kind of mistake.
+    /// The category of a validation error.
     public struct Code: Hashable, Sendable, CustomStringConvertible {
         private enum Kind: String {
             case invalidName
@@ -23,40 +23,40 @@ public struct FlagsError: Error, Hashable, Sendable, CustomStringConvertible {
 
         private let kind: Kind
 
-        /// A key or an id has the wrong characters or length.
+        /// A key or an ID has invalid characters or an invalid length.
         public static let invalidName = Code(kind: .invalidName)
-        /// A text has control characters or cannot be read as what it should be.
+        /// A string contains control characters or cannot be parsed.
         public static let invalidText = Code(kind: .invalidText)
-        /// A percentage is outside 0 through 100 or too precise.
+        /// A percentage is outside 0 through 100 or has more than three decimals.
         public static let invalidRollout = Code(kind: .invalidRollout)
-        /// An end is not after its start, or a moment cannot be written.
+        /// An end date is not after its start date, or a timestamp is out of range.
         public static let invalidWindow = Code(kind: .invalidWindow)
-        /// A flag cannot begin in this status.
+        /// A flag cannot be created with this status.
         public static let invalidStatus = Code(kind: .invalidStatus)
-        /// Variations are repeated, unknown or of different kinds.
+        /// Variations are duplicated, unknown or of different types.
         public static let invalidVariations = Code(kind: .invalidVariations)
-        /// A value is not a value that a flag can take.
+        /// A value is not allowed as a flag value.
         public static let invalidValue = Code(kind: .invalidValue)
-        /// A document or a JSON text is not what it should be.
+        /// A document or its JSON is malformed.
         public static let invalidDocument = Code(kind: .invalidDocument)
-        /// A rule, clause, target, prerequisite, override or segment makes no sense.
+        /// A rule, clause, target, prerequisite, override or segment is invalid.
         public static let invalidTargeting = Code(kind: .invalidTargeting)
-        /// A member or a token has a role, hash or expiry that it cannot have.
+        /// A member or a token has an invalid role, hash or expiry.
         public static let invalidToken = Code(kind: .invalidToken)
-        /// A release plan has steps that cannot be carried out.
+        /// A release plan has invalid steps.
         public static let invalidPlan = Code(kind: .invalidPlan)
-        /// A schema is not one, or a value does not conform to it.
+        /// A schema is invalid, or a value does not conform to it.
         public static let invalidSchema = Code(kind: .invalidSchema)
-        /// Segments or prerequisites lead back to where they began.
+        /// Segments or prerequisites form a cycle.
         public static let circularDependency = Code(kind: .circularDependency)
-        /// Something is longer, deeper or more than `FlagsLimits` allows.
+        /// A length, depth or count exceeds a limit in `FlagsLimits`.
         public static let limitExceeded = Code(kind: .limitExceeded)
 
         /// The code's name.
         public var description: String { self.kind.rawValue }
     }
 
-    /// The kind of mistake.
+    /// The category of the error.
     public let code: Code
     /// The problem and its remedy, in English.
     ///

@@ -1,17 +1,17 @@
 extension FlagsLimits {
-    /// How long a chain of prerequisites may be: a flag at the end of a longer one fails.
+    /// The maximum length of a prerequisite chain, beyond which the prerequisite fails.
     public static let prerequisiteDepthMax = 16
-    /// How deep segments may name segments: a clause that goes deeper is false.
+    /// The maximum nesting depth of segments, beyond which a clause evaluates to false.
     public static let segmentDepthMax = 8
-    /// Flags and segments that one evaluation may look up; also what its regular expressions may
-    /// cost.
+    /// The step budget of one evaluation, which flag and segment lookups and regular expressions
+    /// consume.
     public static let evaluationStepsMax = 10_000
-    /// Regular expressions of one flag's rules, or of one segment's.
+    /// The maximum number of regular expressions in the rules of one flag or segment.
     public static let patternsMax = 256
-    /// UTF-8 bytes of an attribute up to which it is searched for a text.
+    /// The maximum size of an attribute for a substring search, in UTF-8 bytes.
     public static let searchedBytesMax = 8_192
     /// Steps of an evaluation that a regular expression costs when it gives up at its limits.
     static let limitedMatchSteps = 1_000
-    /// UTF-8 bytes of a version.
+    /// The maximum size of a version, in UTF-8 bytes.
     public static let versionBytesMax = 256
 }

@@ -1,123 +1,130 @@
-/// The largest of everything that a flag or a tenant may be: checked when a command is judged.
+/// The size limits for flags and tenants, which are checked when a command is validated.
 extension FlagsLimits {
-    /// Flags of one environment, archived ones included, since their keys stay taken.
+    /// The maximum number of flags in one environment.
+    ///
+    /// Archived flags count, because their keys stay reserved.
     public static let flagsPerEnvironmentMax = 20_000
-    /// Organizations of a cluster.
+    /// The maximum number of organizations in a cluster.
     public static let organizationsMax = 10_000
-    /// Environments of one organization.
+    /// The maximum number of environments in one organization.
     public static let environmentsPerOrganizationMax = 100
-    /// Plans of one organization.
+    /// The maximum number of plans in one organization.
     public static let plansPerOrganizationMax = 1_000
-    /// Companies of one organization.
+    /// The maximum number of companies in one organization.
     public static let companiesPerOrganizationMax = 100_000
 
-    /// Segments of one environment.
+    /// The maximum number of segments in one environment.
     public static let segmentsPerEnvironmentMax = 10_000
-    /// Members of one organization.
+    /// The maximum number of members in one organization.
     public static let membersPerOrganizationMax = 10_000
-    /// Tokens of one organization, revoked and expired ones included: of those the oldest goes when
-    /// another one needs its place.
+    /// The maximum number of tokens in one organization, including revoked and expired ones.
+    ///
+    /// At the limit, a new token replaces the oldest revoked or expired token.
     public static let tokensPerOrganizationMax = 10_000
-    /// Alerts of one organization that are kept; the oldest goes first.
+    /// The maximum number of alerts kept per organization, beyond which the oldest is removed.
     public static let alertsPerOrganizationMax = 1_000
-    /// Ended releases of one organization that are kept; the oldest goes first.
+    /// The maximum number of ended releases kept per organization, beyond which the oldest is
+    /// removed.
     public static let endedReleasesPerOrganizationMax = 1_000
 
-    /// UTF-8 bytes of a flag's key.
+    /// The maximum size of a flag's key, in UTF-8 bytes.
     public static let keyBytesMax = 128
-    /// UTF-8 bytes of a description.
+    /// The maximum size of a description, in UTF-8 bytes.
     public static let descriptionBytesMax = 4_096
-    /// UTF-8 bytes of the reason that a change is given for.
+    /// The maximum size of the reason for a change, in UTF-8 bytes.
     public static let reasonBytesMax = 1_024
     /// The serial number of a certificate, in hexadecimal digits: 24 bytes; RFC 5280 allows 20.
     package static let serialDigitsMax = 48
     /// The name of a certificate's holder; one of an SDK has two identifiers.
     package static let holderBytesMax = 512
-    /// UTF-8 bytes of a variation's name.
+    /// The maximum size of a variation's name, in UTF-8 bytes.
     public static let variationNameBytesMax = 128
-    /// UTF-8 bytes of a salt.
+    /// The maximum size of a salt, in UTF-8 bytes.
     public static let saltBytesMax = 256
-    /// UTF-8 bytes of the name of the attribute that is bucketed by.
+    /// The maximum size of an attribute's name, such as the bucketing attribute, in UTF-8 bytes.
     public static let attributeNameBytesMax = 256
-    /// UTF-8 bytes of one entry of an audience list.
+    /// The maximum size of one entry of an audience list, in UTF-8 bytes.
     public static let audienceEntryBytesMax = 256
 
-    /// UTF-8 bytes of a tag.
+    /// The maximum size of a tag, in UTF-8 bytes.
     public static let tagBytesMax = 64
-    /// UTF-8 bytes of the name of who answers for a flag.
+    /// The maximum size of a flag's owner, in UTF-8 bytes.
     public static let ownerBytesMax = 256
-    /// UTF-8 bytes of a value of a target, a segment's list or an override's subject.
+    /// The maximum size of a target value, segment entry or override subject, in UTF-8 bytes.
     public static let unitBytesMax = 256
-    /// UTF-8 bytes of a text that a clause compares with.
+    /// The maximum size of a string value in a clause, in UTF-8 bytes.
     public static let clauseTextBytesMax = 1_024
-    /// UTF-8 bytes of a regular expression.
+    /// The maximum size of a regular expression, in UTF-8 bytes.
     public static let patternBytesMax = 1_024
-    /// UTF-8 bytes of the address of a logo.
+    /// The maximum size of a logo's URL, in UTF-8 bytes.
     public static let addressBytesMax = 2_048
-    /// Bytes of an uploaded logo, before it is encoded.
+    /// The maximum size of an uploaded logo before encoding, in bytes.
     ///
-    /// Its `data:` URL must fit in 16 KiB, the longest text that released clients accept.
+    /// The logo's `data:` URL must fit in 16 KiB, the longest string that released clients accept.
     public static let logoBytesMax = 12_000
-    /// UTF-8 bytes of a host's name.
+    /// The maximum size of a host's name, in UTF-8 bytes.
     public static let hostBytesMax = 253
-    /// UTF-8 bytes of a language tag.
+    /// The maximum size of a language tag, in UTF-8 bytes.
     public static let localeBytesMax = 35
-    /// UTF-8 bytes of the name of a time zone.
+    /// The maximum size of the name of a time zone, in UTF-8 bytes.
     public static let timeZoneBytesMax = 64
 
-    /// Tags of one flag.
+    /// The maximum number of tags in one flag.
     public static let tagsMax = 64
-    /// Rules of one flag.
+    /// The maximum number of rules in one flag.
     public static let rulesPerFlagMax = 500
-    /// Clauses of one rule.
+    /// The maximum number of clauses in one rule.
     public static let clausesPerRuleMax = 100
-    /// Values of one clause.
+    /// The maximum number of values in one clause.
     public static let valuesPerClauseMax = 4_096
-    /// Individual targets of one flag: lists, not values.
+    /// The maximum number of target lists in one flag.
     public static let targetsPerFlagMax = 256
-    /// Values of one target.
+    /// The maximum number of values in one target.
     public static let valuesPerTargetMax = 10_000
-    /// Overrides of one flag.
+    /// The maximum number of overrides in one flag.
     public static let overridesPerFlagMax = 1_000
-    /// Prerequisites of one flag.
+    /// The maximum number of prerequisites in one flag.
     public static let prerequisitesPerFlagMax = 32
-    /// Flags or segments that are looked at for one check of dependencies.
+    /// The maximum number of flags or segments that one dependency check visits.
     public static let dependenciesVisitedMax = 10_000
-    /// Rules of one segment.
+    /// The maximum number of rules in one segment.
     public static let rulesPerSegmentMax = 200
-    /// Entries of one list of a segment.
+    /// The maximum number of entries in one list of a segment.
     public static let segmentEntriesMax = 16_384
-    /// Bytes of a segment's lists and rules together: its command must fit into one frame.
+    /// The maximum total size of a segment's lists and rules, in bytes.
+    ///
+    /// The segment's command must fit in one frame.
     public static let segmentBytesMax = 786_432
-    /// Parts of an attribute's path.
+    /// The maximum number of components in an attribute path.
     public static let attributePathDepthMax = 16
-    /// Attributes of one company.
+    /// The maximum number of attributes in one company.
     public static let companyAttributesMax = 64
-    /// Bytes of a company's attributes together.
+    /// The maximum total size of a company's attributes, in bytes.
     public static let companyAttributesBytesMax = 16_384
-    /// Bytes of a schema, measured by `Value.sizeInBytes`.
+    /// The maximum size of a schema, as measured by `Value.sizeInBytes`.
     public static let schemaBytesMax = 65_536
-    /// Values and subschemas that are looked at when a flag's values are checked against its schema.
+    /// The maximum number of values and subschemas visited when validating a flag's values.
     public static let schemaStepsMax = 200_000
-    /// Steps of one release.
+    /// The maximum number of steps in one release.
     public static let releaseStepsMax = 100
-    /// Origins that an environment's HTTP interfaces are open to.
+    /// The maximum number of allowed web origins for an environment's HTTP APIs.
     public static let webOriginsMax = 32
-    /// Approvals that one step of a release may wait for.
+    /// The maximum number of approvals that one release step can require.
     public static let approvalsPerStepMax = 20
-    /// How long one step of a release may hold: 366 days.
+    /// The maximum hold time of one release step: 366 days.
     public static let holdMillisecondsMax: Int64 = 366 * 86_400_000
 
-    /// Variations of one flag.
+    /// The maximum number of variations in one flag.
     public static let variationsMax = 64
-    /// Entries of one audience list.
+    /// The maximum number of entries in one audience list.
     public static let audienceEntriesMax = 1_000
-    /// Bytes of one variation's value, measured by `Value.sizeInBytes`.
+    /// The maximum size of a variation's value, as measured by `Value.sizeInBytes`.
     public static let valueBytesMax = 65_536
-    /// Bytes of a flag's variations, audience, labels and targeting together: a flag must fit into
-    /// one frame.
+    /// The maximum total size of a flag's variations, audience, labels and targeting, in bytes.
+    ///
+    /// A flag must fit in one frame.
     public static let flagBytesMax = 262_144
-    /// Attributes of an evaluation context.
+    /// The maximum number of attributes in an evaluation context.
     public static let contextAttributesMax = 256
 
     /// Entries up to which a membership list is searched in order rather than hashed.

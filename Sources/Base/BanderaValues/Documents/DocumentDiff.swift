@@ -1,31 +1,34 @@
-/// What differs between two documents, member by member.
+/// The differences between two JSON documents, member by member.
 ///
-/// Elements of arrays that name themselves (`id`, `key`, `name`, `level` and `subject`…) are compared
-/// with those of the same name, wherever they stand; other arrays are compared as a whole.
+/// Array elements with an identifier (`id`, `key`, `name`, or `level` and `subject`, among others)
+/// are matched by that identifier, regardless of position. Other arrays are compared as a whole.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct DocumentDiff: Hashable, Sendable {
-    /// One place where they differ.
+    /// A single difference between the documents.
     public struct Entry: Hashable, Sendable {
-        /// Such as `rules[beta]/serve/variation`; empty for the documents themselves.
+        /// The path of the difference, such as `rules[beta]/serve/variation`, or empty for the
+        /// root.
         public let path: String
-        /// What was there; null for nothing.
+        /// The old value, or null if there was none.
         public let before: Value
-        /// What is there now; null for nothing.
+        /// The new value, or null if there is none.
         public let after: Value
     }
 
-    /// In the order of their paths' names, an array's as they stand.
+    /// The differences, with object members sorted by name and array elements in their own order.
     public private(set) var entries: [Entry] = []
 
-    /// Compares two documents; more than `FlagsLimits.differencesMax` differences are told as fewer,
-    /// larger ones.
+    /// Compares two documents.
+    ///
+    /// After `FlagsLimits.differencesMax` entries, the remaining differences are reported as fewer,
+    /// coarser entries.
     public init(from before: Value, to after: Value) {
         self.compare(before, after, path: "", depth: 0)
     }
 
-    /// Whether nothing differs.
+    /// Whether the documents are equal.
     public var isEmpty: Bool { self.entries.isEmpty }
 
     private mutating func compare(_ before: Value, _ after: Value, path: String, depth: Int) {
@@ -139,12 +142,12 @@ public struct DocumentDiff: Hashable, Sendable {
 }
 
 extension DocumentDiff.Entry: Documented {
-    /// `path`, `before` and `after`.
+    /// A JSON object with `path`, `before` and `after`.
     public var document: Value {
         .document(["path": .string(self.path), "before": self.before, "after": self.after])
     }
 
-    /// Reads `document`.
+    /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "a difference", ["path", "before", "after"])
         self.init(

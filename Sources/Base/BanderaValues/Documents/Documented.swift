@@ -1,23 +1,25 @@
-/// A value of the domain that has a document: the one JSON object that stands for it everywhere.
+/// A type with a canonical JSON representation, called its document.
 ///
-/// The records keep it, the state's digest is made of it, history has it as before and after, the
-/// program prints it and reads it from files. Names are in `snake_case`; what is empty, unknown or as
-/// it is by default is left out.
+/// The document is used in storage, in the state digest, in the history's before and after values,
+/// and in command output and input files. Member names are in `snake_case`. Empty, unknown and
+/// default values are omitted.
 public protocol Documented: Codable, Sendable {
-    /// The value as an object, its members sorted by name.
+    /// The JSON object that represents this value, with members sorted by name.
     var document: Value { get }
 
-    /// Reads what `document` gives; unknown names are refused, the value itself is not validated.
+    /// Creates a value from its document.
+    ///
+    /// Unknown member names are rejected. The value itself is not validated.
     init(document: Value) throws(FlagsError)
 }
 
 extension Documented {
-    /// Reads the document.
+    /// Decodes the value from its document.
     public init(from decoder: any Decoder) throws {
         try self.init(document: try Value(from: decoder))
     }
 
-    /// Writes the document.
+    /// Encodes the value as its document.
     public func encode(to encoder: any Encoder) throws {
         try self.document.encode(to: encoder)
     }

@@ -1,22 +1,22 @@
-/// Reads RFC 8259 JSON into a `Value`: strictly, and only so much of it.
+/// A strict parser that reads RFC 8259 JSON into a `Value`, within size limits.
 ///
-/// Refused are names that an object has twice, numbers that are not finite, bytes that are not UTF-8,
-/// halves of surrogate pairs, anything behind the value, and what exceeds the bounds. An error says
-/// the line and the column, counted in bytes from 1.
+/// The parser rejects duplicate member names, non-finite numbers, invalid UTF-8, unpaired
+/// surrogates, trailing content, and input that exceeds the limits. Syntax errors include the line
+/// and the byte column, both starting at 1.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct JSONReader {
-    /// How much is read at most.
+    /// The limits on the parser's input.
     public struct Bounds: Hashable, Sendable {
-        /// Bytes of the text.
+        /// The maximum size of the input, in bytes.
         public var bytesMax: Int
-        /// How deep arrays and objects may nest.
+        /// The maximum nesting depth of arrays and objects.
         public var depthMax: Int
-        /// Values, each array, object and member counted.
+        /// The maximum number of values, including arrays, objects and their members.
         public var valuesMax: Int
 
-        /// Sets bounds; by default those of a file or a recorded document.
+        /// Creates limits, which default to those for files and stored documents.
         public init(
             bytesMax: Int = FlagsLimits.documentBytesMax,
             depthMax: Int = FlagsLimits.documentDepthMax,
@@ -50,7 +50,7 @@ public struct JSONReader {
         self.source = source
     }
 
-    /// The one value that `text` is.
+    /// Parses a string that contains exactly one JSON value.
     public static func value(
         _ text: String,
         within bounds: Bounds = Bounds()
@@ -58,7 +58,7 @@ public struct JSONReader {
         try Self.value(Array(text.utf8), within: bounds)
     }
 
-    /// The one value that `bytes` are the text of.
+    /// Parses UTF-8 bytes that contain exactly one JSON value.
     public static func value(
         _ bytes: [UInt8],
         within bounds: Bounds = Bounds()

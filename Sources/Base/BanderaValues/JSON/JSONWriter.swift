@@ -1,28 +1,29 @@
-/// Writes RFC 8259 JSON as UTF-8 into a byte array, without a tree in between.
+/// A streaming writer that encodes RFC 8259 JSON as UTF-8 into a byte array.
 ///
-/// The caller keeps the order: `name` before each value of an object, every `begin` with its `end`.
+/// The caller is responsible for the structure: call `name` before each value in an object, and
+/// match every `begin` with an `end`.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct JSONWriter: Sendable {
-    /// What has been written.
+    /// The output as UTF-8 bytes.
     public private(set) var bytes: [UInt8]
     /// Whether a comma is due before the next name or element.
     private var needsComma = false
 
-    /// Begins an empty text.
+    /// Creates an empty writer.
     public init(reservingBytes capacity: Int = 0) {
         self.bytes = []
         self.bytes.reserveCapacity(capacity)
     }
 
-    /// What has been written, as a string.
+    /// The output as a string.
     public var text: String { String(decoding: self.bytes, as: UTF8.self) }
 
-    /// How many bytes have been written.
+    /// The number of bytes written.
     public var count: Int { self.bytes.count }
 
-    /// Forgets what has been written and keeps the memory.
+    /// Clears the output and keeps the allocated capacity.
     public mutating func removeAll() {
         self.bytes.removeAll(keepingCapacity: true)
         self.needsComma = false
@@ -95,7 +96,7 @@ public struct JSONWriter: Sendable {
         self.append("null")
     }
 
-    /// Writes a whole number.
+    /// Writes an integer.
     public mutating func integer(_ value: some BinaryInteger) {
         self.separate()
         if let small = UInt32(exactly: value) {
@@ -105,7 +106,7 @@ public struct JSONWriter: Sendable {
         }
     }
 
-    /// Writes the shortest number that reads back the same; `null` for what JSON cannot write.
+    /// Writes a number in its shortest round-trip form, or `null` if it is not finite.
     public mutating func number(_ value: Double) {
         guard value.isFinite else { return self.null() }
         if value.magnitude < Value.wholeNumberMax, let whole = Int64(exactly: value),

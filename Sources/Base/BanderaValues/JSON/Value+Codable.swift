@@ -7,7 +7,7 @@ extension Value: Codable {
         init?(intValue: Int) { nil }
     }
 
-    /// Reads any JSON value, to `FlagsLimits.valueDepthMax` levels.
+    /// Decodes any JSON value that is nested at most twice `FlagsLimits.valueDepthMax` levels deep.
     ///
     /// An object's members are sorted by name.
     public init(from decoder: any Decoder) throws {
@@ -46,7 +46,7 @@ extension Value: Codable {
         }
     }
 
-    /// Writes the JSON value that this is.
+    /// Encodes the value as the corresponding JSON value.
     public func encode(to encoder: any Encoder) throws {
         switch self {
         case .object(let fields):

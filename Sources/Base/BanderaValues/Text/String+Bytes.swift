@@ -1,7 +1,9 @@
-/// Swift takes texts for equal that look the same, such as `é` and `e` with an accent after it. For
-/// what people store, and for programs that evaluate it, they are different texts.
+/// Byte-wise string comparison.
+///
+/// Swift treats canonically equivalent strings as equal, such as `é` and `e` followed by a
+/// combining accent. Storage and evaluation treat them as different strings.
 extension String {
-    /// Whether both have the same bytes.
+    /// Returns whether both strings have the same UTF-8 bytes.
     @inlinable @inline(__always) public func isSame(as other: String) -> Bool {
         #if _pointerBitWidth(_64) && _endian(little) && !os(Android)
         // A string is two words. One of up to 15 bytes can hold them itself, which a bit says, and then has
@@ -34,7 +36,7 @@ extension String {
 }
 
 extension [String] {
-    /// Whether both have texts of the same bytes, in the same order.
+    /// Returns whether both arrays contain byte-identical strings in the same order.
     public func isSame(as other: [String]) -> Bool {
         guard self.count == other.count else { return false }
         if self.span.isIdentical(to: other.span) { return true }

@@ -1,4 +1,4 @@
-/// Times to wait as plans write them: numbers with units, from the greatest down, such as `1h30m`.
+/// The duration format of release plans: numbers with units, largest first, such as `1h30m`.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -7,7 +7,7 @@ public enum HoldText {
         ("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1),
     ]
 
-    /// The time in words; `nil` for none and for what is negative.
+    /// Formats a duration, or returns `nil` if it is zero or negative.
     public static func text(milliseconds: Int64) -> String? {
         guard milliseconds > 0 else { return nil }
         var text = ""
@@ -19,7 +19,7 @@ public enum HoldText {
         return text
     }
 
-    /// Reads a time, such as `30m`, `1h30m` or `0s`; each unit at most once.
+    /// Parses a duration such as `30m`, `1h30m` or `0s`, in which each unit appears at most once.
     public static func milliseconds(_ text: String) throws(FlagsError) -> Int64 {
         guard let milliseconds = Self.parse(text) else {
             throw FlagsError(.invalidText, .invalidDuration(TextRules.abridged(text)))

@@ -1,10 +1,10 @@
 extension Timestamp {
     private static let dayMilliseconds: Int64 = 86_400_000
 
-    /// The moment as RFC 3339 in UTC, for example `2026-01-31T09:30:00.250Z`.
+    /// The timestamp as an RFC 3339 string in UTC, such as `2026-01-31T09:30:00.250Z`.
     ///
-    /// Milliseconds are written only when there are any. A moment outside the years 0000 through
-    /// 9999, which RFC 3339 cannot write, is written as the nearest one inside.
+    /// Milliseconds are omitted if they are zero. Timestamps outside the years 0000 through 9999
+    /// are clamped to that range.
     public var rfc3339: String {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(24)
@@ -35,9 +35,9 @@ extension Timestamp {
         bytes.append(UInt8(ascii: "Z"))
     }
 
-    /// Reads RFC 3339, with any offset and any number of decimals, of which three are kept.
+    /// Parses an RFC 3339 timestamp with any offset, and truncates it to milliseconds.
     ///
-    /// A date alone is midnight UTC. A leap second is the second after it.
+    /// A date without a time means midnight UTC. A leap second is read as the following second.
     public init(parsing text: String) throws(FlagsError) {
         guard let moment = Self.parse(text) else {
             throw FlagsError(.invalidText, .invalidTime(TextRules.abridged(text)))

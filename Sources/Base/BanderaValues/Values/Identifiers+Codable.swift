@@ -1,10 +1,10 @@
 extension Revision {
-    /// Reads a number.
+    /// Decodes a revision from a number.
     public init(from decoder: any Decoder) throws {
         self.init(try decoder.singleValueContainer().decode(UInt64.self))
     }
 
-    /// Writes a number.
+    /// Encodes the revision as a number.
     public func encode(to encoder: any Encoder) throws {
         var single = encoder.singleValueContainer()
         try single.encode(self.rawValue)
@@ -12,12 +12,12 @@ extension Revision {
 }
 
 extension FlagKey {
-    /// Reads a string.
+    /// Decodes a key from a string.
     public init(from decoder: any Decoder) throws {
         self.init(try decoder.singleValueContainer().decode(String.self))
     }
 
-    /// Writes a string.
+    /// Encodes the key as a string.
     public func encode(to encoder: any Encoder) throws {
         var single = encoder.singleValueContainer()
         try single.encode(self.rawValue)
@@ -25,12 +25,12 @@ extension FlagKey {
 }
 
 extension EnvironmentID {
-    /// Reads `organization/environment`.
+    /// Decodes an ID from a string of the form `organization/environment`.
     public init(from decoder: any Decoder) throws {
         try self.init(parsing: try decoder.singleValueContainer().decode(String.self))
     }
 
-    /// Writes `organization/environment`.
+    /// Encodes the ID as `organization/environment`.
     public func encode(to encoder: any Encoder) throws {
         var single = encoder.singleValueContainer()
         try single.encode(self.description)
@@ -38,12 +38,12 @@ extension EnvironmentID {
 }
 
 extension Timestamp {
-    /// Reads RFC 3339.
+    /// Decodes a timestamp from an RFC 3339 string.
     public init(from decoder: any Decoder) throws {
         try self.init(parsing: try decoder.singleValueContainer().decode(String.self))
     }
 
-    /// Writes RFC 3339.
+    /// Encodes the timestamp as an RFC 3339 string.
     public func encode(to encoder: any Encoder) throws {
         var single = encoder.singleValueContainer()
         try single.encode(self.rfc3339)

@@ -1,53 +1,56 @@
-/// The position of a change in the one order of all changes: its Raft log index; 0 is before any.
+/// The position of a change in the cluster's total order of changes.
+///
+/// A revision is the change's Raft log index. Revision 0 precedes all changes.
 public struct Revision: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
     /// The log index.
     public let rawValue: UInt64
 
-    /// Names a position.
+    /// Creates a revision from a log index.
     public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
-    /// Before the first change.
+    /// The revision before the first change.
     public static let zero = Revision(0)
 
-    /// The number.
+    /// The revision as a decimal number.
     public var description: String { String(self.rawValue) }
 
-    /// Compares positions.
+    /// Returns whether `lhs` is an earlier revision than `rhs`.
     @inlinable
     public static func < (lhs: Revision, rhs: Revision) -> Bool { lhs.rawValue < rhs.rawValue }
 }
 
-/// A moment of wall-clock time, in milliseconds since 1970-01-01T00:00:00Z.
+/// A point in wall-clock time, in milliseconds since the Unix epoch (1970-01-01T00:00:00Z).
 ///
-/// It enters the state machine only inside a replicated command, so that every node sees the same.
+/// The state machine receives timestamps only in replicated commands, so all nodes use the same
+/// time.
 public struct Timestamp: Hashable, Comparable, Sendable, Codable {
-    /// Since 1970-01-01T00:00:00Z; negative before.
+    /// The milliseconds since the Unix epoch, negative for earlier times.
     public let milliseconds: Int64
 
-    /// Names a moment.
+    /// Creates a timestamp from milliseconds since the Unix epoch.
     public init(milliseconds: Int64) { self.milliseconds = milliseconds }
 
-    /// Compares moments.
+    /// Returns whether `lhs` is earlier than `rhs`.
     @inlinable
     public static func < (lhs: Timestamp, rhs: Timestamp) -> Bool {
         lhs.milliseconds < rhs.milliseconds
     }
 }
 
-/// The name of an organization's environment, written `acme/production`.
+/// The ID of an organization's environment, such as `acme/production`.
 public struct EnvironmentID: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
-    /// 1-64 of `a-z 0-9 -`, checked at write time.
+    /// The organization's ID: 1 to 64 characters from `a-z 0-9 -`, validated on write.
     public let organization: String
-    /// 1-64 of `a-z 0-9 -`, unique within the organization.
+    /// The environment's ID: 1 to 64 characters from `a-z 0-9 -`, unique in the organization.
     public let environment: String
 
-    /// Names an environment, unchecked.
+    /// Creates an environment ID without validating it.
     public init(organization: String, environment: String) {
         self.organization = organization
         self.environment = environment
     }
 
-    /// The id as it is written.
+    /// The ID as `organization/environment`.
     public var description: String { "\(self.organization)/\(self.environment)" }
 
     /// Orders by organization, then environment.
@@ -56,29 +59,31 @@ public struct EnvironmentID: Hashable, Comparable, Sendable, Codable, CustomStri
     }
 }
 
-/// A flag's name within its environment: 1–128 of `a–z A–Z 0–9 . _ -`, checked at write time.
+/// The key that identifies a flag in its environment.
+///
+/// A key has 1 to 128 characters from `a-z A-Z 0-9 . _ -`. It is validated on write.
 public struct FlagKey: Hashable, Comparable, Sendable, Codable, CustomStringConvertible {
-    /// The key as it is written.
+    /// The key as a string.
     public let rawValue: String
 
-    /// Names a flag, unchecked.
+    /// Creates a flag key without validating it.
     public init(_ rawValue: String) { self.rawValue = rawValue }
 
-    /// The key as it is written.
+    /// The key as a string.
     public var description: String { self.rawValue }
 
-    /// Orders alphabetically.
+    /// Orders keys lexicographically.
     public static func < (lhs: FlagKey, rhs: FlagKey) -> Bool { lhs.rawValue < rhs.rawValue }
 }
 
 extension EnvironmentID {
-    /// Requires both parts to be 1 through 64 of `a-z 0-9 -`.
+    /// Checks that both parts have 1 to 64 characters from `a-z 0-9 -`.
     public func validate() throws(FlagsError) {
         try TextRules.checkTenant(self.organization, .organizationID)
         try TextRules.checkTenant(self.environment, .environmentID)
     }
 
-    /// Reads `organization/environment`.
+    /// Parses and validates a string of the form `organization/environment`.
     public init(parsing text: String) throws(FlagsError) {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false)
         guard parts.count == 2 else {

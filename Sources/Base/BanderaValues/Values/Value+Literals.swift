@@ -1,31 +1,31 @@
 extension Value: ExpressibleByBooleanLiteral, ExpressibleByStringInterpolation,
     ExpressibleByIntegerLiteral, ExpressibleByFloatLiteral
 {
-    /// A Boolean.
+    /// Creates a Boolean value.
     public init(booleanLiteral value: Bool) { self = .bool(value) }
 
-    /// A text.
+    /// Creates a string value.
     public init(stringLiteral value: String) { self = .string(value) }
 
-    /// A number.
+    /// Creates a number from an integer literal.
     public init(integerLiteral value: Int) { self = .number(Double(value)) }
 
-    /// A number.
+    /// Creates a number from a floating-point literal.
     public init(floatLiteral value: Double) { self = .number(value) }
 }
 
 extension Value: ExpressibleByArrayLiteral, ExpressibleByDictionaryLiteral {
-    /// An array.
+    /// Creates an array.
     public init(arrayLiteral elements: Value...) { self = .array(elements) }
 
-    /// An object; of a name that is there twice, the last counts.
+    /// Creates an object, keeping the last value of a duplicate name.
     public init(dictionaryLiteral elements: (String, Value)...) {
         self = .object(elements.map { Field(name: $0.0, value: $0.1) }.sortedByName())
     }
 }
 
 extension Value: CustomStringConvertible {
-    /// The value as JSON; a text without its quotation marks.
+    /// The value as JSON, except that a string is returned without quotes or escapes.
     public var description: String {
         if case .string(let text) = self { text } else { self.json }
     }
@@ -39,13 +39,15 @@ extension Value: CustomStringConvertible {
 }
 
 extension FlagKey: ExpressibleByStringLiteral {
-    /// Names a flag, unchecked; `FlagKey.init` as a function means the other initializer.
+    /// Creates a flag key from a string literal without validating it.
+    ///
+    /// The function reference `FlagKey.init` resolves to `init(_:)`, not to this initializer.
     @_disfavoredOverload
     public init(stringLiteral value: String) { self.init(value) }
 }
 
 extension EnvironmentID: ExpressibleByStringLiteral {
-    /// Names an environment as `organization/environment`, unchecked.
+    /// Creates an ID from an `organization/environment` literal without validating it.
     public init(stringLiteral value: String) {
         let parts = value.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
         self.init(

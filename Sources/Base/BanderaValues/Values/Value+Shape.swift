@@ -51,7 +51,7 @@ extension Value {
         }
     }
 
-    /// An object of `fields` in any order; `nil` when a name is repeated.
+    /// Creates an object from `fields` in any order, or returns `nil` if a name is duplicated.
     public static func makeObject(_ fields: [Field]) -> Value? {
         let sorted = fields.sorted { $0.name < $1.name }
         for index in sorted.indices.dropFirst() where sorted[index - 1].name == sorted[index].name {
@@ -60,8 +60,7 @@ extension Value {
         return .object(sorted)
     }
 
-    /// About the bytes that the value takes on the wire: the measure of
-    /// `FlagsLimits.valueBytesMax`.
+    /// The approximate encoded size of the value, which `FlagsLimits.valueBytesMax` limits.
     public var sizeInBytes: Int {
         switch self {
         case .null, .bool: 2

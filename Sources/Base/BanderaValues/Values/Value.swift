@@ -1,18 +1,20 @@
-/// A JSON-like value: what a variation holds and what a context attribute is.
+/// A JSON-like value, used for variations and context attributes.
 public enum Value: Hashable, Sendable {
     case null
     case bool(Bool)
     case number(Double)
     case string(String)
     case array([Value])
-    /// Sorted by name, names unique: equal objects are equal values on every node.
+    /// An object, whose fields must be sorted by name and have unique names.
+    ///
+    /// This canonical order makes equal objects compare equal on every node.
     case object([Field])
 
     /// One member of an object.
     public struct Field: Hashable, Sendable {
-        /// Unique within its object.
+        /// The member's name, which is unique within its object.
         public let name: String
-        /// What the name stands for.
+        /// The member's value.
         public let value: Value
 
         /// Creates a member.
@@ -22,7 +24,7 @@ public enum Value: Hashable, Sendable {
         }
     }
 
-    /// Compares by bytes: texts that only look the same differ.
+    /// Compares two values, with strings compared byte by byte and not Unicode-normalized.
     public static func == (lhs: Value, rhs: Value) -> Bool {
         switch (lhs, rhs) {
         case (.null, .null): true
@@ -37,7 +39,7 @@ public enum Value: Hashable, Sendable {
 }
 
 extension Value.Field {
-    /// Compares by bytes: texts that only look the same differ.
+    /// Compares two members, with strings compared byte by byte and not Unicode-normalized.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.name.isSame(as: rhs.name) && lhs.value == rhs.value
     }

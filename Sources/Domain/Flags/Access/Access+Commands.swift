@@ -101,8 +101,8 @@ extension AccessToken {
 extension Organization {
     /// The permission that creating the organization, or replacing `previous`, requires.
     ///
-    /// The host names of all organizations are one list: who could take any would learn which there
-    /// are, and could take that of another.
+    /// Setting a host name requires the platform permission, because all organizations share one
+    /// namespace. Otherwise an administrator could discover or claim another organization's host.
     public func accessAction(replacing previous: Organization?) -> AccessAction {
         let keepsHost =
             self.branding.host.isEmpty || previous?.branding.host == self.branding.host

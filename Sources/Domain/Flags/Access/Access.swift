@@ -1,60 +1,63 @@
-/// Everything that can be asked for, as far as rights are concerned.
+/// An action that requires a permission.
 ///
-/// What a call or a command asks for is decided where it is known: by the node for every method, and
-/// by the state machine again for every command, which may depend on what is there.
+/// The node checks the permission for every method. The state machine checks it again for every
+/// command, because the required permission can depend on the current state.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public enum AccessAction: String, Hashable, Sendable, CaseIterable {
-    /// To know oneself, and where the nodes are.
+    /// Read your own identity and the cluster's topology.
     case introduceOneself
-    /// To open a session for writes.
+    /// Open a write session.
     case openSession
-    /// To be told what flags are for one context, when that changes.
+    /// Watch the evaluated flag values for one context.
     case watchValues
-    /// To be told flags and segments as they are stored, when they change.
+    /// Watch the definitions of flags and segments.
     case watchRules
-    /// To have a flag evaluated.
+    /// Evaluate a flag.
     case evaluate
-    /// To report what was used.
+    /// Report usage.
     case reportUsage
-    /// To read flags and segments as they are stored.
+    /// Read the definitions of flags and segments.
     case readFlags
-    /// To read what was done, by whom, and why.
+    /// Read the history (audit log).
     case readHistory
-    /// To read releases and alerts.
+    /// Read releases and alerts.
     case readReleases
-    /// To read what was used, and how flags do.
+    /// Read usage and flag metrics.
     case readUsage
-    /// To read organizations, environments, plans and companies.
+    /// Read organizations, environments, plans and companies.
     case readTenancy
-    /// To read members and tokens.
+    /// Read members and tokens.
     case readAccess
-    /// To see how the nodes are.
+    /// Read the status of the nodes.
     case readCluster
-    /// To change what no user gets yet: drafts, segments that only drafts ask for, names, tags,
-    /// owners, schemas.
+    /// Make changes that do not affect users.
+    ///
+    /// This covers drafts, segments that only drafts use, names, tags, owners and schemas.
     case prepare
-    /// To change what users get: status, switch, rollout, targeting, dates, releases, rollbacks, and
-    /// segments that flags ask for which are no drafts.
+    /// Make changes that affect users.
+    ///
+    /// This covers status, the on/off switch, rollout, targeting, dates, releases, rollbacks, and
+    /// segments that non-draft flags use.
     case release
-    /// To make an emergency rollback.
+    /// Perform an emergency rollback.
     case rollBack
-    /// To override a flag for a plan, a company or a user.
+    /// Override a flag for a plan, a company or a user.
     case overrideBelow
-    /// To override a flag for an organization, and to lock what levels below may decide.
+    /// Override a flag for an organization, and lock overrides against lower levels.
     case overrideOrganization
-    /// To override a flag in every organization, and to lock what organizations may decide.
+    /// Override a flag in every organization, and lock overrides against organizations.
     case overridePlatform
-    /// To put environments, to put and remove plans and companies.
+    /// Create and update environments, and create, update and remove plans and companies.
     case manageTenancy
-    /// To put and remove members, to create and revoke tokens.
+    /// Add, update and remove members, and create and revoke tokens.
     case manageAccess
-    /// To put and remove organizations, their quotas and hosts, and to make super admins.
+    /// Manage organizations, their quotas and hosts, and create super admins.
     case managePlatform
-    /// To add and remove nodes, to move leadership, to compare nodes.
+    /// Add and remove nodes, transfer leadership, and compare nodes.
     case manageCluster
-    /// To list flag keys, and to upload and remove code references.
+    /// List flag keys, and upload and remove code references.
     case uploadReferences
 
     /// What somebody may not do, in words.
@@ -89,11 +92,11 @@ public enum AccessAction: String, Hashable, Sendable, CaseIterable {
 }
 
 extension Authority {
-    /// Whether it allows `action` on something of an organization and an environment: the one table
-    /// of rights.
+    /// Returns whether this authority permits `action` in an organization and an environment.
     ///
-    /// An empty organization stands for the platform's own, an empty environment for what belongs to
-    /// none; an authority that is limited to one allows neither. What is not listed is denied.
+    /// This is the central permission check, and it denies by default. An empty organization means
+    /// the platform, and an empty environment means objects outside any environment. An authority
+    /// that is limited to one organization or environment does not match the empty value.
     public func permits(
         _ action: AccessAction,
         organization: String = "",
@@ -110,7 +113,7 @@ extension Authority {
             && (self.environment.isEmpty || self.environment == environment)
     }
 
-    /// Whether it allows `action` on what lives in `environment`.
+    /// Returns whether this authority permits `action` in `environment`.
     public func permits(_ action: AccessAction, in environment: EnvironmentID) -> Bool {
         self.permits(
             action,
@@ -119,15 +122,16 @@ extension Authority {
         )
     }
 
-    /// The role that holds in an environment; with an empty one, that for what belongs to none.
+    /// Returns the effective role in an environment, or the base role if `environment` is empty.
     public func role(in environment: String) -> Role {
         guard !environment.isEmpty else { return self.role }
         return self.environmentRoles.first { $0.environment == environment }?.role ?? self.role
     }
 
-    /// What is said when it does not: the same whatever is there or not, and without its name.
+    /// Returns the error message for a denied action.
     ///
-    /// - Parameter environment: where it was asked for; empty for what belongs to none.
+    /// The message does not name the object or reveal whether it exists. `environment` is the
+    /// request's environment, or empty if there is none.
     public func refusal(of action: AccessAction, in environment: String = "") -> String {
         self.denial(of: action, in: environment).english
     }
@@ -148,7 +152,7 @@ extension Authority {
             ? .clusterRoleMayNot(role, action.words) : .roleMayNot(role, place, action.words)
     }
 
-    /// Whether it may hand out `role`: never more than it is itself.
+    /// Returns whether this authority may grant `role`, which must not exceed its own role.
     public func permits(granting role: Role, organization: String) -> Bool {
         role == .superAdmin
             ? self.permits(.managePlatform)
@@ -158,10 +162,10 @@ extension Authority {
 }
 
 extension Role {
-    /// Whether somebody of flesh and blood has it, and not an application.
+    /// Whether the role is for people rather than for applications.
     public var isHuman: Bool { self != .serverSDK && self != .clientSDK }
 
-    /// 0 for the role that may do the most; roles of applications come after all others.
+    /// The role's rank, where 0 is the most privileged and application roles come last.
     public var rank: Int {
         switch self {
         case .superAdmin: 0
@@ -174,7 +178,9 @@ extension Role {
         }
     }
 
-    /// The lesser of two roles; an application's role is never raised nor lowered by a person's.
+    /// Returns the less privileged of two roles.
+    ///
+    /// A person's role never raises or lowers an application's role.
     public func capped(by other: Role) -> Role { self.rank < other.rank ? other : self }
 
     /// Whether the role has a right where it holds.

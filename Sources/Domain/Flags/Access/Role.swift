@@ -1,25 +1,26 @@
-/// What somebody may do, from most to least.
+/// A set of permissions, with cases listed from most to least privileged.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public enum Role: String, Hashable, Sendable, CaseIterable {
-    /// Everything, in every organization, and the platform's own settings.
+    /// Full access to every organization and to the platform's settings.
     case superAdmin = "super_admin"
-    /// Everything within an organization but its quotas and what the platform locked.
+    /// Full access to one organization, except for its quotas and the platform's locks.
     case organizationAdmin = "organization_admin"
-    /// Changes what users get: switches, rollouts, releases, approvals, rollbacks, overrides.
+    /// Access to changes that affect users: switches, rollouts, releases, approvals, rollbacks and
+    /// overrides.
     case releaseManager = "release_manager"
-    /// Prepares: creates drafts and segments, changes what no user gets yet.
+    /// Access to changes that do not affect users yet, such as creating drafts and segments.
     case developer
-    /// Reads.
+    /// Read-only access.
     case viewer
-    /// An application's server: reads rules, watches, evaluates, reports usage.
+    /// An application server, which can read rules, watch, evaluate and report usage.
     case serverSDK = "server_sdk"
-    /// A device of a user: only ever sees evaluated values.
+    /// A user's device, which receives only evaluated values.
     case clientSDK = "client_sdk"
 }
 
 extension Authority {
-    /// The cluster itself: what the leader and the nodes write on their own.
+    /// The cluster's own authority, for commands that the leader and the nodes issue.
     public static let platform = Authority(role: .superAdmin)
 }

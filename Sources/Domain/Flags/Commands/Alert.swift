@@ -1,14 +1,15 @@
 extension Alert {
-    /// What it is about.
+    /// The cause of an alert.
     public enum Kind: String, Hashable, Sendable, CaseIterable {
         case emergencyRollback = "emergency_rollback"
-        /// A flag was made what it was at an earlier revision.
+        /// A flag was restored to an earlier revision.
         case rollback
-        /// A release could not go on: its flag was changed or archived under it.
+        /// A release stopped because its flag was changed or archived.
         case releaseStopped = "release_stopped"
 
-        /// Whether it is about a flag that was taken back: such a change is pushed ahead of all
-        /// others, and it is measured how it reaches everybody.
+        /// Whether the alert is about a rollback.
+        ///
+        /// Rollbacks are pushed ahead of other changes, and their delivery to clients is measured.
         public var isRollback: Bool { self != .releaseStopped }
     }
 }

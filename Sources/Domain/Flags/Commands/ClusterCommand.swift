@@ -1,6 +1,6 @@
-/// A change that concerns the cluster as a whole and no organization.
+/// A command that affects the whole cluster rather than an organization.
 ///
-/// One case of `Command` for all of them, so that programs that list its cases keep compiling.
+/// These commands share one case of `Command`, so adding one does not break exhaustive switches.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif

@@ -19,7 +19,7 @@ extension NotificationDelivery {
 }
 
 extension NodeIncident {
-    /// What is wrong.
+    /// The type of problem.
     public enum Kind: String, Hashable, Sendable, CaseIterable {
         case nodeUnhealthy = "node_unhealthy"
         case certificateExpiring = "certificate_expiring"

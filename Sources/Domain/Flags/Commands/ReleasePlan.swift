@@ -1,21 +1,21 @@
-/// What somebody does to a release that runs.
+/// An operation on a running release.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public enum ReleaseAction: String, Hashable, Sendable, CaseIterable {
-    /// Approves the step that it is at.
+    /// Approves the current step.
     case approve
-    /// Stops its clock; the flag stays as it is.
+    /// Pauses the release's timer and leaves the flag unchanged.
     case pause
-    /// Goes on; the hold of the step goes on where it was.
+    /// Resumes the release with the remaining hold time of the current step.
     case resume
-    /// Begins the next step whatever the current one waits for.
+    /// Starts the next step without waiting for the current step's conditions.
     case skip
-    /// Ends it; the flag stays as it is.
+    /// Ends the release and leaves the flag unchanged.
     case abort
 }
 
-/// One of a flag's dates.
+/// The start or the end of a flag's schedule.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif

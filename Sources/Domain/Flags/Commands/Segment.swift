@@ -1,4 +1,4 @@
 extension Segment {
-    /// Its name in rules.
+    /// The key that rules use to refer to the segment.
     public var key: String { self.definition.key }
 }

@@ -1,6 +1,6 @@
-/// A change of an organization that release 591e845 does not know.
+/// A command that affects an organization and was added after release 591e845.
 ///
-/// One case of `Command` for all of them, so that programs that list its cases keep compiling.
+/// These commands share one case of `Command`, so adding one does not break exhaustive switches.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif

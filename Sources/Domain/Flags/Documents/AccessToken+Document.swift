@@ -1,5 +1,5 @@
 extension AccessToken {
-    /// The document without the hash of the secret: for history, dry runs and people.
+    /// The token's document without the secret's hash, for history, dry runs and display.
     public var publicDocument: Value {
         var shown = self
         shown.sha256 = ""

@@ -1,6 +1,5 @@
 extension EvaluationContext: Documented {
-    /// An object of all that rules can ask for: `targetingKey`, `company`, `plan`, `role`, `region` and the
-    /// attributes.
+    /// A JSON object with `targetingKey`, `company`, `plan`, `role`, `region` and the attributes.
     public var document: Value {
         var context = self
         // Only a context that was put together by hand has an attribute that is called as a field.
@@ -16,7 +15,7 @@ extension EvaluationContext: Documented {
         return .object(all.sorted { $0.name < $1.name })
     }
 
-    /// Reads `document`.
+    /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         guard case .object(let fields) = document else {
             throw FlagsError(

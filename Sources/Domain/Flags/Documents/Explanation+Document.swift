@@ -1,7 +1,9 @@
 extension Explanation.Step: Documented {
     private static let names = ["name", "inputs", "outcome", "decisive"]
 
-    /// `name`, `inputs` (each a `name` and a `value`, in order), `outcome` and `decisive`.
+    /// A JSON object with `name`, `inputs`, `outcome` and `decisive`.
+    ///
+    /// `inputs` is an ordered array of objects with `name` and `value`.
     public var document: Value {
         let inputs = self.inputs.map { input in
             Value.document(["name": .string(input.name), "value": input.value])
@@ -14,7 +16,7 @@ extension Explanation.Step: Documented {
         ])
     }
 
-    /// Reads `document`.
+    /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "a step", Self.names)
         var inputs: [Value.Field] = []
@@ -36,7 +38,7 @@ extension Explanation.Step: Documented {
 extension Evaluation: Documented {
     private static let names = ["value", "variation", "reason", "error_code"]
 
-    /// `value`, `variation`, `reason` and `error_code`.
+    /// A JSON object with `value`, `variation`, `reason` and `error_code`.
     public var document: Value {
         .document([
             "value": self.value ?? .null,
@@ -46,7 +48,7 @@ extension Evaluation: Documented {
         ])
     }
 
-    /// Reads `document`.
+    /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "an evaluation", Self.names)
         let value = reader.value("value")

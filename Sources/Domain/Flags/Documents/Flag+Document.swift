@@ -1,5 +1,5 @@
 extension Flag {
-    /// What `JSONWriter.flag` writes, but for what is null.
+    /// The JSON object that `JSONWriter.flag` writes, without its null members.
     public var document: Value {
         .document(of: self) { field, value in
             value == .null || value.isNothing && Field.later.contains(field)
@@ -8,8 +8,9 @@ extension Flag {
 }
 
 extension FlagDefinition {
-    /// What `bandera apply` reads and `bandera export` writes: the members that are not as they are by
-    /// default.
+    /// The JSON object that `bandera apply` reads and `bandera export` writes.
+    ///
+    /// Null and empty members are omitted.
     public var document: Value { .document(of: self) { _, value in value.isNothing } }
 
     /// Says nothing about anything.

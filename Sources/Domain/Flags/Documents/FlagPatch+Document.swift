@@ -1,5 +1,5 @@
 extension FlagPatch: Documented {
-    /// An object of the fields that it sets; null takes away what can be taken away.
+    /// A JSON object of the fields that the patch sets, where null clears an optional field.
     public var document: Value {
         .object(
             self.fields.inOrder.map { field in
@@ -8,9 +8,10 @@ extension FlagPatch: Documented {
         )
     }
 
-    /// Reads `document`: some members of a flag's, each of which replaces what the flag has.
+    /// Creates a patch from a partial flag document, whose members replace the flag's fields.
     ///
-    /// What a flag says of its last change is passed over, so that a flag can be read, edited and sent back.
+    /// Read-only members, such as those about the last change, are ignored. You can therefore read
+    /// a flag, edit it and send it back.
     public init(document: Value) throws(FlagsError) {
         guard case .object(let fields) = document else {
             throw FlagsError(

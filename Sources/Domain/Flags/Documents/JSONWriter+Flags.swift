@@ -12,9 +12,10 @@ extension JSONWriter {
         self.endArray()
     }
 
-    /// Writes a flag: its fields in order, by their names.
+    /// Writes a flag as an object with its fields in document order.
     ///
-    /// Without those that the first release does not have, where there is nothing: as it was hashed then.
+    /// Fields added after the first release are omitted when empty, so that existing hashes stay
+    /// the same.
     public mutating func flag(_ flag: Flag) {
         self.beginObject()
         for field in Flag.Field.inOrder {
@@ -23,7 +24,7 @@ extension JSONWriter {
         self.endObject()
     }
 
-    /// Writes an object of some of a thing's fields; a sparse one without null and what is empty.
+    /// Writes an object with the given fields, omitting null and empty ones if `isSparse` is true.
     public mutating func members<Item: Fielded>(
         _ fields: [Item.Field],
         of item: Item,

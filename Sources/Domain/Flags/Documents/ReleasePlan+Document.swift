@@ -4,8 +4,8 @@ extension ReleaseStep: Documented {
         "evaluations_min",
     ]
 
-    /// `rollout_percentage`, `audience`, `regions`, `hold` (such as `1h30m`), `approvals` and
-    /// `evaluations_min`.
+    /// A JSON object with `rollout_percentage`, `audience`, `regions`, `hold` (such as `1h30m`),
+    /// `approvals` and `evaluations_min`.
     public var document: Value {
         let hold = HoldText.text(milliseconds: self.holdMilliseconds)
         return .document([
@@ -19,7 +19,7 @@ extension ReleaseStep: Documented {
         ])
     }
 
-    /// Reads `document`; the hold is a text, or milliseconds in `hold_ms`.
+    /// Creates a step from its document, with a duration in `hold` or milliseconds in `hold_ms`.
     public init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "a step", Self.names)
         var hold: Int64 = try reader.whole("hold_ms", default: 0)

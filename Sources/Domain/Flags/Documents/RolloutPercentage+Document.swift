@@ -1,10 +1,10 @@
 extension RolloutPercentage: Codable {
-    /// Reads a number of percent.
+    /// Decodes a percentage from a number, such as 12.5.
     public init(from decoder: any Decoder) throws {
         try self.init(percent: try decoder.singleValueContainer().decode(Double.self))
     }
 
-    /// Writes a number of percent.
+    /// Encodes the percentage as a number, such as 12.5.
     public func encode(to encoder: any Encoder) throws {
         var single = encoder.singleValueContainer()
         try single.encode(self.percent)

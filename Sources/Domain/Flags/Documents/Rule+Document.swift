@@ -1,7 +1,7 @@
 extension Serve: Documented {
     private static let names = ["variation", "weights", "bucket_by"]
 
-    /// `variation`, or what a split has.
+    /// A JSON object with `variation`, or with the members of a split.
     public var document: Value {
         switch self {
         case .variation(let name): .document(["variation": .string(name)])
@@ -9,7 +9,7 @@ extension Serve: Documented {
         }
     }
 
-    /// Reads `document`.
+    /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "the serve object of a rule", Self.names)
         guard let variation = try reader.textIfAny("variation") else {
@@ -29,7 +29,7 @@ extension Serve: Documented {
 extension WeightedVariation: Documented {
     private static let names = ["variation", "weight"]
 
-    /// `variation` and `weight`, in percent.
+    /// A JSON object with `variation` and `weight`, which is a percentage.
     public var document: Value {
         .document([
             "variation": .string(self.variation),
@@ -37,7 +37,7 @@ extension WeightedVariation: Documented {
         ])
     }
 
-    /// Reads `document`.
+    /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "a weight", Self.names)
         let percent = try reader.number("weight")

@@ -3,8 +3,10 @@ extension SegmentDefinition: Documented {
         "key", "name", "description", "attribute", "included", "excluded", "rules",
     ]
 
-    /// `key`, `name`, `description`, `attribute`, `included`, `excluded` and `rules`, each an object
-    /// of `clauses`.
+    /// A JSON object with `key`, `name`, `description`, `attribute`, `included`, `excluded` and
+    /// `rules`.
+    ///
+    /// Each rule is an object with `clauses`.
     public var document: Value {
         .document([
             "key": .string(self.key),
@@ -19,7 +21,7 @@ extension SegmentDefinition: Documented {
         ])
     }
 
-    /// Reads `document`.
+    /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         try self.init(try DocumentReader(document, "a segment", Self.names))
     }
@@ -51,7 +53,8 @@ extension Segment: Documented {
             "created_at", "created_by", "updated_at", "updated_by", "revision",
         ]
 
-    /// The members of its definition, and who and when.
+    /// A JSON object with the definition's members, the revision, and the authors and times of
+    /// creation and last update.
     public var document: Value {
         .document(
             self.definition.document,
@@ -65,7 +68,7 @@ extension Segment: Documented {
         )
     }
 
-    /// Reads `document`.
+    /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "a segment", Self.names)
         self.init(
@@ -82,7 +85,7 @@ extension Segment: Documented {
 extension Clause: Documented {
     private static let names = ["attribute", "operator", "values", "negate", "ignore_case"]
 
-    /// `attribute`, `operator`, `values`, `negate` and `ignore_case`.
+    /// A JSON object with `attribute`, `operator`, `values`, `negate` and `ignore_case`.
     public var document: Value {
         .document([
             "attribute": .text(self.attribute),
@@ -93,7 +96,7 @@ extension Clause: Documented {
         ])
     }
 
-    /// Reads `document`; an operator that this version does not know is kept.
+    /// Creates a clause from its document, preserving an unknown operator.
     public init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "a clause", Self.names)
         self.init(

@@ -4,7 +4,7 @@ extension UsageCounts: Documented {
         "latency_microseconds", "feedbacks", "feedback_thousandths",
     ]
 
-    /// The counts that are not 0.
+    /// A JSON object with the non-zero counts.
     public var document: Value {
         .document([
             "evaluations": .wholeIfAny(self.evaluations),
@@ -19,7 +19,7 @@ extension UsageCounts: Documented {
         ])
     }
 
-    /// Reads `document`.
+    /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "counts", Self.names)
         self.init()

@@ -1,15 +1,15 @@
-/// Where a unit falls in a flag's population: 0 through 99,999.
+/// The rollout bucket of a unit, such as a user, from 0 through 99,999.
 ///
-/// `(murmur3_x86_32(salt "." unit) × 100000) >> 32`: a unit is in when its bucket is below the
-/// rollout's thousandths, so raising a percentage never moves a unit out.
+/// The bucket is `(murmur3_x86_32(salt "." unit) × 100000) >> 32`. A unit is in a rollout if its
+/// bucket is below the rollout's `thousandths`, so raising the percentage never removes a unit.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Bucket: Hashable, Comparable, Sendable {
-    /// How many buckets there are.
+    /// The number of buckets.
     public static let count: UInt32 = 100_000
 
-    /// 0 through 99,999.
+    /// The bucket's number, from 0 through 99,999.
     public let rawValue: UInt32
 
     /// The bucket of a finished hash.
@@ -26,6 +26,6 @@ public struct Bucket: Hashable, Comparable, Sendable {
         self.init(hash: hash.finalized())
     }
 
-    /// Compares positions.
+    /// Orders buckets by number.
     public static func < (lhs: Bucket, rhs: Bucket) -> Bool { lhs.rawValue < rhs.rawValue }
 }

@@ -1,6 +1,6 @@
-/// A flag made ready for evaluation: immutable, shared, and evaluated without allocation.
+/// A compiled flag, which is immutable, shareable and evaluated without allocation.
 ///
-/// The order is design section 7.
+/// Section 7 of the design defines the evaluation order.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -21,12 +21,10 @@ public final class CompiledFlag: Sendable {
     private let audience: CompiledAudience?
     private let otherwise: Fallthrough
 
-    /// Compiles `flag`, which has been validated.
+    /// Compiles a validated flag, reusing the unchanged parts of `previous`.
     ///
-    /// What `previous` shares with it is not compiled again.
-    ///
-    /// A name in `onVariation` or `offVariation` that is no variation's gives an error at
-    /// evaluation, never a trap: flags come from files and peers.
+    /// If `onVariation` or `offVariation` names an unknown variation, evaluation returns an error.
+    /// It never traps, because flags come from files and peers.
     public init(_ flag: Flag, previous: CompiledFlag? = nil) {
         self.flag = flag
         self.phase = CompiledPhase(flag)
@@ -50,8 +48,7 @@ public final class CompiledFlag: Sendable {
         self.otherwise = Fallthrough(flag)
     }
 
-    /// What the flag is for `context` at `now`; prerequisites and segments are looked up in
-    /// `scope`.
+    /// Evaluates the flag for `context` at `now`, with prerequisites and segments from `scope`.
     public func evaluate(
         _ context: borrowing EvaluationContext,
         now: Timestamp,
@@ -61,7 +58,7 @@ public final class CompiledFlag: Sendable {
         return self.evaluate(context, now: now, in: scope, depth: 0, &effort, nil)
     }
 
-    /// How what the flag is for `context` at `now` comes about.
+    /// Evaluates the flag for `context` at `now` and returns each step of the evaluation.
     public func explain(
         _ context: borrowing EvaluationContext,
         now: Timestamp,

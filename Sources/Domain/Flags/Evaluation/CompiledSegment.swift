@@ -1,4 +1,4 @@
-/// A segment made ready for asking whether a context is in it: immutable and shared.
+/// A compiled segment for membership tests, which is immutable and shareable.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -11,9 +11,10 @@ public final class CompiledSegment: Sendable {
     private let excluded: UnitSet
     private let rules: FixedList<ClauseList>
 
-    /// Compiles `segment`, which has been validated.
+    /// Compiles a validated segment.
     ///
-    /// A clause that cannot be compiled is false, never an error: segments come from peers.
+    /// A clause that cannot be compiled evaluates to false. It is not an error, because segments
+    /// come from peers.
     public init(_ segment: Segment) {
         let definition = segment.definition
         self.segment = segment
@@ -23,7 +24,7 @@ public final class CompiledSegment: Sendable {
         self.rules = FixedList(definition.rules) { ClauseList($0) }
     }
 
-    /// Whether `context` is in it.
+    /// Returns whether `context` is in the segment.
     public func contains(
         _ context: borrowing EvaluationContext,
         in scope: borrowing some EvaluationScope

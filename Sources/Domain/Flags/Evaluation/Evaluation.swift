@@ -1,50 +1,55 @@
-/// Why an evaluation gave what it gave (OpenFeature specification, section 1.4).
+/// The reason for an evaluation's result (OpenFeature specification, section 1.4).
 public enum EvaluationReason: String, Hashable, Sendable, CaseIterable {
-    /// Everybody for whom the flag is gets this value.
+    /// The flag serves this value to its whole audience.
     case `static` = "STATIC"
-    /// The audience does not have the context: the off variation.
+    /// The context is outside the flag's audience, so it receives the off variation.
     case `default` = "DEFAULT"
-    /// An override, a target or a rule names this value for the context.
+    /// An override, a target or a rule matched the context.
     case targetingMatch = "TARGETING_MATCH"
-    /// A share decided: of the rollout, or of a rule's or the flag's weights.
+    /// A percentage rollout, or the weights of a rule or of the flag, selected the value.
     case split = "SPLIT"
-    /// The flag is off, not active, or outside its dates: the off variation.
+    /// The flag is off, not active, or outside its dates, so it serves the off variation.
     case disabled = "DISABLED"
-    /// Another flag that it needs gives something else: the off variation.
+    /// A prerequisite flag did not serve a required variation, so this flag serves the off
+    /// variation.
     case prerequisiteFailed = "PREREQUISITE_FAILED"
-    /// The value is of the last-known-good file: no node was reached yet.
+    /// The value comes from a cache, such as the last-known-good file, and no node has confirmed it
+    /// yet.
     case cached = "CACHED"
-    /// No node was reached for long: the value may be old.
+    /// The value may be out of date, typically because the client has been disconnected for too
+    /// long.
     case stale = "STALE"
-    /// There is no value: the error code says why.
+    /// The evaluation failed, and the error code gives the cause.
     case error = "ERROR"
 }
 
-/// Why an evaluation gave no value (OpenFeature specification, section 1.4.8).
+/// The cause of a failed evaluation (OpenFeature specification, section 1.4.8).
 public enum EvaluationErrorCode: String, Hashable, Sendable, CaseIterable {
-    /// There is no such flag, or it is archived.
+    /// The flag does not exist or is archived.
     case flagNotFound = "FLAG_NOT_FOUND"
-    /// The value is not of the type that was asked for.
+    /// The flag's value does not have the requested type.
     case typeMismatch = "TYPE_MISMATCH"
-    /// The context lacks the attribute that the share goes by.
+    /// The context lacks the attribute that a percentage rollout or split uses for bucketing.
     case targetingKeyMissing = "TARGETING_KEY_MISSING"
-    /// The context is not one that can be evaluated for.
+    /// The evaluation context is invalid.
     case invalidContext = "INVALID_CONTEXT"
-    /// There is nothing to evaluate with yet.
+    /// The client has no flags yet.
     case providerNotReady = "PROVIDER_NOT_READY"
-    /// Something else, such as a hook that failed.
+    /// Another error occurred, such as a hook that threw.
     case general = "GENERAL"
 }
 
-/// What a flag evaluated to.
+/// The untyped result of a flag evaluation.
 public struct Evaluation: Hashable, Sendable {
-    /// `nil` exactly when `errorCode` is set: use the code default.
+    /// The flag's value, which is `nil` if and only if `errorCode` is set.
+    ///
+    /// Use your default value in that case.
     public let value: Value?
     /// The name of the variation; `nil` when there is no value.
     public let variation: String?
-    /// Why it is this value.
+    /// The reason for the result.
     public let reason: EvaluationReason
-    /// Why there is no value.
+    /// The error code, or `nil` if the evaluation succeeded.
     public let errorCode: EvaluationErrorCode?
 
     /// Creates an evaluation.

@@ -1,26 +1,30 @@
-/// Who is asking, as in OpenFeature, with the four fields that audiences name.
+/// The user or other subject that flags are evaluated for, as in OpenFeature.
+///
+/// A context has a targeting key, custom attributes, and four built-in fields that audiences use:
+/// company, plan, role and region.
 ///
 /// ```swift
 /// var context = EvaluationContext("ana", ["plan": "PREMIUM", "seats": 40])
 /// context["beta"] = true
 /// ```
 public struct EvaluationContext: Hashable, Sendable {
-    /// Identifies the unit, for example a user id; empty when there is none.
+    /// The subject's identifier, such as a user ID, or an empty string if there is none.
     public var targetingKey: String
-    /// The id of the customer; empty when there is none.
+    /// The ID of the customer company, or an empty string if there is none.
     public var company: String
-    /// The id of the customer's plan; empty when there is none.
+    /// The ID of the customer's plan, or an empty string if there is none.
     public var plan: String
-    /// The unit's role; empty when there is none.
+    /// The subject's role, or an empty string if there is none.
     public var role: String
-    /// The unit's region; empty when there is none.
+    /// The subject's region, or an empty string if there is none.
     public var region: String
     /// Sorted by name, names unique: rules look them up by halves.
     private var sorted: [Value.Field] = []
 
-    /// Creates a context; the attributes may come in any order.
+    /// Creates a context with attributes in any order.
     ///
-    /// An attribute that has the name of a field, such as `plan`, is that field unless it is given, too.
+    /// An attribute with the name of a built-in field, such as `plan`, sets that field. A non-empty
+    /// argument for the field takes precedence.
     public init(
         targetingKey: String,
         company: String = "",
@@ -43,10 +47,10 @@ public struct EvaluationContext: Hashable, Sendable {
         if !region.isEmpty { self.region = region }
     }
 
-    /// What rules can ask for beside the fields, sorted by name.
+    /// The custom attributes that rules can match, sorted by name.
     ///
-    /// They can be added in any order; of several with one name the last counts. One that has the name of
-    /// a field, such as `plan`, sets the field.
+    /// You can add attributes in any order. If a name is duplicated, the last value wins. An
+    /// attribute with the name of a built-in field, such as `plan`, sets that field instead.
     public var attributes: [Value.Field] {
         get { self.sorted }
         set {
@@ -69,7 +73,7 @@ public struct EvaluationContext: Hashable, Sendable {
 }
 
 extension EvaluationContext: CustomStringConvertible {
-    /// The targeting key, and the fields and attributes that there are.
+    /// The targeting key, the non-empty fields and the attributes.
     public var description: String {
         let fields = [
             ("company", self.company), ("plan", self.plan), ("role", self.role),
@@ -83,9 +87,10 @@ extension EvaluationContext: CustomStringConvertible {
 }
 
 extension EvaluationContext {
-    /// A context of a unit and of what rules can ask for: fields such as `plan`, and attributes.
+    /// Creates a context from a targeting key and a dictionary of attributes and fields, such as
+    /// `plan`.
     ///
-    /// Attributes that are `nil` are left out.
+    /// Entries whose value is `nil` are omitted.
     public init(_ targetingKey: String, _ attributes: [String: any ContextValue] = [:]) {
         var fields: [Value.Field] = []
         for (name, value) in attributes where value.contextValue != .null {
@@ -94,13 +99,13 @@ extension EvaluationContext {
         self.init(targetingKey: targetingKey, attributes: fields)
     }
 
-    /// Sets the field or attribute that rules call `name`; `nil` takes it away.
+    /// Sets the field or attribute named `name`, or removes it if `value` is `nil`.
     public mutating func set(_ name: String, to value: some ContextValue) {
         let value = value.contextValue
         self[name] = value == .null ? nil : value
     }
 
-    /// The field or attribute that rules call `name`; `nil` when there is none.
+    /// Accesses the field or attribute named `name`, which is `nil` if it is not set.
     public subscript(name: String) -> Value? {
         get {
             if let field = self.field(named: name), !field.isEmpty { return .string(field) }
@@ -114,7 +119,8 @@ extension EvaluationContext {
         }
     }
 
-    /// The context with what `other` says in place of, or beside, what it says itself.
+    /// Returns this context merged with `other`, whose attributes and non-empty fields take
+    /// precedence.
     public func merging(_ other: EvaluationContext) -> EvaluationContext {
         var merged = self
         if !other.targetingKey.isEmpty { merged.targetingKey = other.targetingKey }

@@ -1,6 +1,6 @@
-/// What an evaluation may look up: the other flags and the segments of its environment.
+/// The source of the flags and segments that an evaluation refers to.
 ///
-/// One evaluation asks one scope, which does not change meanwhile.
+/// An evaluation uses a single scope, which must not change during the evaluation.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif

@@ -29,7 +29,7 @@ final class Explainer {
 }
 
 extension Explanation {
-    /// Says that there is no flag named `key`.
+    /// Creates the explanation for a flag that does not exist.
     public init(unknown key: FlagKey) {
         let step = Step(
             name: "flag",

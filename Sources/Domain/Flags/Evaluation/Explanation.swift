@@ -1,15 +1,15 @@
-/// How an evaluation came about, step by step.
+/// A step-by-step trace of an evaluation.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Explanation: Hashable, Sendable {
     /// One step of the evaluation order (design, section 7).
     public struct Step: Hashable, Sendable {
-        /// For example `prerequisite`, `override`, `rule`.
+        /// The step's name, such as `prerequisite`, `override` or `rule`.
         public var name: String
-        /// What it looked at, for people: names and values.
+        /// The names and values that the step examined, for display.
         public var inputs: [Value.Field]
-        /// What came of it, for people, such as `no match`, `matched`, `serves on`.
+        /// The step's result for display, such as `no match`, `matched` or `serves on`.
         public var outcome: String
         /// Whether the evaluation ended here.
         public var isDecisive: Bool
@@ -28,11 +28,13 @@ public struct Explanation: Hashable, Sendable {
         }
     }
 
-    /// In order; the last one decided.
+    /// The steps in order, of which the last determined the result.
     public var steps: [Step]
-    /// What came of it: the same as without an explanation.
+    /// The result, which is the same as that of a normal evaluation.
     public var evaluation: Evaluation
-    /// Operators in the flag that this version does not know: such clauses are false.
+    /// The flag's operators that this version does not support.
+    ///
+    /// Clauses with these operators evaluate to false.
     public var unknownOperators: [String]
 
     /// Creates an explanation.

@@ -1,7 +1,7 @@
-/// MurmurHash3 x86 32-bit, fed piece by piece: hashing `a` then `b` equals hashing their
-/// concatenation.
+/// An incremental MurmurHash3 (x86, 32-bit) hasher.
 ///
-/// A value type, so that the state after a common prefix can be kept and continued many times.
+/// Hashing `a` and then `b` equals hashing their concatenation. The hasher is a value type, so you
+/// can copy its state after a common prefix and reuse it.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -12,22 +12,22 @@ public struct Murmur3: Sendable {
     private var tailCount: UInt32 = 0
     private var length: UInt32 = 0
 
-    /// Begins a hash.
+    /// Creates a hasher with the given seed.
     public init(seed: UInt32 = 0) { self.state = seed }
 
-    /// Hashes one text at once.
+    /// Returns the hash of a string.
     public static func hash(_ text: String, seed: UInt32 = 0) -> UInt32 {
         var hash = Murmur3(seed: seed)
         hash.update(text)
         return hash.finalized()
     }
 
-    /// Continues with the UTF-8 bytes of `text`.
+    /// Adds the UTF-8 bytes of `text` to the hash.
     public mutating func update(_ text: String) {
         text.withBytes { self.update($0) }
     }
 
-    /// Continues with `bytes`.
+    /// Adds `bytes` to the hash.
     public mutating func update(_ bytes: borrowing Span<UInt8>) {
         let count = bytes.count
         self.length &+= UInt32(truncatingIfNeeded: count)
@@ -49,13 +49,13 @@ public struct Murmur3: Sendable {
         }
     }
 
-    /// Continues with one byte.
+    /// Adds one byte to the hash.
     public mutating func update(_ byte: UInt8) {
         self.length &+= 1
         self.append(byte)
     }
 
-    /// The hash of everything fed so far.
+    /// Returns the hash of all input so far.
     public func finalized() -> UInt32 {
         var hash = self.state
         if self.tailCount > 0 { hash ^= Self.scrambled(self.tail) }

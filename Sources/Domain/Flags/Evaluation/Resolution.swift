@@ -1,13 +1,12 @@
-/// An evaluation as a caller of one type sees it: always with a value, the code default when it
-/// failed.
+/// The typed result of an evaluation, which holds the caller's default value on failure.
 public struct Resolution<Wrapped: Sendable>: Sendable {
-    /// The flag's value, or the default.
+    /// The flag's value, or the default value if the evaluation failed.
     public let value: Wrapped
-    /// `nil` exactly when `errorCode` is set.
+    /// The name of the variation, which is `nil` if and only if `errorCode` is set.
     public let variation: String?
-    /// Why it is this value.
+    /// The reason for the result.
     public let reason: EvaluationReason
-    /// Why it is the default.
+    /// The error code, or `nil` if the evaluation succeeded.
     public let errorCode: EvaluationErrorCode?
 
     /// Creates a resolution.
@@ -27,25 +26,25 @@ public struct Resolution<Wrapped: Sendable>: Sendable {
 extension Resolution: Equatable where Wrapped: Equatable {}
 
 extension Evaluation {
-    /// The value as a Boolean; `TYPE_MISMATCH` when it is something else.
+    /// Returns the value as a Boolean, or `fallback` with an error code such as `TYPE_MISMATCH`.
     public func bool(default fallback: Bool) -> Resolution<Bool> {
         guard case .bool(let value) = self.value else { return self.failed(fallback) }
         return self.resolved(value)
     }
 
-    /// The value as a string; `TYPE_MISMATCH` when it is something else.
+    /// Returns the value as a string, or `fallback` with an error code such as `TYPE_MISMATCH`.
     public func string(default fallback: String) -> Resolution<String> {
         guard case .string(let value) = self.value else { return self.failed(fallback) }
         return self.resolved(value)
     }
 
-    /// The value as a number; `TYPE_MISMATCH` when it is something else.
+    /// Returns the value as a number, or `fallback` with an error code such as `TYPE_MISMATCH`.
     public func number(default fallback: Double) -> Resolution<Double> {
         guard case .number(let value) = self.value else { return self.failed(fallback) }
         return self.resolved(value)
     }
 
-    /// The value as an object or array; `TYPE_MISMATCH` when it is something else.
+    /// Returns the object or array, or `fallback` with an error code such as `TYPE_MISMATCH`.
     public func object(default fallback: Value) -> Resolution<Value> {
         guard let value = self.value, value.kind == .object else { return self.failed(fallback) }
         return self.resolved(value)
@@ -66,8 +65,7 @@ extension Evaluation {
 }
 
 extension Ruleset {
-    /// The Boolean that the flag named `key` gives `context`, or `fallback` with the reason why
-    /// not.
+    /// Evaluates a Boolean flag for `context`, or returns `fallback` with an error code.
     public func bool(
         _ key: FlagKey,
         _ context: borrowing EvaluationContext,
@@ -77,7 +75,7 @@ extension Ruleset {
         self.evaluate(key, context, now: now).bool(default: fallback)
     }
 
-    /// The string that the flag named `key` gives `context`, or `fallback` with the reason why not.
+    /// Evaluates a string flag for `context`, or returns `fallback` with an error code.
     public func string(
         _ key: FlagKey,
         _ context: borrowing EvaluationContext,
@@ -87,7 +85,7 @@ extension Ruleset {
         self.evaluate(key, context, now: now).string(default: fallback)
     }
 
-    /// The number that the flag named `key` gives `context`, or `fallback` with the reason why not.
+    /// Evaluates a numeric flag for `context`, or returns `fallback` with an error code.
     public func number(
         _ key: FlagKey,
         _ context: borrowing EvaluationContext,
@@ -97,7 +95,7 @@ extension Ruleset {
         self.evaluate(key, context, now: now).number(default: fallback)
     }
 
-    /// The object that the flag named `key` gives `context`, or `fallback` with the reason why not.
+    /// Evaluates an object or array flag for `context`, or returns `fallback` with an error code.
     public func object(
         _ key: FlagKey,
         _ context: borrowing EvaluationContext,

@@ -1,14 +1,14 @@
-/// An environment's flags and segments, compiled, as they are at one revision: what a node and an
-/// SDK evaluate with.
+/// The compiled flags and segments of an environment at one revision.
 ///
-/// A value: a copy is a consistent snapshot. Changes are applied in revision order.
+/// Nodes and SDKs evaluate flags with a ruleset. It is a value type, so a copy is a consistent
+/// snapshot. Changes are applied in revision order.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Ruleset: Sendable {
-    /// The environment whose flags these are.
+    /// The environment that the flags belong to.
     public let environment: EnvironmentID
-    /// Everything up to here is in it.
+    /// The revision up to which the ruleset includes all changes.
     public private(set) var revision: Revision
     /// The phases that measure its flags.
     package private(set) var phases: [FlagKey: CompiledPhase] = [:]
@@ -35,7 +35,7 @@ public struct Ruleset: Sendable {
 
     /// Applies `changes` in order.
     ///
-    /// Those of another environment and those already in are passed over.
+    /// Changes for another environment and changes at or before the current revision are ignored.
     public mutating func apply(_ changes: [Change]) {
         for change in changes
         where change.environment == self.environment && change.revision > self.revision {
@@ -59,12 +59,12 @@ public struct Ruleset: Sendable {
         self.phases[flag.key] = self.compiled[flag.key.rawValue]?.phase
     }
 
-    /// Notes that nothing changed up to `revision`.
+    /// Advances the ruleset to `revision` without changing any flag or segment.
     public mutating func advance(to revision: Revision) {
         self.revision = max(self.revision, revision)
     }
 
-    /// How many flags there are.
+    /// The number of flags.
     public var count: Int { self.compiled.count }
 
     /// The flags, sorted by key.
@@ -80,7 +80,7 @@ public struct Ruleset: Sendable {
     /// The flag named `key`; `nil` when there is none.
     public subscript(key: FlagKey) -> CompiledFlag? { self.compiled[key.rawValue] }
 
-    /// What the flag named `key` is for `context` at `now`.
+    /// Evaluates a flag for `context` at `now`.
     public func evaluate(
         _ key: FlagKey,
         _ context: borrowing EvaluationContext,
@@ -108,7 +108,7 @@ public struct Ruleset: Sendable {
         return evaluation
     }
 
-    /// How what the flag named `key` is for `context` at `now` comes about.
+    /// Evaluates a flag for `context` at `now` and returns each step of the evaluation.
     public func explain(
         _ key: FlagKey,
         _ context: borrowing EvaluationContext,

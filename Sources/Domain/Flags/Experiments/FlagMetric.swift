@@ -1,5 +1,5 @@
 extension FlagMetric {
-    /// How the events of a variation's units become a number.
+    /// The method that aggregates a variation's events into a metric value.
     public enum Aggregation: String, Hashable, Sendable, CaseIterable {
         /// The share of units with at least one event.
         case share
@@ -49,7 +49,7 @@ package enum BuiltInEvent: String, Hashable, Sendable, CaseIterable {
 }
 
 extension Guardrail {
-    /// What a breach does.
+    /// The action to take when a guardrail is breached.
     public enum Action: String, Hashable, Sendable, CaseIterable {
         /// Turns the flag off, as an emergency rollback does.
         case rollback

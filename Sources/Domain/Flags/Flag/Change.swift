@@ -1,86 +1,88 @@
-/// What was done to a flag: the `action` column of its history.
+/// The type of a change, as shown in the `action` column of the history.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public enum HistoryAction: String, Hashable, Sendable, Codable, CaseIterable {
-    /// It is new.
+    /// The object was created.
     case create
-    /// It was switched on.
+    /// The flag was turned on.
     case enable
-    /// It was switched off.
+    /// The flag was turned off.
     case disable
-    /// Its share was changed.
+    /// The flag's rollout percentage changed.
     case rolloutUpdate = "rollout_update"
-    /// It was paused.
+    /// The flag was paused.
     case pause
-    /// It is active again.
+    /// The flag was resumed.
     case resume
-    /// It has done its work.
+    /// The flag was marked as completed.
     case complete
-    /// It is again what it was at an earlier revision.
+    /// The flag was restored to an earlier revision.
     case rollback
-    /// Something else of it was changed.
+    /// The object was changed in another way.
     case update
-    /// It was taken out of use.
+    /// The flag was archived.
     case archive
-    /// A flag that was rolled back is a draft again.
+    /// A rolled-back flag became a draft again.
     case reopen
-    /// It was switched off everywhere at once.
+    /// An emergency rollback turned the flag off everywhere.
     case emergencyRollback = "emergency_rollback"
-    /// Its start date has come.
+    /// The flag's start date was reached.
     case scheduleStart = "schedule_start"
-    /// Its end date has come.
+    /// The flag's end date was reached.
     case scheduleEnd = "schedule_end"
-    /// A level of the hierarchy forces a variation.
+    /// An override was set.
     case overrideSet = "override_set"
-    /// A level of the hierarchy forces nothing any more.
+    /// An override was removed.
     case overrideRemove = "override_remove"
-    /// A release of it began.
+    /// A release started.
     case releaseStart = "release_start"
-    /// Its release began a step.
+    /// A release started a step.
     case releaseStep = "release_step"
-    /// Somebody approved the step that its release is at.
+    /// The current step of a release was approved.
     case releaseApprove = "release_approve"
-    /// Its release was paused.
+    /// A release was paused.
     case releasePause = "release_pause"
-    /// Its release goes on.
+    /// A release was resumed.
     case releaseResume = "release_resume"
-    /// Its release began a step before the time.
+    /// A release skipped to its next step.
     case releaseSkip = "release_skip"
-    /// Its release was ended; it stays as it is.
+    /// A release was aborted, and the flag was left unchanged.
     case releaseAbort = "release_abort"
-    /// Its release came to its end.
+    /// A release completed.
     case releaseComplete = "release_complete"
-    /// It is gone.
+    /// The object was removed.
     case remove
-    /// A token or a certificate is worth nothing any more.
+    /// A token or a certificate was revoked.
     case revoke
-    /// Somebody knows of the alert.
+    /// An alert was acknowledged.
     case acknowledge
 }
 
-/// A change as watchers are told of it: a flag or a segment as it is after `revision`.
+/// A change that watchers receive, with the state of a flag or segment after `revision`.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Change: Hashable, Sendable {
-    /// What changed.
+    /// The object that changed.
     public enum Item: Hashable, Sendable {
-        /// An archived flag is still delivered (`isArchived`), so that a watcher forgets it.
+        /// A changed flag, which is also delivered when archived (`isArchived`) so that watchers
+        /// remove it.
         case flag(Flag)
         case segment(Segment)
-        /// The key of a segment that is gone.
+        /// The key of a removed segment.
         case segmentRemoved(String)
     }
 
-    /// The change's place in the one order.
+    /// The revision of the change.
     public let revision: Revision
-    /// Where it lives.
+    /// The environment of the changed object.
     public let environment: EnvironmentID
-    /// What changed, as the change left it.
+    /// The object's state after the change.
     public let item: Item
-    /// Whether it is pushed ahead of everything else: an emergency rollback, or one to an
-    /// earlier revision.
+    /// Whether the change is pushed ahead of all others.
+    ///
+    /// Emergency rollbacks and restores of an earlier revision are urgent.
     public let isUrgent: Bool
 
     /// Creates a change.
@@ -96,23 +98,23 @@ public struct Change: Hashable, Sendable {
         self.isUrgent = isUrgent
     }
 
-    /// A change of a flag.
+    /// Creates a change of a flag.
     public init(revision: Revision, environment: EnvironmentID, flag: Flag) {
         self.init(revision: revision, environment: environment, item: .flag(flag))
     }
 
-    /// The flag that changed; `nil` when it was something else.
+    /// The changed flag, or `nil` if a segment changed.
     public var flag: Flag? {
         if case .flag(let flag) = self.item { flag } else { nil }
     }
 }
 
-/// One row of the history of anything that is not a flag, such as a segment, a company or a member.
+/// A history entry for an object other than a flag, such as a segment, a company or a member.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct ObjectHistoryRow: Hashable, Sendable {
-    /// What kind of thing a row is about.
+    /// The type of object in a history entry.
     public enum Kind: String, Hashable, Sendable, CaseIterable {
         case organization
         case environment
@@ -133,29 +135,29 @@ public struct ObjectHistoryRow: Hashable, Sendable {
         case cluster
     }
 
-    /// The tenant; empty for the platform's own.
+    /// The object's organization, or an empty string for platform objects.
     public let organization: String
-    /// The environment within it; empty for what belongs to no environment.
+    /// The object's environment, or an empty string if it has none.
     public let environment: String
-    /// What it is about.
+    /// The type of the object.
     public let kind: Kind
-    /// Its id or key.
+    /// The object's ID or key.
     public let subject: String
-    /// The change's place in the one order.
+    /// The revision of the change.
     public let revision: Revision
-    /// When it was asked for.
+    /// The time at which the change was requested.
     public let time: Timestamp
-    /// Who asked for it.
+    /// The identity that requested the change.
     public let actor: String
-    /// What was done.
+    /// The type of the change.
     public let action: HistoryAction
-    /// Why, in the words of who asked; may be empty.
+    /// The reason that the actor gave, which may be empty.
     public let reason: String
-    /// The thing before, as its document; null when it was created by this change.
+    /// The object's document before the change, or null if the change created it.
     public let before: Value
-    /// The thing after; null when it is gone.
+    /// The object's document after the change, or null if the change removed it.
     public let after: Value
-    /// The id of the member's token that was shown; empty for all others.
+    /// The ID of the member's token that authenticated the change, or empty for other credentials.
     public let token: String
 
     /// Creates a row.

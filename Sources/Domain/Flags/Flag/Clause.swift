@@ -1,25 +1,29 @@
-/// One condition of a rule: an attribute of the context compared with values.
+/// A condition in a rule, which compares a context attribute with a list of values.
 ///
-/// Holds when the comparison holds for any of `values`, and for any element when the attribute is
-/// an array. An attribute that is missing or of the wrong type makes it false, negated or not: never
-/// an error, never a crash. An operator that this version does not know makes it false too.
+/// The clause matches if the comparison is true for any of `values`. If the attribute is an array,
+/// any element can match.
+///
+/// The clause is false, even when negated, if the attribute is missing or has the wrong type. It is
+/// also false if this version does not support the operator. Neither case causes an error.
 public struct Clause: Hashable, Sendable {
-    /// `targetingKey`, `company`, `plan`, `role`, `region`, the name of an attribute, or a path into
-    /// an object, such as `/device/os`.
+    /// The context attribute to compare.
     ///
-    /// Empty for `ClauseOperator.segment`.
+    /// Use `targetingKey`, `company`, `plan`, `role`, `region`, the name of a custom attribute, or
+    /// a path into an object, such as `/device/os`. Leave it empty for `ClauseOperator.segment`.
     public var attribute: String
-    /// How the attribute is compared.
+    /// The comparison operator.
     public var comparison: ClauseOperator
-    /// What it is compared with; keys of segments for `ClauseOperator.segment`; empty for
-    /// `ClauseOperator.exists`.
+    /// The values to compare the attribute with.
+    ///
+    /// For `ClauseOperator.segment` these are segment keys. For `ClauseOperator.exists` the array
+    /// is empty.
     public var values: [Value]
-    /// Whether the outcome is turned around.
+    /// Whether the result is negated.
     public var isNegated: Bool
-    /// Whether texts are compared without regard to case (Unicode's simple lower-casing).
+    /// Whether string comparisons ignore case, using Unicode simple lowercasing.
     public var ignoresCase: Bool
 
-    /// Creates a clause, unchecked.
+    /// Creates a clause without validating it.
     public init(
         attribute: String,
         _ comparison: ClauseOperator,
@@ -34,7 +38,7 @@ public struct Clause: Hashable, Sendable {
         self.ignoresCase = ignoresCase
     }
 
-    /// Compares by bytes: texts that only look the same differ.
+    /// Compares two clauses, with strings compared byte by byte and not Unicode-normalized.
     public static func == (lhs: Clause, rhs: Clause) -> Bool {
         lhs.attribute.isSame(as: rhs.attribute)
             && lhs.comparison.rawValue.isSame(as: rhs.comparison.rawValue)
@@ -43,24 +47,26 @@ public struct Clause: Hashable, Sendable {
     }
 }
 
-/// How a clause compares, by name: a newer version's operator is kept, evaluated as false, and
-/// reported, never refused from a peer.
+/// The comparison operator of a clause, identified by name.
+///
+/// An unknown operator from a newer peer is not rejected. It is preserved, evaluates to false, and
+/// is reported.
 public struct ClauseOperator: Hashable, Sendable, CustomStringConvertible {
-    /// The name as it is stored, sent and written in files.
+    /// The operator's name in storage, in the protocol and in files.
     public let rawValue: String
 
-    /// Names an operator, known or not.
+    /// Creates an operator from its name, which may be unknown to this version.
     public init(_ rawValue: String) { self.rawValue = rawValue }
 
-    /// Equal to a value: texts, numbers and Booleans each to their own kind.
+    /// The attribute equals a value of the same type (string, number or Boolean).
     public static let isIn = ClauseOperator("in")
-    /// A text begins with a value.
+    /// A string starts with a value.
     public static let startsWith = ClauseOperator("starts_with")
-    /// A text ends with a value.
+    /// A string ends with a value.
     public static let endsWith = ClauseOperator("ends_with")
-    /// A text has a value in it.
+    /// A string contains a value.
     public static let contains = ClauseOperator("contains")
-    /// A text matches a regular expression (PCRE2, bounded).
+    /// A string matches a regular expression (PCRE2, with match limits).
     public static let matches = ClauseOperator("matches")
     /// A number equals a value.
     public static let numberEqual = ClauseOperator("number_equal")
@@ -72,9 +78,9 @@ public struct ClauseOperator: Hashable, Sendable, CustomStringConvertible {
     public static let numberGreater = ClauseOperator("number_greater")
     /// A number is at least a value.
     public static let numberGreaterOrEqual = ClauseOperator("number_greater_or_equal")
-    /// A moment (RFC 3339 text, or milliseconds since 1970 as a number) is before a value.
+    /// A timestamp (an RFC 3339 string or milliseconds since the Unix epoch) is before a value.
     public static let before = ClauseOperator("before")
-    /// A moment is after a value.
+    /// A timestamp is after a value.
     public static let after = ClauseOperator("after")
     /// A version (SemVer 2.0) has the same precedence as a value.
     public static let versionEqual = ClauseOperator("semver_equal")
@@ -88,12 +94,12 @@ public struct ClauseOperator: Hashable, Sendable, CustomStringConvertible {
     public static let versionGreaterOrEqual = ClauseOperator("semver_greater_or_equal")
     /// An IP address is within a network, such as `10.0.0.0/8` or `2001:db8::/32`.
     public static let inNetwork = ClauseOperator("cidr")
-    /// The attribute is there; takes no values.
+    /// The attribute exists, which requires no values.
     public static let exists = ClauseOperator("exists")
-    /// The context is in a segment; values are keys of segments.
+    /// The context is in one of the segments whose keys are the values.
     public static let segment = ClauseOperator("segment")
 
-    /// The operators that this version knows, in the order in which they are documented.
+    /// The operators that this version supports, in the order of the documentation.
     public static let known: [ClauseOperator] = [
         .isIn, .startsWith, .endsWith, .contains, .matches, .numberEqual, .numberLess,
         .numberLessOrEqual, .numberGreater, .numberGreaterOrEqual, .before, .after, .versionEqual,
@@ -101,7 +107,7 @@ public struct ClauseOperator: Hashable, Sendable, CustomStringConvertible {
         .exists, .segment,
     ]
 
-    /// Whether this version knows it.
+    /// Whether this version supports the operator.
     public var isKnown: Bool { Self.known.contains(self) }
 
     /// The name.

@@ -1,5 +1,5 @@
 extension Flag {
-    /// The flag that `definition`, which has been validated, creates.
+    /// Creates a flag from a validated definition.
     public init(
         creating definition: FlagDefinition,
         time: Timestamp,
@@ -22,9 +22,9 @@ extension Flag {
         )
     }
 
-    /// The fields in which the flag differs from `before`, in the order that they are written.
+    /// Returns the fields that differ from `before`, in document order.
     ///
-    /// What every change sets (`updated_at`, `updated_by`, `revision`) is not among them.
+    /// The result omits `updated_at`, `updated_by` and `revision`, which every change sets.
     public func changedFields(since before: Flag) -> [Field] {
         var fields = self.changes(since: before)
         fields.subtract(Self.stamped)
@@ -54,7 +54,7 @@ extension Flag {
 }
 
 extension FlagDefinition {
-    /// What the creator of a flag that is as `flag` is now would have decided.
+    /// Creates a definition from the current state of `flag`.
     public init(_ flag: Flag) { self = flag.definition }
 
     /// Leaves as it is in `present` what the first release did not have, unless it is among `said`: a file
@@ -67,7 +67,7 @@ extension FlagDefinition {
 }
 
 extension FlagPatch {
-    /// A bound of the window that can be set or taken away.
+    /// A new value for a flag's start or end date, or the removal of that date.
     public enum Bound: Hashable, Sendable {
         case none
         case at(Timestamp)

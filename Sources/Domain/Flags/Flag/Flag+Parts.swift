@@ -1,5 +1,5 @@
 extension Flag {
-    /// What `bucketBy` is unless said otherwise.
+    /// The attribute name of the targeting key, which is the default for `bucketBy`.
     public static let targetingKeyName = "targetingKey"
 
     /// The variation named `name`; `nil` when there is none.
@@ -12,14 +12,14 @@ extension Flag {
 }
 
 extension Audience {
-    /// Whether no list narrows it.
+    /// Whether the audience includes all users because all its lists are empty.
     public var isEverybody: Bool {
         self.plans.isEmpty && self.roles.isEmpty && self.companies.isEmpty && self.regions.isEmpty
     }
 }
 
 extension Evaluation {
-    /// An evaluation that gave no value.
+    /// Creates a failed evaluation with the given error code.
     public init(error: EvaluationErrorCode) {
         self.init(value: nil, variation: nil, reason: .error, errorCode: error)
     }

@@ -1,36 +1,36 @@
-/// Where a flag stands in its life.
+/// The lifecycle status of a flag.
 public enum FlagStatus: String, Hashable, Sendable, Codable, CaseIterable {
-    /// Being prepared: nobody gets more than its off variation.
+    /// The flag is in preparation and serves its off variation to all users.
     case draft
-    /// Served while it is enabled, within its dates.
+    /// The flag is served while it is enabled and within its dates.
     case active
-    /// Stopped for a while: everybody gets its off variation.
+    /// The flag is paused and serves its off variation to all users.
     case paused
-    /// Has done its work: everybody gets its off variation.
+    /// The flag is completed and serves its off variation to all users.
     case completed
-    /// Taken back: everybody gets its off variation.
+    /// The flag was rolled back and serves its off variation to all users.
     case rolledBack = "rolled_back"
 }
 
-/// A share of the population, in units of 1/100,000 (so 10 % is 10,000), 0 through 100,000.
+/// A rollout percentage, stored in thousandths of a percent (10 % is 10,000).
 public struct RolloutPercentage: Hashable, Comparable, Sendable {
-    /// 0 through 100,000.
+    /// The percentage in thousandths of a percent, from 0 through 100,000.
     public let thousandths: UInt32
 
-    /// `nil` when `thousandths` exceeds 100,000.
+    /// Creates a percentage, or returns `nil` if `thousandths` exceeds 100,000.
     public init?(thousandths: UInt32) {
         guard thousandths <= 100_000 else { return nil }
         self.thousandths = thousandths
     }
 
-    /// Nobody.
+    /// A rollout to no users (0 %).
     public static let none = RolloutPercentage(unchecked: 0)
-    /// Everybody.
+    /// A rollout to all users (100 %).
     public static let all = RolloutPercentage(unchecked: 100_000)
 
     private init(unchecked thousandths: UInt32) { self.thousandths = thousandths }
 
-    /// Compares shares.
+    /// Orders percentages numerically.
     public static func < (lhs: RolloutPercentage, rhs: RolloutPercentage) -> Bool {
         lhs.thousandths < rhs.thousandths
     }

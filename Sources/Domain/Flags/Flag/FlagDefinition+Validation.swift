@@ -1,6 +1,7 @@
 extension FlagDefinition {
-    /// The definition with every default filled in, tags and overrides sorted, or what is wrong with
-    /// it.
+    /// Validates a new flag's definition and returns it with defaults filled in.
+    ///
+    /// Tags and overrides are sorted in the result. The status must be draft or active.
     public func validated() throws(FlagsError) -> FlagDefinition {
         guard self.status == .draft || self.status == .active else {
             throw FlagsError(.invalidStatus, .invalidFirstStatus(self.status.phrase))
@@ -8,7 +9,7 @@ extension FlagDefinition {
         return try self.validatedInAnyStatus()
     }
 
-    /// What `validated` gives, for a flag that exists already and is to become so.
+    /// Validates like `validated()`, but accepts any status, for updates of an existing flag.
     public func validatedInAnyStatus() throws(FlagsError) -> FlagDefinition {
         try FlagsError.checking("key") { () throws(FlagsError) in try self.key.validate() }
         try FlagsError.checking("name") { () throws(FlagsError) in try Flag.checkName(self.name) }
@@ -82,7 +83,7 @@ extension FlagDefinition {
 }
 
 extension FlagKey {
-    /// Requires 1 through 128 of `a-z A-Z 0-9 . _ -`.
+    /// Checks that the key has 1 to 128 characters from `a-z A-Z 0-9 . _ -`.
     public func validate() throws(FlagsError) {
         try TextRules.checkName(
             self.rawValue,

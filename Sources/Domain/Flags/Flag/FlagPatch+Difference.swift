@@ -1,10 +1,12 @@
 extension FlagPatch {
-    /// The least patch that makes a flag that is as `before` says what `after` says.
+    /// Creates the smallest patch that turns `before` into `after`.
     ///
-    /// `after` is completed and validated; where it leaves the salt or the attribute to bucket by
-    /// empty, they stay. Overrides are not part of a patch: see `Override.changes(from:to:)`.
+    /// `after` is validated and its defaults are filled in. If its salt or bucketing attribute is
+    /// empty, the value from `before` is kept. A patch does not include overrides. See
+    /// `Override.changes(from:to:)`.
     ///
-    /// - Throws: when `after` is not valid, or changes what is fixed for ever: key, salt, bucketing.
+    /// - Throws: `FlagsError` if `after` is invalid or changes an immutable field: the key, the
+    ///   salt or the bucketing attribute.
     public init(from before: FlagDefinition, to after: FlagDefinition) throws(FlagsError) {
         let target = try Self.target(before, after)
         self.init()
@@ -13,7 +15,7 @@ extension FlagPatch {
         for field in self.fields.inOrder { self.values.take(field, from: target) }
     }
 
-    /// Whether it changes nothing.
+    /// Whether the patch sets no fields.
     public var isEmpty: Bool { self.fields.isEmpty }
 
     private static func target(
@@ -36,14 +38,14 @@ extension FlagPatch {
 }
 
 extension FlagPatch.Bound {
-    /// A bound at `moment`, or none.
+    /// Creates a bound at `moment`, or no bound if `moment` is `nil`.
     public init(_ moment: Timestamp?) {
         self = moment.map { .at($0) } ?? .none
     }
 }
 
 extension Override {
-    /// What to remove and what to set, in order, so that `before` becomes `after`.
+    /// Returns the overrides to remove and to set, in order, to turn `before` into `after`.
     public static func changes(
         from before: [Override],
         to after: [Override]

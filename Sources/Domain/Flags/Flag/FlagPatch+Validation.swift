@@ -1,9 +1,9 @@
 extension FlagPatch {
-    /// `flag` with the patch's fields in place, or what is wrong with them.
+    /// Validates the patch and returns `flag` with the patch applied.
     ///
-    /// Only what the patch names is checked, and what depends on it: a rollout change stays cheap
-    /// on a flag with large values. Who changed it, and whether the status may follow, is not
-    /// decided here.
+    /// Only the patched fields and those that depend on them are validated, so a rollout change
+    /// stays cheap on a flag with large values. This method does not record the author or check
+    /// status transitions.
     public func applied(to flag: Flag) throws(FlagsError) -> Flag {
         try self.check()
         var patched = flag
@@ -83,7 +83,7 @@ extension FlagPatch {
 }
 
 extension FlagPatch.Bound {
-    /// The moment; `nil` when the bound is taken away.
+    /// The timestamp, or `nil` if the bound is removed.
     public var moment: Timestamp? {
         switch self {
         case .none: nil

@@ -1,17 +1,17 @@
-/// Where in the hierarchy an override stands: each level is nearer to the user than the one before.
+/// The level of an override, from the most general (platform) to the most specific (user).
 public enum OverrideLevel: String, Hashable, Comparable, Sendable, CaseIterable {
-    /// For everybody of every organization.
+    /// All users of every organization.
     case platform
-    /// For everybody of the flag's organization.
+    /// All users of the flag's organization.
     case organization
-    /// For the companies that have a plan.
+    /// All companies on one plan.
     case plan
-    /// For one company.
+    /// One company.
     case company
-    /// For one targeting key.
+    /// One user, identified by targeting key.
     case user
 
-    /// 0 for the platform, 4 for the user.
+    /// The level's position, from 0 for the platform to 4 for a user.
     public var depth: Int {
         switch self {
         case .platform: 0

@@ -1,5 +1,5 @@
 extension RolloutPercentage: CustomStringConvertible {
-    /// Reads a percentage such as `12.5`, with up to three decimals.
+    /// Parses a percentage with up to three decimals, such as `12.5`.
     public init(parsing text: String) throws(FlagsError) {
         guard let thousandths = Self.thousandths(of: text) else {
             throw FlagsError(
@@ -13,7 +13,7 @@ extension RolloutPercentage: CustomStringConvertible {
         self = percentage
     }
 
-    /// Takes a number of percent, with up to three decimals.
+    /// Creates a percentage from a number from 0 through 100 with up to three decimals.
     public init(percent: Double) throws(FlagsError) {
         guard percent >= 0, percent <= 100 else {
             throw FlagsError(.invalidRollout, "\(percent) is not between 0 and 100")
@@ -30,7 +30,7 @@ extension RolloutPercentage: CustomStringConvertible {
     /// The percentage as a number, for example 12.5.
     public var percent: Double { Double(self.thousandths) / 1_000 }
 
-    /// The percentage without needless zeros, for example `12.5`.
+    /// The percentage without trailing zeros, such as `12.5`.
     public var description: String {
         let fraction = self.thousandths % 1_000
         guard fraction != 0 else { return String(self.thousandths / 1_000) }

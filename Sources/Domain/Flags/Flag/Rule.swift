@@ -1,10 +1,10 @@
-/// What a rule gives: one variation, or several by weight.
+/// The result of a rule: one variation, or a weighted split between several.
 public enum Serve: Hashable, Sendable {
     /// The name of a variation.
     case variation(String)
     case split(Split)
 
-    /// Compares by bytes: texts that only look the same differ.
+    /// Compares two results, with strings compared byte by byte and not Unicode-normalized.
     public static func == (lhs: Serve, rhs: Serve) -> Bool {
         switch (lhs, rhs) {
         case (.variation(let one), .variation(let other)): one.isSame(as: other)
@@ -15,6 +15,6 @@ public enum Serve: Hashable, Sendable {
 }
 
 extension WeightedVariation {
-    /// What the weights of a split add up to: 1/100,000 each, so 10 % is 10,000.
+    /// The required sum of a split's weights, in thousandths of a percent (10 % is 10,000).
     public static let total: UInt32 = 100_000
 }

@@ -1,5 +1,5 @@
 extension Targeting {
-    /// Whether everybody passes it by.
+    /// Whether there are no prerequisites, overrides, targets, rules or weights.
     public var isEmpty: Bool {
         self.prerequisites.isEmpty && self.overrides.isEmpty && self.targets.isEmpty
             && self.rules.isEmpty && self.weights.isEmpty

@@ -1,34 +1,34 @@
-/// What happened, counted.
+/// Counters for evaluations and usage events.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct UsageCounts: Hashable, Sendable {
-    /// The flag was evaluated.
+    /// The number of evaluations.
     public var evaluations: UInt64 = 0
-    /// The feature was shown.
+    /// The number of times that the feature was shown.
     public var views: UInt64 = 0
-    /// The feature was used.
+    /// The number of times that the feature was used.
     public var clicks: UInt64 = 0
-    /// The feature failed.
+    /// The number of times that the feature failed.
     public var errors: UInt64 = 0
-    /// The feature led to what it is for.
+    /// The number of conversions.
     public var conversions: UInt64 = 0
-    /// How many latencies are in `latencyMicroseconds`.
+    /// The number of samples in `latencyMicroseconds`.
     public var latencies: UInt64 = 0
     /// The sum of the latencies.
     public var latencyMicroseconds: UInt64 = 0
-    /// How many feedback scores are in `feedbackThousandths`.
+    /// The number of scores in `feedbackThousandths`.
     public var feedbacks: UInt64 = 0
-    /// The sum of the scores, each 0 through 5,000: thousandths of 0 to 5.
+    /// The sum of the scores in thousandths, so that each score adds 0 through 5,000.
     public var feedbackThousandths: UInt64 = 0
 
-    /// Nothing happened.
+    /// Creates counters that are all zero.
     public init() {}
 
-    /// Whether nothing happened.
+    /// Whether all counters are zero.
     public var isEmpty: Bool { self == UsageCounts() }
 
-    /// Adds; a sum that does not fit stays at the greatest number.
+    /// Adds the counters of `other`, saturating at `UInt64.max`.
     public mutating func add(_ other: UsageCounts) {
         func sum(_ lhs: UInt64, _ rhs: UInt64) -> UInt64 {
             let (sum, isOver) = lhs.addingReportingOverflow(rhs)
@@ -46,12 +46,14 @@ public struct UsageCounts: Hashable, Sendable {
     }
 }
 
-/// By what usage is counted: each kind separately, never crossed, so that rows stay few.
+/// A dimension that usage is grouped by.
+///
+/// Dimensions are counted separately and never combined, to limit the number of rows.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public enum UsageDimension: String, Hashable, Sendable, CaseIterable {
-    /// Everything together; its value is empty.
+    /// All usage, with an empty dimension value.
     case total
     case company
     case plan
@@ -59,7 +61,7 @@ public enum UsageDimension: String, Hashable, Sendable, CaseIterable {
     case region
 }
 
-/// How long the periods are that usage is counted together in.
+/// The length of the periods that usage is aggregated over.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -68,7 +70,7 @@ public enum UsageResolution: String, Hashable, Sendable, CaseIterable {
     case hour
     case day
 
-    /// How long a period is.
+    /// The length of a period in milliseconds.
     public var milliseconds: Int64 {
         switch self {
         case .minute: 60_000
@@ -78,27 +80,27 @@ public enum UsageResolution: String, Hashable, Sendable, CaseIterable {
     }
 }
 
-/// What a variation of a flag was used for, by one value of one dimension, in one minute.
+/// The usage of one flag variation for one dimension value in one period.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct UsageRow: Hashable, Sendable {
-    /// Where the flag lives.
+    /// The flag's environment.
     public var environment: EnvironmentID
-    /// Which flag.
+    /// The flag's key.
     public var flag: FlagKey
-    /// Which variation; empty for evaluations that gave none.
+    /// The variation's name, or an empty string for evaluations without one.
     public var variation: String
-    /// By what it is counted.
+    /// The dimension that the row is grouped by.
     public var dimension: UsageDimension
-    /// For example a company's id; `UsageRow.others` for all that did not fit.
+    /// The dimension's value, such as a company ID, or `UsageRow.others` for values over the limit.
     public var value: String
-    /// When the period that is counted began; a whole minute in what nodes report.
+    /// The start of the period, which is a whole minute in the reports of nodes.
     public var start: Timestamp
-    /// What happened.
+    /// The counters for the period.
     public var counts: UsageCounts
 
-    /// The value that stands for all those that were too many to be counted one by one.
+    /// The placeholder for all dimension values that exceeded the limit and were counted together.
     public static let others = "(others)"
 
     /// Creates a row.
@@ -121,18 +123,22 @@ public struct UsageRow: Hashable, Sendable {
     }
 }
 
-/// Registers of a HyperLogLog of 1,024 that grew: who used a variation, to about 3 %.
+/// The updated registers of a HyperLogLog sketch that counts a variation's distinct users.
+///
+/// The sketch has 1,024 registers and an error of about 3 %.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct UsageSketch: Hashable, Sendable {
-    /// Where the flag lives.
+    /// The flag's environment.
     public var environment: EnvironmentID
-    /// Which flag.
+    /// The flag's key.
     public var flag: FlagKey
-    /// Which variation.
+    /// The variation's name.
     public var variation: String
-    /// `index << 6 | rank`, sorted, each index once: index 0 through 1,023, rank 1 through 55.
+    /// The registers as `index << 6 | rank`, sorted and with unique indexes.
+    ///
+    /// An index is 0 through 1,023, and a rank is 1 through 55.
     public var registers: [UInt16]
 
     /// Creates a sketch.
@@ -149,30 +155,30 @@ public struct UsageSketch: Hashable, Sendable {
     }
 }
 
-/// Everything that one node has to report: one log entry every few seconds.
+/// A node's usage report, written as one log entry every few seconds.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct UsageBatch: Hashable, Sendable {
-    /// Who reports.
+    /// The ID of the reporting node.
     public var node: UInt64
-    /// What was used, each key once.
+    /// The usage rows, with unique keys.
     public var rows: [UsageRow]
-    /// Who used it.
+    /// The sketches that count distinct users.
     public var sketches: [UsageSketch]
-    /// What was refused.
+    /// The counts of denied requests.
     public var denied: [CallCount]
-    /// What people have read; empty before format level 2.
+    /// The counts of read requests by people, which are empty before format level 2.
     public var reads: [CallCount]
-    /// How alerts were delivered.
+    /// The delivery reports of alerts.
     public var deliveries: [DeliveryReport]
-    /// Evaluations and events that SDKs or the node had no room to count.
+    /// The number of evaluations and events that SDKs or the node discarded at a limit.
     public var dropped: UInt64
 
     /// Exposures and outcomes of experiments; empty before format level 2.
     package var observations: [Observations] = []
 
-    /// Creates a batch; by default there is nothing in it.
+    /// Creates a batch, which is empty by default.
     public init(
         node: UInt64,
         rows: [UsageRow] = [],
@@ -191,7 +197,7 @@ public struct UsageBatch: Hashable, Sendable {
         self.dropped = dropped
     }
 
-    /// Whether there is nothing in it.
+    /// Whether the batch is empty.
     public var isEmpty: Bool {
         self.rows.isEmpty && self.sketches.isEmpty && self.denied.isEmpty
             && self.reads.isEmpty && self.deliveries.isEmpty && self.dropped == 0
@@ -199,7 +205,7 @@ public struct UsageBatch: Hashable, Sendable {
     }
 }
 
-/// The name that release 591e845 has for counted calls.
+/// The name of `CallCount` in release 591e845.
 @available(*, deprecated, renamed: "CallCount")
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")

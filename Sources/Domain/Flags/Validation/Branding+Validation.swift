@@ -1,6 +1,8 @@
 extension Branding {
-    /// Requires of each part that is not empty: an https address or an embedded image, `#rrggbb`, a
-    /// language tag, the name of a host.
+    /// Validates each non-empty field.
+    ///
+    /// The logo must be an HTTPS URL or an embedded image, colors must be `#rrggbb`, the locale
+    /// must be a language tag, and the host must be a host name.
     public func validate() throws(FlagsError) {
         if let embedded = EmbeddedLogo(url: self.logo) {
             try embedded.validate()

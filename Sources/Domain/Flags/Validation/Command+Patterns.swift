@@ -1,10 +1,10 @@
 internal import BanderaPatterns
 
 extension Command {
-    /// Requires that the regular expressions in it compile.
+    /// Checks that the command's regular expressions compile.
     ///
-    /// Asked before a command is proposed, never when it is applied: nodes may have different
-    /// versions of the library, and must not judge a command differently.
+    /// Call this before proposing a command, never when applying it. Nodes may have different
+    /// versions of the regular expression library, and all nodes must apply a command identically.
     public func checkPatterns() throws(FlagsError) {
         switch self {
         case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
@@ -20,14 +20,14 @@ extension Command {
 }
 
 extension FlagDefinition {
-    /// Requires that the regular expressions in its rules compile.
+    /// Checks that the regular expressions in the flag's rules compile.
     public func checkPatterns() throws(FlagsError) {
         try self.targeting.rules.checkPatterns()
     }
 }
 
 extension SegmentDefinition {
-    /// Requires that the regular expressions in its rules compile.
+    /// Checks that the regular expressions in the segment's rules compile.
     public func checkPatterns() throws(FlagsError) {
         for index in self.rules.indices {
             try FlagsError.checking("rules[\(index)]") { () throws(FlagsError) in

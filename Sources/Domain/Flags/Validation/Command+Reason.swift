@@ -1,5 +1,5 @@
 extension Command {
-    /// Requires of the reason that a command is given for that it is bounded, and fit to be shown.
+    /// Checks that the reason for a command is within the size limit and safe to display.
     public static func checkReason(_ reason: String) throws(FlagsError) {
         try TextRules.checkText(
             reason,

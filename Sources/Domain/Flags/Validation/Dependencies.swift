@@ -10,14 +10,14 @@ extension [Clause] {
 }
 
 extension SegmentDefinition {
-    /// The keys of the segments that its rules name, in order, perhaps repeated.
+    /// The keys of the segments that the rules refer to, in order and possibly with duplicates.
     public var segmentKeys: [String] { self.rules.flatMap(\.segmentKeys) }
 
-    /// Requires that the segments that it names exist, do not lead back to it, and do not nest too
-    /// deep, counted from the outermost segment that names it.
+    /// Checks that the referenced segments exist, form no cycle, and stay within the depth limit.
     ///
-    /// `segment` gives what is there, without this definition; `users` gives the segments that name
-    /// one.
+    /// The depth is measured from the outermost segment that refers to this one. `segment` looks up
+    /// an existing segment, without this definition applied. `users` returns the segments that
+    /// refer to a given segment.
     public func checkDependencies(
         _ segment: (String) -> SegmentDefinition?,
         users: (String) -> [String] = { _ in [] }
@@ -46,20 +46,21 @@ extension SegmentDefinition {
 }
 
 extension Targeting {
-    /// The keys of the segments that the rules name, in order, perhaps repeated.
+    /// The keys of the segments that the rules refer to, in order and possibly with duplicates.
     public var segmentKeys: [String] { self.rules.flatMap(\.clauses.segmentKeys) }
 
-    /// Requires that the segments that the rules name exist.
+    /// Checks that the segments that the rules refer to exist.
     public func checkSegments(_ exists: (String) -> Bool) throws(FlagsError) {
         for key in self.segmentKeys where !exists(key) { throw Self.noSegment(key) }
     }
 
-    /// Requires that the prerequisites of the flag `key` exist, have the variations that are asked
-    /// for, do not lead back to it, and do not follow each other too long, counted from the last flag
-    /// that depends on it.
+    /// Validates the prerequisites of the flag `key`.
     ///
-    /// `flag` gives what is there; what it gives for `key` itself is not looked at. `users` gives the
-    /// flags that a flag is a prerequisite of.
+    /// The prerequisites must exist, have the required variations, form no cycle, and stay within
+    /// the depth limit. The depth is measured from the outermost flag that depends on this one.
+    ///
+    /// `flag` looks up an existing flag, and is not used for `key` itself. `users` returns the
+    /// flags that have a given flag as a prerequisite.
     public func checkPrerequisites(
         of key: FlagKey,
         _ flag: (FlagKey) -> Flag?,

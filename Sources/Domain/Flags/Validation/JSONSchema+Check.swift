@@ -1,5 +1,7 @@
 extension JSONSchema {
-    /// Requires that `value` conforms; the error names the place by its path, such as `/limits/0`.
+    /// Checks that `value` conforms to the schema.
+    ///
+    /// The error includes the path of the invalid part, such as `/limits/0`.
     public func check(_ value: Value) throws(FlagsError) {
         var steps = 0
         try self.check(value, &steps)

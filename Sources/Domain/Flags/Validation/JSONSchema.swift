@@ -1,9 +1,9 @@
-/// A schema that object values must conform to: a subset of JSON Schema (2020-12), made for asking.
+/// A compiled schema for object values, in a subset of JSON Schema (2020-12).
 ///
-/// `type`, `properties`, `required`, `additionalProperties`, `items`, `enum`, `const`, `minimum`,
-/// `maximum`, `minLength`, `maxLength`, `minItems`, `maxItems`; `title`, `description`, `default`,
-/// `examples`, `$schema` and `$comment` say nothing about values. Any other keyword is refused by
-/// name: a schema never promises more than is checked.
+/// The supported keywords are `type`, `properties`, `required`, `additionalProperties`, `items`,
+/// `enum`, `const`, `minimum`, `maximum`, `minLength`, `maxLength`, `minItems` and `maxItems`. The
+/// annotations `title`, `description`, `default`, `examples`, `$schema` and `$comment` are ignored.
+/// Any other keyword causes an error that names it, so no constraint is silently skipped.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -46,7 +46,7 @@ public struct JSONSchema: Sendable {
     private(set) var length = Bounds()
     private(set) var count = Bounds()
 
-    /// Compiles `schema`, or says what is wrong with it.
+    /// Compiles `schema`, and throws if it is invalid.
     public init(_ schema: Value) throws(FlagsError) {
         try schema.check(bytesMax: FlagsLimits.schemaBytesMax) { .theSchema }
         try self.init(schema, path: "")

@@ -1,6 +1,7 @@
 extension ReleasePlan {
-    /// Requires 1 through 100 steps, each with a bounded hold, bounded approvals and a valid
-    /// audience.
+    /// Checks that the plan has valid guardrails and 1 to 100 valid steps.
+    ///
+    /// Each step needs a valid audience, and a hold time and approval count within the limits.
     public func validate() throws(FlagsError) {
         guard !self.steps.isEmpty else {
             throw FlagsError(.invalidPlan, .noSteps)
@@ -20,7 +21,7 @@ extension ReleasePlan {
         }
     }
 
-    /// What is allowed but may be a mistake, for people: empty when nothing is.
+    /// Human-readable warnings about steps that are valid but may be mistakes.
     public var warnings: [String] { self.warningPhrases.map(\.english) }
 
     /// The warnings, for any language.

@@ -1,6 +1,8 @@
 extension TeamMember {
-    /// Requires a name of 1 through 128 of `a-z A-Z 0-9 . _ - @`, and a role that people of an
-    /// organization can have.
+    /// Validates the member's name and roles.
+    ///
+    /// The name must have 1 to 128 characters from `a-z A-Z 0-9 . _ - @`. Each role must be a role
+    /// for people, other than `super_admin`.
     public func validate() throws(FlagsError) {
         try TextRules.checkTenant(self.organization, .organizationID)
         try Self.check(name: self.name)
@@ -43,7 +45,10 @@ extension TeamMember {
 }
 
 extension AccessToken {
-    /// Requires an id, a hash, a place that suits its role, and an expiry after its creation.
+    /// Validates the token's ID, hash, scopes and expiry, and that its organization and environment
+    /// suit its role.
+    ///
+    /// The expiry must be later than the creation time.
     public func validate() throws(FlagsError) {
         try TextRules.checkIdentifier(self.id, .tokenID)
         guard self.organization.isEmpty == (self.role == .superAdmin) else {

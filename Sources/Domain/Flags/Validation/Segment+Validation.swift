@@ -1,7 +1,7 @@
 extension SegmentDefinition {
-    /// Requires a key, bounded lists, and rules of valid clauses.
+    /// Validates the segment's key, list sizes and rules.
     ///
-    /// Whether the segments that it names exist and lead back to it is not decided here.
+    /// This method does not check whether referenced segments exist or form a cycle.
     public func validate() throws(FlagsError) {
         try FlagsError.checking("key") { () throws(FlagsError) in
             try TextRules.checkIdentifier(self.key, .segmentKey)

@@ -162,7 +162,9 @@ extension Targeting {
 }
 
 extension Override {
-    /// Requires a subject exactly for a plan, a company or a user, and a variation of `flag`.
+    /// Checks that the override has a valid subject and names a variation of `flag`.
+    ///
+    /// Plan, company and user overrides require a subject. Other levels must not have one.
     public func validate(in flag: Flag) throws(FlagsError) {
         try self.validate(flag.variations)
     }
@@ -181,7 +183,7 @@ extension Override {
         try Flag.checkHas(self.variation, variations) { .toOverrideWith }
     }
 
-    /// Whether it stands before `other` in a flag's list.
+    /// Returns whether this override sorts before `other` in a flag's list.
     public func precedes(_ other: Override) -> Bool {
         (self.level, self.subject) < (other.level, other.subject)
     }

@@ -1,5 +1,7 @@
 extension Organization {
-    /// Requires an id of 1 through 64 of `a-z 0-9 -`, a bounded name and valid branding.
+    /// Validates the organization's ID, name, branding and time zone.
+    ///
+    /// The ID must have 1 to 64 characters from `a-z 0-9 -`.
     public func validate() throws(FlagsError) {
         try TextRules.checkTenant(self.id, .organizationID)
         try TextRules.checkDisplayName(self.name, .organizationName)
@@ -23,7 +25,7 @@ extension Organization {
 }
 
 extension Environment {
-    /// Requires a valid id, a bounded name, and no more approvals than there are people.
+    /// Validates the environment's ID, name, number of required approvals and web origins.
     public func validate() throws(FlagsError) {
         try self.id.validate()
         try TextRules.checkDisplayName(self.name, .environmentName)
@@ -65,7 +67,9 @@ extension Environment {
 }
 
 extension Plan {
-    /// Requires an id of 1 through 128 of `a-z A-Z 0-9 . _ -` and a bounded name.
+    /// Validates the plan's ID, name and description.
+    ///
+    /// The ID must have 1 to 128 characters from `a-z A-Z 0-9 . _ -`.
     public func validate() throws(FlagsError) {
         try TextRules.checkTenant(self.organization, .organizationID)
         try TextRules.checkIdentifier(self.id, .planID)
@@ -75,8 +79,10 @@ extension Plan {
 }
 
 extension Company {
-    /// Requires an id, a plan and a region that are ids or empty, a bounded name and attributes that
-    /// are bounded, sorted by name and each once.
+    /// Validates the company's ID, name, plan, region and attributes.
+    ///
+    /// The plan and the region must be valid IDs or empty. The attributes must be within the size
+    /// limits, sorted by name and unique.
     public func validate() throws(FlagsError) {
         try TextRules.checkTenant(self.organization, .organizationID)
         try TextRules.checkIdentifier(self.id, .companyID)

@@ -1,7 +1,9 @@
-/// What a context can be given as the value of an attribute: texts, numbers, Booleans, ``Value``, and arrays and
-/// optionals of them.
+/// A type that can be the value of a context attribute.
+///
+/// `String`, `Int`, `Double`, `Bool` and ``Value`` conform, as do arrays and optionals of these
+/// types.
 public protocol ContextValue: Sendable {
-    /// The value as rules see it; null when there is none.
+    /// The value that rules compare, or null if there is none.
     var contextValue: Value { get }
 }
 
@@ -11,7 +13,7 @@ extension Value: ContextValue {
 }
 
 extension String: ContextValue {
-    /// The text.
+    /// The string.
     public var contextValue: Value { .string(self) }
 }
 

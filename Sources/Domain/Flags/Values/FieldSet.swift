@@ -1,40 +1,40 @@
-/// The name of a field of some object, as documents have it.
+/// The name of an object's field in documents.
 public protocol ObjectField: RawRepresentable<String>, CaseIterable, Hashable, Sendable {
-    /// All of them, in the order of documents.
+    /// All fields, in document order.
     static var inOrder: [Self] { get }
 
-    /// Those that the first release did not have.
+    /// The fields that were added after the first release.
     static var later: FieldSet<Self> { get }
 
-    /// Its place among them, less than 64.
+    /// The field's index in `inOrder`, which is less than 64.
     var position: Int { get }
 
-    /// The format level of the cluster from which on there is such a field.
+    /// The cluster format level that introduced the field.
     ///
-    /// Documents leave out those that the first release did not have when there is nothing: what they
-    /// were hashed as stays the same.
+    /// Documents omit fields added after the first release when they are empty, so that existing
+    /// hashes stay the same.
     var format: UInt32 { get }
 }
 
-/// Some of an object's fields.
+/// A set of an object's fields.
 public struct FieldSet<Field: ObjectField>: Hashable, Sendable, ExpressibleByArrayLiteral {
     private var bits: UInt64 = 0
 
     /// Creates an empty set.
     public init() {}
 
-    /// Creates a set of those that are listed.
+    /// Creates a set of the given fields.
     public init(arrayLiteral fields: Field...) { self.init(fields) }
 
-    /// Creates a set of those that are listed.
+    /// Creates a set of the given fields.
     public init(_ fields: [Field]) {
         for field in fields { self.set(field, true) }
     }
 
-    /// Whether there is none.
+    /// Whether the set is empty.
     public var isEmpty: Bool { self.bits == 0 }
 
-    /// Those in it, in the order of documents.
+    /// The fields in the set, in document order.
     public var inOrder: [Field] {
         var rest = self.bits
         var fields: [Field] = []
@@ -45,20 +45,20 @@ public struct FieldSet<Field: ObjectField>: Hashable, Sendable, ExpressibleByArr
         return fields
     }
 
-    /// The format level of the cluster from which on there are all of them.
+    /// The lowest cluster format level that supports all fields in the set.
     public var format: UInt32 {
         // Asked of every command, and hardly any has one of them.
         guard !self.isDisjoint(with: Field.later) else { return 1 }
         return self.inOrder.reduce(1) { max($0, $1.format) }
     }
 
-    /// Whether it has a field.
+    /// Returns whether the set contains `field`.
     public func contains(_ field: Field) -> Bool { self.bits & 1 << UInt64(field.position) != 0 }
 
-    /// Whether the other set has all that this one has.
+    /// Returns whether `other` contains every field of this set.
     public func isSubset(of other: Self) -> Bool { self.bits & ~other.bits == 0 }
 
-    /// The fields of both.
+    /// Returns the fields that are in either set.
     public func union(_ other: Self) -> Self {
         var all = self
         all.bits |= other.bits
@@ -68,36 +68,38 @@ public struct FieldSet<Field: ObjectField>: Hashable, Sendable, ExpressibleByArr
     /// Whether no field is in both.
     public func isDisjoint(with other: Self) -> Bool { self.bits & other.bits == 0 }
 
-    /// Puts a field in.
+    /// Inserts a field.
     public mutating func insert(_ field: Field) { self.bits |= 1 << UInt64(field.position) }
 
-    /// Takes out what is in the other set.
+    /// Removes the fields that are in `other`.
     public mutating func subtract(_ other: Self) { self.bits &= ~other.bits }
 
-    /// Puts a field in, or takes it out.
+    /// Inserts or removes a field.
     public mutating func set(_ field: Field, _ isIn: Bool) {
         let bit: UInt64 = 1 << UInt64(field.position)
         if isIn { self.bits |= bit } else { self.bits &= ~bit }
     }
 }
 
-/// An object that can be looked at field by field.
+/// An object whose fields can be read and compared individually.
 public protocol Fielded {
-    /// The names of its fields.
+    /// The type that names the object's fields.
     associatedtype Field: ObjectField
 
-    /// A field as it is in documents; null when there is nothing, and when it has no such field.
+    /// Returns a field's value as in documents, or null if the field is unset or does not apply.
     func value(of field: Field) -> Value
 
-    /// Writes a field with its name, if it has such a field; a sparse object has none that is empty.
+    /// Writes a field's name and value, if the object has that field.
+    ///
+    /// If `isSparse` is true, an empty field is omitted.
     func write(_ field: Field, to json: inout JSONWriter, isSparse: Bool)
 
-    /// The fields that have other bytes than those of `other`.
+    /// Returns the fields that differ from those of `other` in a byte-wise comparison.
     func changes(since other: Self) -> FieldSet<Field>
 }
 
 extension Fielded {
-    /// The format level of the cluster from which on there are all fields that say something.
+    /// The lowest cluster format level that supports all non-empty fields.
     public var format: UInt32 {
         Field.later.inOrder.reduce(1) { level, field in
             field.format <= level || self.value(of: field).isNothing ? level : field.format
