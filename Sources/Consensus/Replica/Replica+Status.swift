@@ -12,6 +12,24 @@ package struct NodeView: Equatable, Sendable {
     package let roundTripMicroseconds: UInt64?
     /// By how much its clock is ahead of the cluster's time; `nil` when it does not tell.
     package let clockAheadMilliseconds: Int64?
+
+    package init(
+        member: Member,
+        isVoter: Bool,
+        vitals: Vitals?,
+        isReachable: Bool,
+        lastHeardMilliseconds: UInt64?,
+        roundTripMicroseconds: UInt64?,
+        clockAheadMilliseconds: Int64?
+    ) {
+        self.member = member
+        self.isVoter = isVoter
+        self.vitals = vitals
+        self.isReachable = isReachable
+        self.lastHeardMilliseconds = lastHeardMilliseconds
+        self.roundTripMicroseconds = roundTripMicroseconds
+        self.clockAheadMilliseconds = clockAheadMilliseconds
+    }
 }
 
 extension Replica {

@@ -14,7 +14,7 @@ package struct NotificationState: Hashable, Sendable {
     /// Sorted by node, without nodes that have no channel.
     package private(set) var senders: [NotificationSender] = []
     /// The open incidents.
-    package internal(set) var incidents: [NodeIncident] = []
+    package var incidents: [NodeIncident] = []
     /// Oldest first.
     package private(set) var deliveries: [NotificationDelivery] = []
 
@@ -27,7 +27,10 @@ package struct NotificationState: Hashable, Sendable {
     }
 
     /// Starts new channels at `revision`, and removes those that no node has any more.
-    mutating func declare(_ sender: NotificationSender, at revision: Revision) throws(Refusal) {
+    package mutating func declare(
+        _ sender: NotificationSender,
+        at revision: Revision
+    ) throws(Refusal) {
         var senders = self.senders.filter { $0.node != sender.node }
         if !sender.channels.isEmpty { senders.append(sender) }
         let names = Set(senders.flatMap(\.channels))
@@ -50,7 +53,7 @@ package struct NotificationState: Hashable, Sendable {
     }
 
     /// Ignores deliveries behind the cursor, so that a repeated or late report counts nothing twice.
-    mutating func record(_ progress: NotificationProgress) {
+    package mutating func record(_ progress: NotificationProgress) {
         guard let index = self.channels.firstIndex(where: { $0.name == progress.channel }) else {
             return
         }

@@ -5,10 +5,10 @@ import LocalCluster
 import Logging
 import PeerProtocol
 import Raft
+import Replica
 import Testing
 
 @testable import Node
-@testable import Replica
 
 struct SnapshotSourceTests {
     @Test func aTransferThatOutlastsThePinIsRepeatedFromACopy() async throws {

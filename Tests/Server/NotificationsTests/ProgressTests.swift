@@ -1,7 +1,7 @@
+import FlagStore
 import Flags
 import Testing
 
-@testable import FlagStore
 @testable import Notifications
 
 struct ProgressTests {

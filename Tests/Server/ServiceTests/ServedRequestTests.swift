@@ -4,10 +4,9 @@ import FlagStore
 import Flags
 import PeerProtocol
 import Raft
+import Replica
 import Service
 import Testing
-
-@testable import Replica
 
 /// What requests are answered with, without a socket, a file or another node.
 struct ServedRequestTests {

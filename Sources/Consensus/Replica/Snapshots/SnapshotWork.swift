@@ -24,6 +24,13 @@ package struct SnapshotRead: Hashable, Sendable {
     package let peer: NodeID
     package let offset: UInt64
     package let count: Int
+
+    package init(name: SnapshotName, peer: NodeID, offset: UInt64, count: Int) {
+        self.name = name
+        self.peer = peer
+        self.offset = offset
+        self.count = count
+    }
 }
 
 /// What is to be done with the file of an incoming snapshot, in order.
