@@ -53,11 +53,11 @@ run_targets() {
     run_tests .build-test/debug --filter "$filter"
 }
 
-# Runs the test program of a build folder. Prints failures and totals, not every test that passes.
+# Runs the test program of a build folder. Omits the lines of tests that pass, and the SDK's log.
 run_tests() {
     local status=0
     NO_COLOR=1 "$1/banderaPackageTests.xctest" --testing-library swift-testing "${@:2}" 2>&1 |
-        awk '/Test run with/ || !/^(◇|✔)/' || status=$?
+        awk '/Test run with/ || !/^(◇|✔)| bandera\.client: /' || status=$?
     # Swift Testing ends with EX_UNAVAILABLE if it ran no test.
     ((status != 69)) || echo "No test matches the pattern" >&2
     return "$status"

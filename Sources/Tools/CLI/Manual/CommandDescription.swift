@@ -25,13 +25,14 @@ struct CommandDescription: Decodable {
 
         /// The description, the possible values and the default.
         var sentences: [String] {
+            let saysRepeating = self.abstract?.contains("be repeated") == true
             let sentences: [String?] = [
                 self.abstract, self.discussion,
                 self.allValues.flatMap {
                     $0.isEmpty ? nil : "Values: \($0.joined(separator: ", "))."
                 },
                 self.defaultValue.flatMap { $0.isEmpty ? nil : "Default: \($0)." },
-                self.isRepeating ? "Can be repeated." : nil,
+                self.isRepeating && !saysRepeating ? "Can be repeated." : nil,
             ]
             return sentences.compactMap(\.self)
         }
