@@ -132,6 +132,15 @@ struct ArchitectureTests {
         #expect(found.sorted() == sdk.split(whereSeparator: \.isWhitespace).sorted())
     }
 
+    @Test("No test is left out of the release build, in which CI runs them")
+    func testsAreUnconditional() throws {
+        for target in self.graph.targets where target.path.hasPrefix("Tests/") {
+            for file in try target.files() {
+                #expect(!file.lines.contains { $0.hasPrefix("#if DEBUG") }, "\(file.path)")
+            }
+        }
+    }
+
     @Test("The top level holds nothing else")
     func topLevelIsShort() throws {
         // Package.resolved is written by the build and ignored by git.

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Flags
 import Testing
 
@@ -270,4 +268,3 @@ import Testing
         }
     }
 }
-#endif

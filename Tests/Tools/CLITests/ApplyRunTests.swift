@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Flags
 import Synchronization
 import Testing
@@ -128,4 +126,3 @@ import Testing
         #expect(ProgressBar.text(2, of: 2) == "[====================] 2 of 2")
     }
 }
-#endif

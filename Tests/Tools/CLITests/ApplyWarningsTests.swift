@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Flags
 import Testing
 
@@ -57,4 +55,3 @@ import Testing
         #expect(try count("company", #"["21"]"#) == 0)
     }
 }
-#endif

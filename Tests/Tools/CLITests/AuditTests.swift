@@ -1,4 +1,3 @@
-#if DEBUG
 import ArgumentParser
 import BanderaClientProtocol
 import Flags
@@ -102,4 +101,3 @@ import Testing
         #expect(counts(Self.calls(5)) == [2])
     }
 }
-#endif

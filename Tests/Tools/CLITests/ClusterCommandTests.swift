@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import ArgumentParser
 import BanderaClient
 import BanderaClientProtocol
@@ -216,4 +214,3 @@ import Testing
         return ClusterVerification(revision: Revision(5), rows: rows)
     }
 }
-#endif

@@ -1,4 +1,3 @@
-#if DEBUG
 import Flags
 import Testing
 
@@ -69,4 +68,3 @@ import Testing
         #expect(try JSONReader.value(String(literal.dropFirst().dropLast())) == value)
     }
 }
-#endif

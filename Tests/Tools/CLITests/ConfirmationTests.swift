@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Testing
 
 @testable import CLI
@@ -22,4 +20,3 @@ import Testing
         #expect(summary.names(countMax: 5).hasSuffix("  flag acme/production/b"))
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Flags
 import Testing
 
@@ -165,4 +163,3 @@ import Testing
         #expect(read == nested, "\(text)")
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Drills
 import FoundationEssentials
 import RepositoryTestKit
@@ -47,4 +45,3 @@ struct DrillFilesTests {
         #expect(failure?.problems.first?.line == 1)
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import ArgumentParser
 import BanderaClient
 import Testing
@@ -67,4 +65,3 @@ import Testing
         #expect(statuses.map(\.rawValue) == [0, 1, 2, 4, 5])
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Flags
 import Testing
 
@@ -25,4 +23,3 @@ import Testing
         #expect(ExperimentWarnings.restoring(flag) == nil)
     }
 }
-#endif

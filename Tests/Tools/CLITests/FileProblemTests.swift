@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Flags
 import Testing
 
@@ -115,4 +113,3 @@ import Testing
         #expect(try list.plan().steps.map(\.holdMilliseconds) == [3_600_000])
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import ArgumentParser
 import Flags
 import BanderaTLS
@@ -220,4 +218,3 @@ import Testing
         )
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import ArgumentParser
 import Flags
 import Testing
@@ -100,4 +98,3 @@ import Testing
         #expect(throws: CommandFailure.self) { try changes.add(to: &patch, for: Self.flag()) }
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import ArgumentParser
 import Flags
 import Testing
@@ -46,4 +44,3 @@ import Testing
         #expect(try !self.finds(flag, "--search", "pagos"))
     }
 }
-#endif

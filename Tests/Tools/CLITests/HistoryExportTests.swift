@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import BanderaChecksum
 import BanderaClientProtocol
 import Flags
@@ -119,4 +117,3 @@ import Testing
         #expect(HistoryCommand.Verify.failure([verdict(1, "aa"), cut]) != nil)
     }
 }
-#endif

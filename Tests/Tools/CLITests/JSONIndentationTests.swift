@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Testing
 
 @testable import CLI
@@ -37,4 +35,3 @@ import Testing
         #expect(JSONIndentation.indented("12") == "12")
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import BanderaClientProtocol
 import Flags
 import Testing
@@ -84,4 +82,3 @@ import Testing
         #expect(text.contains("25 objects") && text.hasSuffix("\nand 5 more"))
     }
 }
-#endif

@@ -1,4 +1,3 @@
-#if DEBUG
 import BanderaClientProtocol
 import Testing
 
@@ -68,4 +67,3 @@ import Testing
         #expect(transfer.obstacle(after: status, revision: 9) == nil)
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Flags
 import Testing
 
@@ -75,4 +73,3 @@ import Testing
         }
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import ArgumentParser
 import Flags
 import Testing
@@ -60,4 +58,3 @@ import Testing
         #expect(try put("--include", "", "--exclude", "c, d", "--rule", "") == expected)
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import BanderaClientProtocol
 import Flags
 import Testing
@@ -398,4 +396,3 @@ import Testing
         )
     }
 }
-#endif

@@ -1,4 +1,3 @@
-#if DEBUG
 import ArgumentParser
 import BanderaClientProtocol
 import FlagStore
@@ -321,4 +320,3 @@ extension ParsableCommand {
         }
     }
 }
-#endif

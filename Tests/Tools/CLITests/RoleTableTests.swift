@@ -1,4 +1,3 @@
-#if DEBUG
 import BanderaClientProtocol
 import FlagStore
 import Flags
@@ -97,4 +96,3 @@ import BanderaWire
         }
     }
 }
-#endif

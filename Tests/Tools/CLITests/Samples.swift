@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import ArgumentParser
 import BanderaClient
 import Flags
@@ -53,4 +51,3 @@ func parse<Command: ParsableCommand>(
 struct WrongCommand: Error {
     let found: String
 }
-#endif

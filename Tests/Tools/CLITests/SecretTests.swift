@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import ArgumentParser
 import Flags
 import Testing
@@ -44,4 +42,3 @@ import Testing
         }
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import ArgumentParser
 import BanderaClient
 import Flags
@@ -177,4 +175,3 @@ import Testing
         #expect(DurationText.duration(text) == nil)
     }
 }
-#endif

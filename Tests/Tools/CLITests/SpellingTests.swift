@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Flags
 import Testing
 
@@ -131,4 +129,3 @@ extension CurrentState {
         }
     }
 }
-#endif

@@ -1,5 +1,3 @@
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Testing
 
 @testable import CLI
@@ -29,4 +27,3 @@ import Testing
         #expect(Table.printable("a\u{202e}\u{e0041}ñ") == "a\u{fffd}\u{fffd}ñ")
     }
 }
-#endif

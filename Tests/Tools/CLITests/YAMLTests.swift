@@ -1,7 +1,5 @@
 import PropertyTestKit
 
-// Only a debug build lets tests see inside a program.
-#if DEBUG
 import Flags
 import Testing
 
@@ -185,4 +183,3 @@ import Testing
         return String(text)
     }
 }
-#endif
