@@ -24,7 +24,9 @@ extension String {
             ?? body(Array(self.utf8).span)
     }
 
-    @usableFromInline func matches(_ other: String) -> Bool {
+    // Without the effects, callers in other modules retain both strings: 8 ns of each evaluation.
+    @usableFromInline @_effects(readonly)
+    func matches(_ other: String) -> Bool {
         let isSame = unsafe self.utf8.withContiguousStorageIfAvailable { own in
             unsafe other.utf8.withContiguousStorageIfAvailable {
                 unsafe own.span.hasSameBytes(as: $0.span)
