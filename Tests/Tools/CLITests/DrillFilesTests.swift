@@ -1,3 +1,4 @@
+import BanderaValues
 import Drills
 import FoundationEssentials
 import RepositoryTestKit

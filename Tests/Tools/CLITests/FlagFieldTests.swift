@@ -1,6 +1,6 @@
 import ArgumentParser
-import Flags
 import BanderaTLS
+import Flags
 import Testing
 
 @testable import CLI

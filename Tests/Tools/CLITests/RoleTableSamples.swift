@@ -1,11 +1,11 @@
 import ArgumentParser
 import BanderaClientProtocol
+import BanderaReleases
+import BanderaWire
 import FlagStore
 import Flags
-import BanderaReleases
 import Service
 import Testing
-import BanderaWire
 
 /// What each command asks a node, for a cluster with two organizations.
 struct RoleTableSamples {

@@ -1,12 +1,12 @@
 import BanderaClientProtocol
+import BanderaReleases
+import BanderaWire
 import FlagStore
 import Flags
 import FoundationEssentials
-import BanderaReleases
-import Service
 import RepositoryTestKit
+import Service
 import Testing
-import BanderaWire
 
 @testable import CLI
 

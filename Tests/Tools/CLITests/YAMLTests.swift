@@ -1,6 +1,5 @@
-import PropertyTestKit
-
 import Flags
+import PropertyTestKit
 import Testing
 
 @testable import CLI
