@@ -55,6 +55,13 @@ struct ManualTests {
         )
     }
 
+    @Test("Every path that a page about the internals names exists")
+    func pathsExist() {
+        let named = self.pages.filter { $0.key.contains("/Internals/") }.flatMap(\.value.paths)
+        #expect(named.count > 10, "the paths were not found")
+        #expect(named.filter { !Repository.has($0) } == [])
+    }
+
     @Test("The index lists every page, and some page shows every image")
     func nothingIsHidden() throws {
         let index = Self.folder + "/README.md"

@@ -18,6 +18,13 @@ struct Page {
             .map { String($0.1) }.filter { !$0.contains(":") }
     }
 
+    /// The paths of the repository that the page names in code spans.
+    var paths: [String] {
+        self.prose.filter { $0.contains("`") && $0.contains("/") }
+            .flatMap { $0.matches(of: /`((?:Sources|Tests|cluster|proto)\/[^` ]*)`/) }
+            .map { String($0.1) }
+    }
+
     /// The anchors that git hosts give to the headings.
     var anchors: Set<String> {
         var anchors: Set<String> = []
