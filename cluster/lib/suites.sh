@@ -31,7 +31,7 @@ run_suite() {
     [[ "$1" != */* ]] || pattern="${1#*/}"
     case "$name" in
         Lint) lint ;;
-        Units) run_tests .build/release --skip '^ClusterTests\.' --filter "${pattern:-.}" ;;
+        Units) run_units "$pattern" ;;
         ClusterTests) run_tests .build/release --filter "^ClusterTests\..*$pattern" ;;
         Simulation) simulate 500 ;;
         LongSimulation) simulate 2000 ;;
@@ -40,6 +40,21 @@ run_suite() {
         Statistics) Tests/EndToEnd/Statistics/run ${pattern:+-k "$pattern"} ;;
         *) with_cluster "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
     esac
+}
+
+# Runs the test targets of the release build, or their tests that match a pattern.
+run_units() {
+    local waiting status=0
+    if [[ -n "$1" ]]; then
+        run_tests .build/release --skip '^ClusterTests\.' --filter "$1"
+        return
+    fi
+    # Tests of one process share a few threads. Those that compute for seconds would starve those
+    # that have sockets and timeouts.
+    waiting="$(basename -a Tests/{Network,SDK,Web,Node}/*Tests Tests/Tools/CLITests | paste -sd '|')"
+    run_tests .build/release --skip "^(ClusterTests|$waiting)\." || status=$?
+    run_tests .build/release --filter "^($waiting)\." || status=$?
+    return "$status"
 }
 
 # Builds test targets in debug mode and runs them: NAME, or NAME/PATTERN.

@@ -77,12 +77,19 @@ import Testing
         let cluster = try FakeCluster()
         defer { cluster.remove() }
         let node = try await FakeNode.start(cluster, id: 1, region: "MX")
-        let client = try self.client(cluster, [node.endpoint], timeout: .milliseconds(1_500))
         cluster.loseAnswers(.max)
-        await #expect(throws: BanderaError(.outcomeUnknown, "")) {
-            try await client.write(self.command)
+        // On a busy machine the time may end before the write is sent.
+        var timeout = Duration.milliseconds(500)
+        var error: BanderaError?
+        while !cluster.writes.contains(where: { $0.command == self.command }) {
+            let client = try self.client(cluster, [node.endpoint], timeout: timeout)
+            error = await #expect(throws: BanderaError.self) {
+                try await client.write(self.command)
+            }
+            client.shutdown()
+            timeout *= 2
         }
-        client.shutdown()
+        #expect(error?.code == .outcomeUnknown)
         await node.stop()
     }
 
