@@ -132,3 +132,8 @@ int csqlitefiles_install(csqlitefiles_before before) {
     asking.xOpen = open_file;
     return sqlite3_vfs_register(&asking, 1);
 }
+
+void csqlitefiles_set_temporary_folder(const char *folder) {
+    sqlite3_free(sqlite3_temp_directory);
+    sqlite3_temp_directory = sqlite3_mprintf("%s", folder);
+}

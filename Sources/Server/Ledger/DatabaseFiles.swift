@@ -27,6 +27,11 @@ enum DatabaseFiles {
         self.folders.withLock { $0[folder] = before }
     }
 
+    /// Sets the folder of temporary files, for all databases of the process.
+    static func setTemporaryFolder(_ folder: String) {
+        unsafe csqlitefiles_set_temporary_folder(folder)
+    }
+
     private static func ask(_ step: csqlitefiles_step, _ path: String) -> Int32 {
         let slash = path.utf8.lastIndex(of: UInt8(ascii: "/"))
         let folder = slash.map { String(path[..<$0]) } ?? "."

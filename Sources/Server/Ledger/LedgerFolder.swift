@@ -71,6 +71,11 @@ package struct LedgerFolder: Sendable {
         try DatabaseFiles.watch(self.folder, before: before)
     }
 
+    /// Keeps SQLite's temporary files in this folder, which may be the only writable one.
+    ///
+    /// It applies to the whole process, and MUST be called while no database is in use.
+    package func holdTemporaryFiles() { DatabaseFiles.setTemporaryFolder(self.folder) }
+
     /// Opens the ledger; call `recover` first.
     package func open(
         hash: @escaping HashFunction = PortableSHA256.hash

@@ -16,4 +16,7 @@ typedef int (*csqlitefiles_before)(const char *path, enum csqlitefiles_step step
 // Returns 0 or a SQLite error. MUST be called once at most.
 int csqlitefiles_install(csqlitefiles_before before);
 
+// Makes SQLite create its temporary files in `folder`. MUST be called while no database is in use.
+void csqlitefiles_set_temporary_folder(const char *folder);
+
 #endif

@@ -18,6 +18,7 @@ extension ClusterSeed {
             let log = try self.openSurvivingLog()
             defer { log.close() }
             let folder = self.configuration.ledgerFolder
+            folder.holdTemporaryFiles()
             _ = try folder.recover(
                 markerIndex: Revision(log.base.index.rawValue),
                 markerTerm: log.base.term.rawValue

@@ -62,7 +62,9 @@ package struct ClusterSeed {
             let data = self.configuration.data
             let log = try self.openLog(Self.draftLog)
             defer { log.close() }
-            let copy = try self.configuration.ledgerFolder.adopt(copy: path, at: revision)
+            let folder = self.configuration.ledgerFolder
+            folder.holdTemporaryFiles()
+            let copy = try folder.adopt(copy: path, at: revision)
             let store = FlagStore(restoring: try copy.load())
             let recovery = try self.install(copy, store, in: log, retiring: [], as: .restore)
             try self.files.rename("\(data)/\(Self.draftLog)", to: "\(data)/log")

@@ -152,6 +152,7 @@ extension NodeStart {
         startNumber: UInt64
     ) throws -> Recovery {
         let folder = self.configuration.ledgerFolder
+        folder.holdTemporaryFiles()
         try self.environment.prepare(folder)
         let wasSwapped = try folder.recover(
             markerIndex: Revision(storage.base.index.rawValue),
