@@ -100,7 +100,10 @@ export interface Client {
   subscribe(listener: (state: State, changedKeys: string[]) => void): () => void;
   /** Resolves when a node has answered, all nodes have failed, or the client is not running. Never rejects. */
   ready(): Promise<Status>;
-  /** Switches to another user and discards the previous values at once. An equal context changes nothing. */
+  /**
+   * Changes the context. Another user's values are discarded at once; those of the same user stay until new ones
+   * arrive. An equal context changes nothing.
+   */
   identify(context: Context | null, options?: Pick<Options, "signature" | "bootstrap">): Promise<Status>;
   /** Counts an event for the current variant. `latency` takes milliseconds, `feedback` a score from 0 to 5. */
   track(event: UsageEvent, key: string, amount?: number): void;
@@ -118,6 +121,9 @@ export function createClient(options: Options): Client;
 
 /** Fetches the values once, for rendering on a server. Rejects if no node returns them. */
 export function fetchFlags(options: Options): Promise<Bootstrap>;
+
+/** Whether both contexts have a `targetingKey`, and the same one and the same `company`. */
+export function isSameUser(one: Options["context"], other: Options["context"]): boolean;
 
 /** Reads a flag from a snapshot without counting an evaluation. */
 export function resolve<T>(state: State, key: string, fallback: T): Details<ValueOf<T>>;

@@ -33,7 +33,7 @@ function createSession({ url, environment, token, context, signature, timeout = 
     hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
   }
   return {
-    urls, timeout, name: `bandera:${hash}`, node: 0, id: "",
+    urls, timeout, context: JSON.parse(user).context, name: `bandera:${hash}`, node: 0, id: "",
     /** @param {string} path @param {RequestInit} init @param {number} [node] */
     async post(path, init, body = {}, node) {
       const base = urls[(node ?? this.node) % urls.length].replace(/\/+$/, "");
@@ -64,6 +64,9 @@ async function fetchOnce(session) {
 }
 
 const userOf = (/** @type {Options["context"]} */ context) => json([context?.targetingKey, context?.company]);
+
+/** @param {Options["context"]} one @param {Options["context"]} other */
+export const isSameUser = (one, other) => !!one?.targetingKey && userOf(one) === userOf(other);
 
 /** @param {Options} options */
 export async function fetchFlags(options) {
@@ -278,9 +281,9 @@ function createStore(options) {
         }
       }
     },
-    /** @param {Pick<Options, "bootstrap" | "context">} options */
-    reset({ bootstrap, context }) {
-      const flags = !bootstrap?.user || bootstrap.user === userOf(context) ? bootstrap?.flags : undefined;
+    /** @param {Pick<Options, "bootstrap" | "context">} options @param {Evaluation[]} [kept] */
+    reset({ bootstrap, context }, kept) {
+      const flags = (!bootstrap?.user || bootstrap.user === userOf(context) ? bootstrap?.flags : undefined) ?? kept;
       store.set({ status: flags ? "stale" : "loading", flags: flags ?? [] });
     },
     /** @param {(key: string) => void} use */
@@ -388,11 +391,12 @@ export function createClient(options) {
     identify(context, { signature, bootstrap } = {}) {
       const next = createSession({ ...options, context, signature });
       if (next.name !== session.name) {
+        const keeps = client.status !== "loading" && isSameUser(session.context, next.context);
         next.node = session.node;
         session = next;
         connection?.close();
         connection = connection && connect(session, store, usage.flush);
-        store.reset({ bootstrap, context });
+        store.reset({ bootstrap, context }, keeps ? [...store.state.flags.values()] : undefined);
         if (connection) store.load(session);
       }
       return client.ready();

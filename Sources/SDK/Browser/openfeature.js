@@ -1,6 +1,6 @@
 // A provider for OpenFeature's web SDK (Apache-2.0).
 
-import { createClient, resolve } from "./bandera.js";
+import { createClient, isSameUser, resolve } from "./bandera.js";
 
 /** @typedef {import("./bandera.js").Context} Context */
 
@@ -56,8 +56,10 @@ export class BanderaProvider {
     /** The number of the latest context change. */
     this.turn = 0;
     this.latest = Promise.resolve();
-    /** Whether the client has the values of OpenFeature's context. */
+    /** Whether the client has the values of OpenFeature's user. */
     this.identified = false;
+    /** @type {Context | undefined} The context of the client. */
+    this.context = undefined;
     /** @type {string | undefined} The status that OpenFeature has; none during a context change. */
     this.announced = undefined;
     this.client.subscribe((_, flagsChanged) => {
@@ -97,12 +99,13 @@ export class BanderaProvider {
     const { client, bootstrap } = this;
     const turn = ++this.turn;
     this.bootstrap = this.announced = undefined;
-    this.identified = false;
+    this.identified = this.identified && isSameUser(this.context, context);
     const signature = this.sign && (await this.sign(context));
     if (turn !== this.turn) return this.latest;
     client.identify(context, { signature, bootstrap });
     client.start();
     this.identified = true;
+    this.context = { ...context };
     const status = await client.ready();
     if (turn !== this.turn) return this.latest;
     if (status === "error" || (status !== "ready" && !client.state.flags.size)) {

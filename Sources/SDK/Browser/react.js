@@ -2,7 +2,7 @@
 // Bandera's React SDK (Apache-2.0). react.d.ts documents the interface.
 
 import * as React from "react";
-import { createClient, resolve } from "./bandera.js";
+import { createClient, isSameUser, resolve } from "./bandera.js";
 
 /** @typedef {import("./bandera.js").Client} Client */
 /** @typedef {import("./bandera.js").State} State */
@@ -23,19 +23,26 @@ function GivenClient({ client, children }) {
   return React.createElement(Flags.Provider, { value }, children);
 }
 
-/** Creates a client for each user, so that no render combines a user with the values of another.
+/** Creates a client for each context, so that no render combines a user with the values of another.
  * @param {import("./bandera.js").Options & {children?: React.ReactNode}} props */
 function OwnClient({ children, bootstrap, ...options }) {
   const user = JSON.stringify(options);
   // Bootstrap values belong to the user that they were first passed with.
   const bootstrapUser = React.useMemo(() => user, [bootstrap?.flags]);
-  const client = React.useMemo(
-    () => createClient({ ...options, bootstrap: bootstrapUser === user ? bootstrap : undefined, start: false }),
-    [user],
-  );
+  const shown = React.useRef(/** @type {{client: Client, options: typeof options} | null} */ (null));
+  const client = React.useMemo(() => {
+    // The same user keeps their values until new ones arrive, so that gates stay mounted.
+    const last = shown.current;
+    const keeps =
+      last && last.client.status !== "loading" && last.options.environment === options.environment &&
+      isSameUser(last.options.context, options.context);
+    const kept = keeps ? { flags: [...last.client.state.flags.values()] } : undefined;
+    return createClient({ ...options, bootstrap: (bootstrapUser === user && bootstrap) || kept, start: false });
+  }, [user]);
   const [, renderAgain] = React.useReducer((count) => count + 1, 0);
   useEffectBeforePaint(() => {
     const before = client.state;
+    shown.current = { client, options: JSON.parse(user) };
     client.start();
     // Hooks subscribe after the paint, unless an update is pending. Stored values must be in the first frame.
     if (client.state !== before) renderAgain();

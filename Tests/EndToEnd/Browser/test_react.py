@@ -79,6 +79,16 @@ def test_next_user_never_gets_the_previous_values(app, reader):
     expect(page.locator("#bulk_mail")).to_have_text("true")
 
 
+def test_a_new_attribute_of_the_same_user_keeps_gates_mounted(app, reader):
+    page = open_probes(app, reader)
+    page.evaluate("window.before = gate.firstChild; app.renders.length = 0")
+    with page.expect_response("**/events"):
+        page.evaluate("tree.render(app.tree('ana', { context: { targetingKey: 'ana', page: '/cart' } }))")
+    expect(page.locator("#status")).to_have_text("ready")
+    assert page.evaluate("app.renders.length > 0 && !app.renders.some((one) => one.isLoading)")
+    assert page.evaluate("before.isConnected")
+
+
 def test_stored_values_are_in_the_first_frame(app, reader):
     page = open_probes(app, reader)
     page.reload()
