@@ -113,7 +113,7 @@ struct AccessPolicyTests {
         tenant.create("t1", "secret", role: .developer)
         let caller = try Self.caller(Array("secret".utf8), in: tenant.store)
         let ticket = Ticket(.rules, for: Self.own)
-        let text = try #require(ticket.text(for: caller, in: tenant.store))
+        let text = try #require(ticket.sealed(for: caller, in: tenant.store)).text
         func opened(_ text: String, _ purpose: Ticket.Purpose) -> Caller? {
             let credentials = Credentials(ticket: (text, purpose))
             return try? Self.policy().caller(with: credentials, in: tenant.store, now: Self.now)
@@ -133,7 +133,7 @@ struct AccessPolicyTests {
         let caller = try Self.caller(Array("secret".utf8), in: tenant.store)
         for (purpose, isGood) in [(Ticket.Purpose.rules, false), (.values, true), (.events, true)] {
             let ticket = Ticket(purpose, for: Self.own, expiresAt: Self.now.advanced(by: 1_000))
-            let text = try #require(ticket.text(for: caller, in: tenant.store))
+            let text = try #require(ticket.sealed(for: caller, in: tenant.store)).text
             for (now, isInTime) in [(Self.now, true), (Self.now.advanced(by: 1_000), false)] {
                 let credentials = Credentials(ticket: (text, purpose))
                 let found = try? Self.policy().caller(with: credentials, in: tenant.store, now: now)

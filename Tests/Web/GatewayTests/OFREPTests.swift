@@ -116,8 +116,10 @@ import Testing
         #expect(try self.single(one, isFractional: true).1.contains("\"value\":1.0,"))
     }
 
-    @Test func theTagOfAllValuesIsThatOfTheValuesAlone() throws {
-        let packer = try self.read("/ofrep/v1/evaluate/flags", "").packer { _ in "ticket" }
+    @Test func theTagOfAllValuesIgnoresTheRevision() throws {
+        let packer = try self.read("/ofrep/v1/evaluate/flags", "").packer { _ in
+            SealedTicket(text: "ticket", contents: [])
+        }
         func tag(_ revision: UInt64, _ isOn: Bool) -> String {
             let value = WatchEvent.Values.FlagValue(
                 flag: FlagKey("a"),

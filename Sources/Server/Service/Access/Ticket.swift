@@ -40,13 +40,17 @@ package struct Ticket: Hashable, Sendable {
         self.expiresAt = expiresAt
     }
 
-    /// The ticket as a part of an address; `nil` for a caller without a token of the organization.
-    package func text(for caller: Caller, in store: FlagStore) -> String? {
+    /// Seals the ticket; `nil` for a caller without a token of the organization.
+    package func sealed(for caller: Caller, in store: FlagStore) -> SealedTicket? {
         let organization = caller.authority.organization
+        let document = Array(self.document.json.utf8)
         guard let id = caller.token, let token = store.token(id, of: organization),
-            let sealed = try? SealedText.seal(Array(self.document.json.utf8), with: token.sha256)
+            let sealed = try? SealedText.seal(document, with: token.sha256)
         else { return nil }
-        return "\(organization)~\(id)~\(sealed)"
+        return SealedTicket(
+            text: "\(organization)~\(id)~\(sealed)",
+            contents: document + Array("\(id)~\(token.revision)".utf8)
+        )
     }
 
     private var document: Value {
@@ -72,6 +76,19 @@ package struct Ticket: Hashable, Sendable {
             signature: try reader.text("signature", default: ""),
             expiresAt: try reader.momentIfAny("expires_at")
         )
+    }
+}
+
+/// A ticket that can be handed out.
+package struct SealedTicket: Sendable {
+    /// The ticket as a part of an address.
+    package let text: String
+    /// Equal for tickets with the same contents and token, however they were sealed.
+    package let contents: [UInt8]
+
+    package init(text: String, contents: [UInt8]) {
+        self.text = text
+        self.contents = contents
     }
 }
 

@@ -39,9 +39,9 @@ package struct OFREPDoor: WebDoor {
                     for: asked.environment,
                     context: context,
                     signature: asked.signature
-                ).text(for: caller, in: self.host.store)
+                ).sealed(for: caller, in: self.host.store)
                 // A client with a context that no address can have asks again by itself.
-                return ticket.flatMap { OFREPRouter.fits($0) ? $0 : nil }
+                return ticket.flatMap { OFREPRouter.fits($0.text) ? $0 : nil }
             }
             return (asked.call, [])
         }

@@ -31,7 +31,7 @@ struct SinglePacker: AnswerPacker {
 /// Writes what all flags evaluated to.
 struct BulkPacker: AnswerPacker {
     /// For a stream that tells of changes; `nil` offers none.
-    var ticket: String?
+    var ticket: SealedTicket?
 
     func pack(_ message: some WireMessage) -> PackedAnswer {
         guard let response = message as? EvaluateAllResponse else {
@@ -47,10 +47,10 @@ struct BulkPacker: AnswerPacker {
                 revision: nil
             )
         }
-        // Of the flags alone: it changes when one of them does for this context, and never else.
-        let tag = EntityTag.text(of: json.bytes)
+        // After a 304 a client keeps its stream, so the tag also covers whom that stream is for.
+        let tag = EntityTag.text(of: json.bytes + (self.ticket?.contents ?? []))
         if let ticket {
-            json.eventStream("/" + (OFREPRouter.events + [ticket]).joined(separator: "/"))
+            json.eventStream("/" + (OFREPRouter.events + [ticket.text]).joined(separator: "/"))
         }
         json.name("metadata")
         json.beginObject()

@@ -143,7 +143,7 @@ package struct OFREPRequest {
     /// What writes the answer.
     ///
     /// - Parameter makeTicket: for a stream of changes for the context; `nil` offers none.
-    package func packer(_ makeTicket: (EvaluationContext) -> String?) -> any AnswerPacker {
+    package func packer(_ makeTicket: (EvaluationContext) -> SealedTicket?) -> any AnswerPacker {
         guard let key else { return BulkPacker(ticket: makeTicket(self.context)) }
         return SinglePacker(key: key)
     }

@@ -54,10 +54,10 @@ package struct PublishedDoor: WebDoor {
             var tickets: [(purpose: Ticket.Purpose, text: String)] = []
             for purpose in [Ticket.Purpose.rules, .values] {
                 guard
-                    let text = Ticket(purpose, for: environment).text(
+                    let text = Ticket(purpose, for: environment).sealed(
                         for: caller,
                         in: self.host.store
-                    )
+                    )?.text
                 else {
                     throw Status(
                         code: .failedPrecondition,
