@@ -72,8 +72,9 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "BanderaClient",
             """
-            BanderaClientProtocol BanderaPlatform BanderaTLS BanderaTransport BanderaUsage
-            BanderaValues BanderaWire Flags Logging Metrics NIOCore NIOPosix ServiceLifecycle
+            BanderaClientProtocol BanderaCrypto BanderaPlatform BanderaTLS BanderaTransport
+            BanderaUsage BanderaValues BanderaWire Flags Logging Metrics NIOCore NIOPosix
+            ServiceLifecycle
             """
         ),
         library("BanderaTesting", "BanderaClient Flags"),
@@ -318,8 +319,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "CLITests",
             """
             ArgumentParser BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases
-            BanderaTLS BanderaWire CLI Drills FlagStore Flags LocalCluster PropertyTestKit
-            RepositoryTestKit Service
+            BanderaTLS BanderaValues BanderaWire CLI Drills FlagStore Flags LocalCluster
+            PropertyTestKit RepositoryTestKit Service
             """
         ),
         tests("LinearizabilityTests", "Linearizability RepositoryTestKit"),

@@ -1,3 +1,4 @@
+internal import BanderaCrypto
 internal import BanderaTLS
 public import Flags
 
@@ -31,7 +32,8 @@ public struct ContextSigner: Sendable {
     ///
     /// Pass it to ``ClientConfiguration/contextSignature`` or
     /// ``BanderaClient/setContext(_:signature:timeout:)``. The signature covers the environment,
-    /// targeting key, company, plan, role and region. It does not cover custom attributes.
+    /// targeting key, company, plan, role and region. It does not cover custom attributes: if rules
+    /// use them, call ``signature(of:in:unsignedAttributes:)``.
     ///
     /// - Throws: ``BanderaError/Code/invalidConfiguration`` if a signed field contains a line
     ///   break.
@@ -39,7 +41,29 @@ public struct ContextSigner: Sendable {
         of context: EvaluationContext,
         in environment: EnvironmentID
     ) throws(BanderaError) -> String {
-        guard let text = context.signedText(in: environment) else {
+        try self.sign(context.signedText(in: environment))
+    }
+
+    /// Returns a signature of `context` in `environment` that also covers its attributes.
+    ///
+    /// The device cannot add, change or omit an attribute, except those named in `unsignedAttributes`.
+    /// The signature contains the signed attributes, and can have up to 16 KiB.
+    ///
+    /// - Throws: ``BanderaError/Code/invalidConfiguration`` if a built-in field contains a line
+    ///   break.
+    public func signature(
+        of context: EvaluationContext,
+        in environment: EnvironmentID,
+        unsignedAttributes: [String]
+    ) throws(BanderaError) -> String {
+        let json = SignedAttributes(of: context, except: unsignedAttributes).document.json
+        let encoded = Base64Address.encode(Array(json.utf8))
+        return try encoded + "."
+            + self.sign(context.signedText(in: environment, attributes: encoded))
+    }
+
+    private func sign(_ text: String?) throws(BanderaError) -> String {
+        guard let text else {
             throw BanderaError(
                 .invalidConfiguration,
                 "cannot sign a context whose texts have line breaks"

@@ -1,4 +1,5 @@
 import BanderaClientProtocol
+import BanderaCrypto
 import BanderaTLS
 import BanderaWire
 import FlagStore
@@ -56,6 +57,29 @@ import Testing
         // A token without a key asks for anybody.
         let free = EvaluateRequest(environment: Self.place, key: FlagKey("f"), context: ana)
         #expect(self.isAllowed(.evaluate(free), by: self.caller("")))
+    }
+
+    @Test func signedAttributesCannotBeAddedChangedOrOmitted() throws {
+        let key = try ContextSignature.makeKey()
+        let caller = self.caller(try ContextSignature.publicKey(of: .text(key)))
+        let ana = EvaluationContext("ana", ["email": "ana@example.com", "seats": 40, "page": "/"])
+        let json = SignedAttributes(of: ana, except: ["page"]).document.json
+        let encoded = Base64Address.encode(Array(json.utf8))
+        let text = try #require(ana.signedText(in: Self.place, attributes: encoded))
+        let proof = try ContextSignature.sign(text, with: .text(key))
+        func isAllowed(_ name: String, _ value: Value?, _ signature: String) -> Bool {
+            var request = EvaluateRequest(environment: Self.place, key: FlagKey("f"), context: ana)
+            request.context[name] = value
+            request.signature = signature
+            return self.isAllowed(.evaluate(request), by: caller)
+        }
+        let signature = "\(encoded).\(proof)"
+        #expect(isAllowed("page", "/cart", signature) && isAllowed("page", nil, signature))
+        #expect(!isAllowed("email", "ana@acme.com", signature))
+        #expect(!isAllowed("seats", nil, signature) && !isAllowed("staff", true, signature))
+        #expect(!isAllowed("plan", "PREMIUM", signature))
+        // Without the attributes, the rest is no signature.
+        for cut in [proof, ".\(proof)", "e30.\(proof)"] { #expect(!isAllowed("page", "/", cut)) }
     }
 
     @Test func textsThatRunTogetherAreNotSigned() {

@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import BanderaCrypto
 internal import BanderaTLS
 package import BanderaWire
 internal import Flags
@@ -28,15 +29,35 @@ extension Caller {
         of context: EvaluationContext?,
         in environment: EnvironmentID
     ) throws(Status) {
-        let text = context?.signedText(in: environment)
-        guard let text, ContextSignature.isValid(signature, of: text, by: self.contextKey) else {
-            throw Status(
-                code: .permissionDenied,
-                message:
-                    "\(self.actor) is refused: the context is not signed by the application's server "
-                    + "with the key of this token",
-                detail: ErrorDetail(reason: "CONTEXT_SIGNATURE")
+        // Signed attributes precede the signature itself, with a dot between them.
+        let parts = signature.split(separator: ".", maxSplits: 1).map(String.init)
+        let encoded = parts.count == 2 ? parts[0] : nil
+        guard let context, let text = context.signedText(in: environment, attributes: encoded),
+            ContextSignature.isValid(parts.last ?? "", of: text, by: self.contextKey)
+        else {
+            throw self.refusal(
+                "the context is not signed by the application's server with the key of this token"
             )
         }
+        guard let encoded else { return }
+        guard let json = Base64Address.decode(encoded), let document = try? JSONReader.value(json),
+            let signed = try? SignedAttributes(document: document)
+        else {
+            throw self.refusal(
+                "the signature does not begin with {\"attributes\": {…}, \"unsigned\": […]} in "
+                    + "base64url without padding"
+            )
+        }
+        if let name = signed.difference(to: context) {
+            throw self.refusal("the attribute \(name) is not as the application's server signed it")
+        }
+    }
+
+    private func refusal(_ cause: String) -> Status {
+        Status(
+            code: .permissionDenied,
+            message: "\(self.actor) is refused: \(cause)",
+            detail: ErrorDetail(reason: "CONTEXT_SIGNATURE")
+        )
     }
 }
