@@ -153,6 +153,8 @@ def form(
             return f".documentIfAny({value})", f'reader.itemIfAny("{name}") ?? {type}()'
         return f"{value}.document", f'reader.item("{name}")'
     if item.kind == Kind.TYPE_BOOL:
+        if isOptional:
+            return f"{value}.map {{ .bool($0) }} ?? .null", f'reader.boolIfAny("{name}")'
         if item.options.get("negated"):
             return f".ifFalse({value})", f'reader.bool("{name}", default: true)'
         if isOmitted:

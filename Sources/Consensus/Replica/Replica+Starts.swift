@@ -1,4 +1,5 @@
 internal import FlagStore
+internal import Flags
 internal import PeerProtocol
 internal import Raft
 

@@ -1,4 +1,4 @@
-internal import FlagStore
+internal import Flags
 package import PeerProtocol
 package import Raft
 

@@ -60,24 +60,6 @@ package struct ClusterState: Documented, Hashable {
     }
 }
 
-/// What nodes write to the log, to their records and to each other, and how they judge commands.
-///
-/// A build knows all levels up to its newest. The leader raises the cluster's level by a log entry
-/// once every member's build knows the next one; until then commands, judgements, history rows and
-/// snapshots are exactly those of the level before. So nodes of two releases never differ.
-///
-/// A change of any of these gets a new level: raise ``newest``, and ask for `cluster.format` where
-/// the new behaviour begins.
-package enum FormatLevel {
-    /// Release 591e845: log format 1, record schema 2.
-    package static let first: UInt32 = 1
-    /// Epochs of the log, record schema 3, a replicated time that can be put right, and certificates
-    /// that can be revoked.
-    package static let epochs: UInt32 = 2
-    /// The newest that this build knows.
-    package static let newest = Self.epochs
-}
-
 extension ClusterState {
     /// `format`, `id` in hexadecimal, `epochs`, `revocations`, `notifications` and `recoveries`.
     package var document: Value {

@@ -43,37 +43,3 @@ extension FlagStore {
         )
     }
 }
-
-extension Command {
-    /// The format level from which on nodes know the command.
-    ///
-    /// Those of an earlier release pass over it, so at a lower level it must do nothing at all.
-    package var format: UInt32 {
-        switch self {
-        case .cluster(let command):
-            switch command.kind {
-            // Judged when every member knows it, to get to the level itself.
-            case .raiseFormat: FormatLevel.first
-            case .correctTime, .notifications, .revokeCertificates, .signIn: FormatLevel.epochs
-            }
-        case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
-            definition.format
-        case .updateFlag(_, _, let patch): patch.fields.format
-        case .putOrganization(let organization):
-            organization.timeZone.isEmpty && EmbeddedLogo(url: organization.branding.logo) == nil
-                ? FormatLevel.first : FormatLevel.epochs
-        case .putEnvironment(let environment):
-            environment.approvals == nil && environment.webOrigins == nil
-                ? FormatLevel.first : FormatLevel.epochs
-        case .putMember(let member):
-            member.environmentRoles.isEmpty ? FormatLevel.first : FormatLevel.epochs
-        case .createToken(let token):
-            token.contextKey.isEmpty && token.scopes.isEmpty
-                ? FormatLevel.first : FormatLevel.epochs
-        case .startRelease(_, _, let plan):
-            plan.guardrails.isEmpty ? FormatLevel.first : FormatLevel.epochs
-        case .tenancy(let command): command.format
-        default: FormatLevel.first
-        }
-    }
-}

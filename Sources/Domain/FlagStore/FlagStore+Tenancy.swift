@@ -59,7 +59,8 @@ extension FlagStore {
         _ environment: Environment,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
-        try Refusal.checking { () throws(FlagsError) in try environment.validate() }
+        let format = self.cluster.format
+        try Refusal.checking { () throws(FlagsError) in try environment.validate(at: format) }
         let id = environment.id
         let countMax = FlagsLimits.environmentsPerOrganizationMax
         guard let count = self.tenants[id.organization]?.environmentCount else {
@@ -67,15 +68,7 @@ extension FlagStore {
         }
         let before = self.states[id]?.environment
         try Self.checkBase(stamp, .environment(id), changedAt: before?.revision)
-        var after = environment
-        // Who does not name them leaves them: a client of release 591e845 does not know them.
-        after.approvals = (environment.approvals ?? before?.approvals).flatMap {
-            $0 == 0 ? nil : $0
-        }
-        after.webOrigins = (environment.webOrigins ?? before?.webOrigins).flatMap {
-            $0.isEmpty ? nil : $0
-        }
-        after.revision = before?.revision ?? .zero
+        var after = environment.merged(into: before)
         guard !self.equality.holds(after, before) else { return [] }
         guard before != nil || count < countMax else {
             throw .tooMany(.environmentsOf(id.organization), countMax)

@@ -25,8 +25,7 @@ struct RecordMaker {
 
     /// Makes everything, and then changes flags in turn until there is enough history.
     mutating func make(flags: Int, companies: Int, history: Int) throws {
-        let newest = ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))
-        try self.apply(.cluster(newest))
+        for raise in Command.formatRaises { try self.apply(raise) }
         let id = Self.environment
         try self.apply(.putOrganization(Organization(id: id.organization, name: "Acme")))
         try self.apply(.putEnvironment(Environment(id: id, name: "Production")))

@@ -1,4 +1,4 @@
-internal import FlagStore
+internal import Flags
 internal import GRDB
 
 /// A version of the schema of a ledger file, and the step to it from the version before.
@@ -36,6 +36,12 @@ struct LedgerVersion: Sendable {
             format: FormatLevel.epochs,
             tables: LedgerTables.version3,
             migrate: LedgerVersion2.migrate
+        ),
+        LedgerVersion(
+            number: 4,
+            format: FormatLevel.events,
+            tables: LedgerTables.version3 + LedgerVersion4.addedTables,
+            migrate: { try $0.execute(sql: LedgerVersion4.addedTables) }
         ),
     ]
 

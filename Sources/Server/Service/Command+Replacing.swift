@@ -4,7 +4,8 @@ package import Flags
 extension Command {
     /// The same as a whole replacement: what it leaves out is taken away, rather than left as it was.
     ///
-    /// An environment's approvals stay unless they are named: nobody lifts them by an omission.
+    /// An environment keeps its approvals, and hides new flags as before, unless these are named: nobody lifts a
+    /// safeguard by an omission.
     package func replacing(in store: FlagStore) -> Command {
         switch self {
         case .putMember(var member):

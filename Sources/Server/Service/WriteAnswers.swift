@@ -14,6 +14,12 @@ extension WriteRequest: ServedRequest {
         {
             return try self.answer(revoking: certificates, terms, in: context)
         }
+        if case .createFlag(let environment, var flag) = self.command, !self.choosesClientSide,
+            context.store.environment(environment)?.hidesNewFlags == true
+        {
+            flag.clientSide = false
+            return try self.answer(with: .createFlag(environment, flag), in: context)
+        }
         guard case .restoreFlag(let environment, let key, _, let past) = self.command else {
             return try self.checkedAnswer(in: context)
         }
@@ -43,11 +49,20 @@ extension WriteRequest: ServedRequest {
         guard case .restoreFlag(let environment, let key, _, let past) = self.command else {
             return try self.checkedAnswer(in: context)
         }
-        var restored = self
-        restored.command = .restoreFlag(environment, key, FlagDefinition(flag), from: past)
+        let command = Command.restoreFlag(environment, key, FlagDefinition(flag), from: past)
+        return try self.answer(with: command, in: context)
+    }
+
+    /// Answers the write with the command that the node has completed.
+    private func answer(
+        with command: Command,
+        in context: ServiceContext
+    ) throws(Status) -> AnswerSource<WriteResponse> {
+        var completed = self
+        completed.command = command
         var context = context
-        context.packed = restored.encode()
-        return try restored.checkedAnswer(in: context)
+        context.packed = completed.encode()
+        return try completed.checkedAnswer(in: context)
     }
 
     func checkedAnswer(

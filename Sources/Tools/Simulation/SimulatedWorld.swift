@@ -60,7 +60,12 @@ package final class SimulatedWorld {
         self.watchers = (0..<parameters.watchers).map { SimulatedWatcher(number: $0) }
         self.random = random
         for node in self.nodes { self.setClocks(of: node) }
-        if parameters.isUpgrade { for node in self.nodes { node.formatMax = FormatLevel.first } }
+        if parameters.isUpgrade {
+            let oldest = UInt32(
+                self.draw(UInt64(FormatLevel.first)...UInt64(FormatLevel.newest - 1))
+            )
+            for node in self.nodes { node.formatMax = oldest }
+        }
     }
 
     func draw(_ range: ClosedRange<UInt64>) -> UInt64 { self.random.next(in: range) }

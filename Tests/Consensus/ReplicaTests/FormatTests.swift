@@ -25,7 +25,7 @@ struct FormatTests {
             cluster.start(NodeID(id))
             cluster.elect()
         }
-        #expect(cluster.run(3_000) { Self.formats(of: cluster) == [2, 2, 2] })
+        #expect(cluster.run(3_000) { Self.formats(of: cluster) == Self.newest(3) })
         Self.expectSameState(cluster)
     }
 
@@ -36,6 +36,13 @@ struct FormatTests {
         // The first tick reads the clock; a single voter leads before it.
         cluster.run(10)
         #expect(Self.formats(of: cluster).allSatisfy { $0 == FormatLevel.newest })
+    }
+
+    @Test func theLevelStopsAtThatOfTheOldestBuild() {
+        let cluster = TestCluster(voters: 3, formats: [NodeID(3): FormatLevel.epochs])
+        cluster.lead(1)
+        cluster.run(3_000)
+        #expect(Self.formats(of: cluster) == [2, 2, 2])
     }
 
     @Test func aMemberThatIsDownIsWaitedFor() {
@@ -60,7 +67,7 @@ struct FormatTests {
     @Test func aNodeOfAnEarlierReleaseThatIsAddedGetsNothingAndNoVote() {
         let cluster = TestCluster(voters: 3)
         cluster.lead(1)
-        #expect(cluster.run(3_000) { Self.formats(of: cluster) == [2, 2, 2] })
+        #expect(cluster.run(3_000) { Self.formats(of: cluster) == Self.newest(3) })
         cluster.formats[NodeID(4)] = FormatLevel.first
         cluster.join(4)
         guard case .administered? = cluster.change(1, .add(TestCluster.member(4))) else {
@@ -78,7 +85,7 @@ struct FormatTests {
         cluster.kill(NodeID(4))
         cluster.formats[NodeID(4)] = nil
         cluster.start(NodeID(4))
-        #expect(cluster.run(5_000) { Self.formats(of: cluster) == [2, 2, 2, 2] })
+        #expect(cluster.run(5_000) { Self.formats(of: cluster) == Self.newest(4) })
     }
 
     @Test func aBuildThatDoesNotKnowTheLevelStopsBeforeIt() {
@@ -92,7 +99,7 @@ struct FormatTests {
         cluster.formats[NodeID(1)] = FormatLevel.first
         cluster.start(NodeID(1))
         cluster.run(5_000)
-        #expect(cluster[1].halt == .olderBuild(FormatLevel.newest))
+        #expect(cluster[1].halt == .olderBuild(FormatLevel.epochs))
     }
 
     // MARK: Epochs
@@ -100,7 +107,7 @@ struct FormatTests {
     @Test func everyLeadersProcessBeginsAnEpoch() {
         let cluster = TestCluster(voters: 3)
         cluster.lead(1)
-        #expect(cluster.run(3_000) { Self.formats(of: cluster) == [2, 2, 2] })
+        #expect(cluster.run(3_000) { Self.formats(of: cluster) == Self.newest(3) })
         let first = cluster.replica(2).store
         #expect(first.cluster.epoch(at: first.applied) != 0)
         cluster.kill(NodeID(1))
@@ -136,6 +143,10 @@ struct FormatTests {
     }
 
     // MARK: Helpers
+
+    private static func newest(_ nodes: Int) -> [UInt32] {
+        Array(repeating: FormatLevel.newest, count: nodes)
+    }
 
     private static func formats(of cluster: TestCluster) -> [UInt32] {
         cluster.ids.compactMap { cluster.nodes[$0]?.replica?.store.cluster.format }

@@ -8,7 +8,7 @@ struct CodeScanTests {
     private var store = FlagStore()
 
     init() {
-        self.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { self.apply(raise) }
         self.apply(.putOrganization(Organization(id: "acme", name: "")))
         self.apply(.putEnvironment(Environment(id: Self.place, name: "")))
     }

@@ -63,7 +63,7 @@ import Testing
     func anotherSpellingIsAChange(_ index: Int) {
         var log = Log.prepared()
         log.create("new")
-        log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { log.apply(raise) }
         #expect(Self.changed(Self.commands[index], in: &log))
     }
 
@@ -79,9 +79,7 @@ import Testing
     func regionsOfReleases() {
         for (format, count) in [(FormatLevel.first, 1), (FormatLevel.newest, 2)] {
             var log = Log.prepared()
-            if format > FormatLevel.first {
-                log.apply(.cluster(ClusterCommand(.raiseFormat(to: format, epoch: 1))))
-            }
+            for raise in Command.formatRaises.prefix(Int(format) - 1) { log.apply(raise) }
             log.create("new") { $0.audience.regions = [Self.decomposed] }
             let plan = ReleasePlan(steps: [ReleaseStep(regions: [Self.composed])])
             log.apply(.startRelease(Log.production, FlagKey("new"), plan))

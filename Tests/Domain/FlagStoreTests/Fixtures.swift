@@ -20,7 +20,7 @@ struct Log {
     ) -> Log {
         var log = Log(FlagStore(limits: limits))
         if isCurrent {
-            log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+            for raise in Command.formatRaises { log.apply(raise) }
         }
         log.apply(.putOrganization(Organization(id: "acme", name: "Acme")))
         log.apply(.putEnvironment(Environment(id: Self.production, name: "Production")))

@@ -52,7 +52,7 @@ import Testing
             from: archived.revision
         )
         #expect(log.apply(restored).refusal == .illegalTransition)
-        log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { log.apply(raise) }
         let applied = log.apply(restored)
         let flag = try #require(log.flag("checkout"))
         #expect(!flag.isArchived && !flag.enabled && flag.name == "Checkout")
@@ -64,7 +64,7 @@ import Testing
 
     @Test func anArchivedFlagNeedsRoomToComeBack() throws {
         var log = Log.prepared()
-        log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { log.apply(raise) }
         log.create("old")
         let archived = try #require(log.apply(.archiveFlag(Log.production, FlagKey("old"))).row)
         log.create("new")

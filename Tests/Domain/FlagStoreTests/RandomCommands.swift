@@ -22,7 +22,7 @@ struct RandomCommands {
         self.generator = SeededGenerator(seed: seed)
         self.isCurrent = isCurrent
         if isCurrent {
-            self.log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+            for raise in Command.formatRaises { self.log.apply(raise) }
         }
     }
 

@@ -17,9 +17,7 @@ struct ReleaseStartDateTests {
         format: UInt32 = FormatLevel.newest
     ) throws -> (log: Log, start: Timestamp) {
         var log = Log.prepared()
-        if format > FormatLevel.first {
-            log.apply(.cluster(ClusterCommand(.raiseFormat(to: format, epoch: 1))))
-        }
+        for raise in Command.formatRaises.prefix(Int(format) - 1) { log.apply(raise) }
         let start = Timestamp(milliseconds: log.time + 10 * Self.minute)
         log.create("checkout") { $0.start = start }
         let applied = log.apply(.startRelease(Log.production, Self.key, Self.plan))
@@ -70,7 +68,7 @@ struct ReleaseStartDateTests {
     /// Whoever takes the end date away later would else give everybody what few have tried.
     @Test func theEndDateOfTheFlagPausesTheRelease() throws {
         var log = Log.prepared()
-        log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { log.apply(raise) }
         let end = Timestamp(milliseconds: log.time + Self.minute / 2)
         log.create("checkout") { $0.end = end }
         log.apply(.startRelease(Log.production, Self.key, Self.plan))

@@ -45,7 +45,7 @@ import Testing
 
     @Test func anEnvironmentGoesWithEverythingInIt() {
         var log = AccessTests.filled()
-        log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { log.apply(raise) }
         let hash = String(repeating: "cd", count: 32)
         log.apply(
             .createToken(
@@ -71,7 +71,7 @@ import Testing
 
     @Test func anOrganizationGoesWithItsHistory() {
         var log = AccessTests.filled()
-        log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { log.apply(raise) }
         let remove = self.tenancy(.removeOrganization("acme"))
         #expect(log.apply(remove, as: Self.admin).refusal == .permissionDenied)
         let removed = log.apply(remove)

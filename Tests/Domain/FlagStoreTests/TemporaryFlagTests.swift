@@ -16,7 +16,7 @@ import Testing
 
     @Test func itIsKeptShownAndTakenBack() throws {
         var log = Log.prepared()
-        log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { log.apply(raise) }
         log.create("new")
         log.apply(.updateFlag(Log.production, FlagKey("new"), Self.temporary))
         let flag = try #require(log.store.flags(in: Log.production)?.first?.flag)

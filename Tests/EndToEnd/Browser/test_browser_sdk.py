@@ -1,5 +1,6 @@
 """The browser SDK, <feature-gate> and the OpenFeature provider, in pages of another origin."""
 
+import base64
 import json
 import re
 import socket
@@ -35,7 +36,7 @@ def site(browser, tenant):
 def test_module_is_small_and_cacheable():
     answer = Client().get("/sdk/bandera.js")
     assert answer.headers["content-encoding"] == "gzip"
-    assert int(answer.headers["content-length"]) <= 6000
+    assert int(answer.headers["content-length"]) <= 6500
     assert Client().get("/sdk/bandera.js", headers={"If-None-Match": answer.headers["etag"]}).status_code == 304
     assert Client().get("/sdk/bandera.d.ts").ok
     assert Client().get("/sdk/other.js").status_code == 404
@@ -84,6 +85,22 @@ def test_offline_and_stored_values_belong_to_one_user(site):
     assert site.open(page=page).evaluate("first") == ["loading", False]
     page.evaluate("(luis) => Promise.all([luis, options.context, luis].map((user) => flags.identify(user)))", LUIS)
     assert page.evaluate(IS_OFF)
+
+
+def test_the_same_user_keeps_the_values_until_new_ones_arrive(site):
+    page = site.open()
+    identify = "(context) => (window.done = flags.identify(context), [flags.status, flags.isEnabled('menu')])"
+    assert page.evaluate(identify, {"targetingKey": "ana", "plan": "BASIC"}) == ["stale", True]
+    assert page.evaluate("done.then((status) => [status, flags.isEnabled('menu')])") == ["ready", False]
+    assert page.evaluate(identify, {"targetingKey": "ana", "company": "globex"}) == ["loading", False]
+
+
+def test_a_page_with_tracing_headers_gets_flags(site):
+    site.context.add_init_script("""{
+        const plain = fetch
+        window.fetch = (url, init) => plain(url, { ...init, headers: { ...init.headers, traceparent: "00-1", baggage: "a=b" } })
+    }""")
+    assert site.open().evaluate("flags.isEnabled('menu')")
 
 
 def test_without_storage_and_locks_hidden_tabs_disconnect(site, tenant):
@@ -142,6 +159,15 @@ def test_signed_contexts(site, tenant):
     for report in [{"context": LUIS, "signature": signature}, {}]:
         assert Client(secret).post(f"{tenant.environment}/usage", json=report).status_code == 403
     assert site.client.post("/api/v1/environments/acme/production/usage", json={}).status_code == 403
+
+    signed = {"attributes": {"email": "ana@acme.example"}, "unsigned": ["page"]}
+    encoded = base64.urlsafe_b64encode(json.dumps(signed).encode()).decode().rstrip("=")
+    proof = key.sign(f"{tenant.name}/production\nana\n\n\n\n\n{encoded}".encode()).hex()
+    identify = "([context, signature]) => flags.identify(context, { signature })"
+    ana = {"targetingKey": "ana", "email": "ana@acme.example", "page": "/cart"}
+    assert page.evaluate(identify, [ana, f"{encoded}.{proof}"]) == "ready"
+    assert page.evaluate(identify, [ana | {"staff": True}, f"{encoded}.{proof}"]) == "error"
+    assert "the attribute staff" in page.evaluate("flags.state.error")
 
 
 def test_experiments_get_exposures_and_metrics(site, tenant):

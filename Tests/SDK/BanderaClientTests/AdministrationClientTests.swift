@@ -93,6 +93,19 @@ import Testing
         await node.stop()
     }
 
+    @Test(.timeLimit(.minutes(1))) func sendsNoWriteThatTheNodeWouldMisread() async throws {
+        let cluster = try FakeCluster()
+        defer { cluster.remove() }
+        let node = try await FakeNode.start(cluster, id: 1, region: "MX")
+        let client = try self.client(cluster, [node.endpoint])
+        let command = Command.putEnvironment(Environment(id: acme, name: "", hidesNewFlags: true))
+        let error = await #expect(throws: BanderaError.self) { try await client.write(command) }
+        #expect(error?.reason == "FORMAT_LEVEL")
+        #expect(!cluster.writes.contains { $0.command == command })
+        client.shutdown()
+        await node.stop()
+    }
+
     @Test(.timeLimit(.minutes(1))) func asksAnotherNodeWhenOneIsGone() async throws {
         let cluster = try FakeCluster()
         defer { cluster.remove() }

@@ -12,7 +12,7 @@ import Testing
         let folder = try TemporaryFolder()
         let ledger = try folder.open()
         var wanderer = Wanderer(seed: seed, removing: .everything)
-        wanderer.log.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { wanderer.log.apply(raise) }
         var units = 0
         for _ in 0..<8 {
             for _ in 0..<40 {

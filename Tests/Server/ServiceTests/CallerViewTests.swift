@@ -25,7 +25,7 @@ struct CallerViewTests {
 
     init() throws {
         self.access = try AccessPolicy(cluster: "dev", tokens: [])
-        self.apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { self.apply(raise) }
         for id in ["acme", "globex"] {
             var organization = Organization(id: id, name: id)
             organization.quotas.flags = 100

@@ -21,8 +21,7 @@ struct MemberSessionTests {
             member: "ana",
             sha256: Self.token
         )
-        for command in [
-            Command.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))),
+        for command in Command.formatRaises + [
             .putOrganization(Organization(id: "acme", name: "Acme")),
             .putEnvironment(unguarded),
             .createFlag(

@@ -20,8 +20,7 @@ struct StaleFlagsTests {
         definition.rollout = .all
         change(&definition)
         var store = FlagStore()
-        for command in [
-            Command.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))),
+        for command in Command.formatRaises + [
             .putOrganization(Organization(id: "acme", name: "Acme")),
             .putEnvironment(Environment(id: Self.environment, name: "Production")),
             .createFlag(Self.environment, definition),

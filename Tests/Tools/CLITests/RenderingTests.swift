@@ -22,6 +22,7 @@ import Testing
                 VARIATIONS     on=true, off=false
                 ON VARIATION   on
                 OFF VARIATION  off
+                CLIENT SIDE    yes
                 CREATED        2026-01-01T00:00:00Z operator/ana
                 UPDATED        2026-01-01T01:00:00.250Z operator/luis
                 REVISION       42

@@ -28,7 +28,7 @@ struct RoleTableSamples {
             let applied = store.apply(command, stamp: stamp)
             #expect(applied.outcome == .done(stamp.revision), "\(command)")
         }
-        apply(.cluster(ClusterCommand(.raiseFormat(to: FormatLevel.newest, epoch: 1))))
+        for raise in Command.formatRaises { apply(raise) }
         for organization in ["acme", "globex"] {
             let place = EnvironmentID(organization: organization, environment: "production")
             apply(.putOrganization(Organization(id: organization, name: "")))

@@ -116,7 +116,8 @@ package struct DocumentReader {
         try self.boolIfAny(name) ?? fallback
     }
 
-    private func boolIfAny(_ name: String) throws(FlagsError) -> Bool? {
+    /// True or false, or `nil` when it is missing.
+    package func boolIfAny(_ name: String) throws(FlagsError) -> Bool? {
         switch self.value(name) {
         case .null: return nil
         case .bool(let bool): return bool

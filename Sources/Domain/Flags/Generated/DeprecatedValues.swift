@@ -1627,6 +1627,9 @@ public struct Environment: Hashable, Sendable {
     /// `https://shop.example`, separated by spaces, or `*`; `nil` for none, and where it is
     /// put: as it was.
     public var webOrigins: String?
+    /// Whether new flags are hidden from browsers and apps, unless they say `client_side`;
+    /// `nil` for no, and where it is put: as it was.
+    public var hidesNewFlags: Bool?
 
     /// Creates a value without validating it.
     public init(
@@ -1634,40 +1637,46 @@ public struct Environment: Hashable, Sendable {
         name: String,
         revision: Revision = .zero,
         approvals: UInt32? = nil,
-        webOrigins: String? = nil
+        webOrigins: String? = nil,
+        hidesNewFlags: Bool? = nil
     ) {
         self.id = id
         self.name = name
         self.revision = revision
         self.approvals = approvals
         self.webOrigins = webOrigins
+        self.hidesNewFlags = hidesNewFlags
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.name.isSame(as: rhs.name) && lhs.revision == rhs.revision
             && lhs.approvals == rhs.approvals && lhs.webOrigins.isSame(as: rhs.webOrigins)
+            && lhs.hidesNewFlags == rhs.hidesNewFlags
     }
 }
 
 extension Environment: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 5 + self.id.packedBytesMax + self.name.packedBytesMax
+        fieldBytesMax * 6 + self.id.packedBytesMax + self.name.packedBytesMax
             + self.webOrigins.packedBytesMax
     }
 }
 
 extension Environment: Documented {
-    private static let names = ["id", "name", "revision", "approvals", "web_origins"]
+    private static let names = [
+        "id", "name", "revision", "approvals", "web_origins", "hide_new_flags",
+    ]
 
-    /// An object of `id`, `name`, `revision`, `approvals`, `web_origins`.
+    /// An object of `id`, `name`, `revision`, `approvals`, `web_origins`, `hide_new_flags`.
     public var document: Value {
         .document([
             "id": .string(self.id.description), "name": .text(self.name),
             "revision": .revision(self.revision),
             "approvals": self.approvals.map { .whole($0) } ?? .null,
             "web_origins": self.webOrigins.map { .string($0) } ?? .null,
+            "hide_new_flags": self.hidesNewFlags.map { .bool($0) } ?? .null,
         ])
     }
 
@@ -1683,7 +1692,8 @@ extension Environment: Documented {
             name: try reader.text("name", default: ""),
             revision: try reader.revision("revision"),
             approvals: try reader.wholeIfAny("approvals"),
-            webOrigins: try reader.textIfAny("web_origins")
+            webOrigins: try reader.textIfAny("web_origins"),
+            hidesNewFlags: try reader.boolIfAny("hide_new_flags")
         )
     }
 }

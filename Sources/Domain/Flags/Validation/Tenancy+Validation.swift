@@ -24,48 +24,6 @@ extension Organization {
     }
 }
 
-extension Environment {
-    /// Validates the environment's ID, name, number of required approvals and web origins.
-    public func validate() throws(FlagsError) {
-        try self.id.validate()
-        try TextRules.checkDisplayName(self.name, .environmentName)
-        guard self.approvals ?? 0 <= FlagsLimits.approvalsPerStepMax else {
-            throw FlagsError(.limitExceeded, .tooManyApprovals(FlagsLimits.approvalsPerStepMax))
-        }
-        let origins = self.origins
-        guard origins.count <= FlagsLimits.webOriginsMax else {
-            throw FlagsError(.limitExceeded, .tooManyOrigins(FlagsLimits.webOriginsMax))
-        }
-        if let wrong = origins.first(where: { !Self.isOrigin($0) }) {
-            throw FlagsError(
-                .invalidText,
-                .invalidOrigin(TextRules.abridged(wrong)),
-                member: "web_origins"
-            )
-        }
-    }
-
-    /// Whose pages may call the HTTP interfaces.
-    package var origins: [String] {
-        (self.webOrigins ?? "").split(separator: " ").map(String.init)
-    }
-
-    /// As browsers write it in the header `Origin`, or `*` for all.
-    private static func isOrigin(_ text: String) -> Bool {
-        if text == "*" { return true }
-        let usualPorts = [("https://", ":443"), ("http://", ":80")]
-        guard let (scheme, port) = usualPorts.first(where: { text.hasPrefix($0.0) }),
-            !text.hasSuffix(port)
-        else { return false }
-        let host = text.dropFirst(scheme.count).utf8
-        return !host.isEmpty && host.count <= 255
-            && host.allSatisfy { byte in
-                0x61...0x7A ~= byte || 0x30...0x39 ~= byte
-                    || [0x2D, 0x2E, 0x3A, 0x5B, 0x5D].contains(byte)
-            }
-    }
-}
-
 extension Plan {
     /// Validates the plan's ID, name and description.
     ///

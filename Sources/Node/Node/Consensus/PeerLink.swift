@@ -1,7 +1,7 @@
 internal import BanderaTLS
 internal import BanderaTransport
 internal import BanderaWire
-internal import FlagStore
+internal import Flags
 internal import Logging
 internal import NIOCore
 internal import PeerProtocol

@@ -338,6 +338,9 @@ package struct WriteRequest: Hashable, Sendable {
     package var isDryRun: Bool
     /// Make it when others have approved it.
     package var isProposal: Bool
+    /// A new flag is client-side if its definition says so, although the environment hides new
+    /// flags.
+    package var choosesClientSide: Bool
 
     package init(
         session: Revision = .zero,
@@ -346,7 +349,8 @@ package struct WriteRequest: Hashable, Sendable {
         reason: String = "",
         basedOn: Revision? = nil,
         isDryRun: Bool = false,
-        isProposal: Bool = false
+        isProposal: Bool = false,
+        choosesClientSide: Bool = false
     ) {
         self.session = session
         self.sequence = sequence
@@ -355,6 +359,7 @@ package struct WriteRequest: Hashable, Sendable {
         self.basedOn = basedOn
         self.isDryRun = isDryRun
         self.isProposal = isProposal
+        self.choosesClientSide = choosesClientSide
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -362,6 +367,7 @@ package struct WriteRequest: Hashable, Sendable {
         lhs.session == rhs.session && lhs.sequence == rhs.sequence && lhs.command == rhs.command
             && lhs.reason.isSame(as: rhs.reason) && lhs.basedOn == rhs.basedOn
             && lhs.isDryRun == rhs.isDryRun && lhs.isProposal == rhs.isProposal
+            && lhs.choosesClientSide == rhs.choosesClientSide
     }
 }
 
@@ -381,6 +387,7 @@ extension WriteRequest: WireStruct {
         }
         message.dry_run = self.isDryRun ? 1 : 0
         message.proposal = self.isProposal ? 1 : 0
+        message.chooses_client_side = self.choosesClientSide ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__WriteRequest>) throws(WireError) {
@@ -393,7 +400,8 @@ extension WriteRequest: WireStruct {
             basedOn: raw.basis_case == BANDERA__V1__WRITE_REQUEST__BASIS_BASED_ON
                 ? Revision(raw.based_on) : nil,
             isDryRun: raw.dry_run != 0,
-            isProposal: raw.proposal != 0
+            isProposal: raw.proposal != 0,
+            choosesClientSide: raw.chooses_client_side != 0
         )
     }
 }
@@ -1546,7 +1554,7 @@ extension EvaluateRequest: WireStruct {
             asOf: Revision(raw.as_of),
             time: raw.moment_case == BANDERA__V1__EVALUATE_REQUEST__MOMENT_TIME_MS
                 ? Timestamp(milliseconds: raw.time_ms) : nil,
-            signature: try raw.signature.identifier("signature")
+            signature: try raw.signature.text("signature")
         )
     }
 }
@@ -1716,7 +1724,7 @@ extension EvaluateAllRequest: WireStruct {
             context: try readMessageOrEmpty(raw.context),
             atLeast: Revision(raw.at_least),
             isLinearizable: raw.linearizable != 0,
-            signature: try raw.signature.identifier("signature")
+            signature: try raw.signature.text("signature")
         )
     }
 }
@@ -1865,7 +1873,7 @@ extension WatchRequest: WireStruct {
             context: try readMessageIfAny(raw.context),
             epoch: raw.epoch,
             isStrict: raw.strict != 0,
-            signature: try raw.signature.identifier("signature")
+            signature: try raw.signature.text("signature")
         )
     }
 }
@@ -5947,7 +5955,7 @@ extension UnitActivity: WireStruct {
         let raw = message.pointee
         self.init(
             context: try readMessageOrEmpty(raw.context),
-            signature: try raw.signature.identifier("signature"),
+            signature: try raw.signature.text("signature"),
             start: Timestamp(milliseconds: raw.start_ms),
             events: try readMessages(raw.n_events, raw.events, max: ListMax.unitEvent, "events")
         )

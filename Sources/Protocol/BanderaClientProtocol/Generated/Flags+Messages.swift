@@ -1458,6 +1458,10 @@ extension Environment: WireStruct {
             message.origins_case = BANDERA__FLAGS__V1__ENVIRONMENT__ORIGINS_WEB_ORIGINS
             message.web_origins = arena.bytes(webOrigins)
         }
+        if let hidesNewFlags = self.hidesNewFlags {
+            message.hidden_case = BANDERA__FLAGS__V1__ENVIRONMENT__HIDDEN_HIDE_NEW_FLAGS
+            message.hide_new_flags = hidesNewFlags ? 1 : 0
+        }
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Environment>) throws(WireError) {
@@ -1469,7 +1473,9 @@ extension Environment: WireStruct {
             approvals: raw.approved_case == BANDERA__FLAGS__V1__ENVIRONMENT__APPROVED_APPROVALS
                 ? raw.approvals : nil,
             webOrigins: raw.origins_case == BANDERA__FLAGS__V1__ENVIRONMENT__ORIGINS_WEB_ORIGINS
-                ? try raw.web_origins.text("web origins") : nil
+                ? try raw.web_origins.text("web origins") : nil,
+            hidesNewFlags: raw.hidden_case == BANDERA__FLAGS__V1__ENVIRONMENT__HIDDEN_HIDE_NEW_FLAGS
+                ? raw.hide_new_flags != 0 : nil
         )
     }
 }

@@ -68,7 +68,8 @@ package final class AdministrationClient: Sendable {
             reason: terms.reason,
             basedOn: terms.basedOn,
             isDryRun: terms.isDryRun,
-            isProposal: terms.isProposal
+            isProposal: terms.isProposal,
+            choosesClientSide: terms.choosesClientSide
         )
         // What changes nothing may be repeated, and what opens a session has none yet. An emergency
         // does not wait behind ordinary writes for a session to be opened: repeated, it makes the
@@ -326,9 +327,11 @@ extension AdministrationClient {
         let method = Request.method
         let body = request.encode()
         let limit = deadline ?? self.deadline(nil)
+        let format = (request as? WriteRequest)?.format ?? FormatLevel.first
         let bytes = try await self.attempt(isWrite: method.isWrite, until: limit) {
             (connection, timeout) in
-            try await connection.unary(
+            try connection.checkKnows(format)
+            return try await connection.unary(
                 method.rawValue,
                 body: body,
                 timeout: .milliseconds(timeout)

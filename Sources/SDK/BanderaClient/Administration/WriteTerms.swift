@@ -10,17 +10,21 @@ package struct WriteTerms: Hashable, Sendable {
     package var isDryRun: Bool
     /// Make it when others have approved it.
     package var isProposal: Bool
+    /// Whether a new flag's `clientSide` was chosen, so that the environment's default does not apply.
+    package var choosesClientSide: Bool
 
     /// Terms; by default there are none.
     package init(
         reason: String = "",
         basedOn: Revision? = nil,
         isDryRun: Bool = false,
-        isProposal: Bool = false
+        isProposal: Bool = false,
+        choosesClientSide: Bool = false
     ) {
         self.reason = reason
         self.basedOn = basedOn
         self.isDryRun = isDryRun
         self.isProposal = isProposal
+        self.choosesClientSide = choosesClientSide
     }
 }

@@ -29,7 +29,17 @@ enum ApplyPlan {
         ) { item in
             item.definition.targeting.prerequisites.map { "\(item.environment)/\($0.flag)" }
         }
-        for item in flags {
+        var environments = current.environments
+        for item in desired.environments {
+            environments[item.id] = item.merged(into: environments[item.id])
+        }
+        for var item in flags {
+            // A flag that exists keeps its value.
+            if !item.said.contains(.clientSide),
+                environments[item.environment]?.hidesNewFlags == true
+            {
+                item.definition.clientSide = false
+            }
             steps += try self.flag(item, current.flags[item.environment]?[item.definition.key])
         }
         return steps + (isPruning ? try self.pruning(current, desired) : [])
@@ -84,9 +94,9 @@ enum ApplyPlan {
             item.revision = known?.revision ?? .zero
             let (name, owner) = (item.id.description, item.id.organization)
             let command = Command.putEnvironment(item)
-            let needs = ["organization \(owner)"]
+            let (after, needs) = (item.merged(into: known), ["organization \(owner)"])
             steps.append(
-                self.step("environment", name, of: owner, known, item, command, needs: needs)
+                self.step("environment", name, of: owner, known, after, command, needs: needs)
             )
         }
         for var item in desired.plans {

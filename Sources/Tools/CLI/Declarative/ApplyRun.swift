@@ -114,7 +114,7 @@ struct ApplyRun: Sendable {
     ) async throws -> Revision {
         var basis = step.basis
         for command in step.commands {
-            let terms = WriteTerms(reason: self.reason, basedOn: basis)
+            let terms = WriteTerms(reason: self.reason, basedOn: basis, choosesClientSide: true)
             basis = try await step.mutation(command).write(in: session, on: terms).revision
         }
         return basis

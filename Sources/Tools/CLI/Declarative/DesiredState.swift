@@ -12,7 +12,7 @@ struct DesiredState: Sendable {
     /// A flag and its environment; fields that the file does not have are filled in later.
     struct PlacedFlag: Equatable, Sendable {
         let environment: EnvironmentID
-        let definition: FlagDefinition
+        var definition: FlagDefinition
         /// The fields in the file, including those that it removes.
         var said: FieldSet<Flag.Field> = []
     }

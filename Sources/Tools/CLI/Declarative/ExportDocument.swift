@@ -24,7 +24,8 @@ enum ExportDocument {
             .flatMap { place, flags in
                 flags.values.filter { !$0.isArchived }.sorted { $0.key.rawValue < $1.key.rawValue }
                     .map(state.withoutExperiment).map { flag in
-                        self.placed(FlagDefinition(flag).document, place, default: environment)
+                        let document = self.document(of: flag, in: state.environments[place])
+                        return self.placed(document, place, default: environment)
                     }
             }
         let members: [(String, Value)] = [
@@ -47,6 +48,13 @@ enum ExportDocument {
         var yaml = YAMLText.text(value)
         if yaml.last == "\n" { yaml.removeLast() }
         return Document(text: yaml) { $0.value(value) }
+    }
+
+    /// A flag's definition, with `client_side` wherever the default would be another.
+    private static func document(of flag: Flag, in environment: Environment?) -> Value {
+        let document = FlagDefinition(flag).document
+        guard flag.clientSide, environment?.hidesNewFlags == true else { return document }
+        return .document(document, and: ["client_side": true])
     }
 
     /// Removes the revision, which the cluster sets.

@@ -23,6 +23,7 @@ enum TargetingRendering {
     static func rows(_ flag: Flag) -> [(String, String)] {
         let targeting = flag.targeting
         return [
+            ("CLIENT SIDE", FlagRendering.yesNo(flag.clientSide)),
             ("TAGS", FlagRendering.list(flag.labels.tags)),
             ("OWNER", flag.labels.owner),
             ("SCHEMA", FlagRendering.json(flag.labels.schema)),

@@ -24,9 +24,12 @@ enum TenancyRendering {
     /// Environments, a row each.
     static func document(_ environments: [Environment]) -> Document {
         let table = Table(
-            [.words("ENVIRONMENT"), .words("NAME"), .numbers("APPROVALS")],
+            [.words("ENVIRONMENT"), .words("NAME"), .numbers("APPROVALS"), .words("NEW FLAGS")],
             rows: environments.map { environment in
-                [environment.id.description, environment.name, "\(environment.approvals ?? 0)"]
+                [
+                    environment.id.description, environment.name, "\(environment.approvals ?? 0)",
+                    environment.hidesNewFlags == true ? "server only" : "client-side",
+                ]
             }
         )
         return Document(table: table, json: NamedList("environments", environments))

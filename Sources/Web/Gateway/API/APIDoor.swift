@@ -68,6 +68,9 @@ package struct APIDoor: WebDoor {
         // Evaluations say that they may be old; everything else is better asked of another node.
         if !found.isEvaluation { try self.host.checkCurrent() }
         call.packer = found.packer
+        if case .topology = found.asked, caller.authority.role == .clientSDK {
+            call.packer = PublicTopologyPacker(base: found.packer)
+        }
         guard case .write(var request) = found.asked else { return (found.asked, []) }
         if call.request.verb == "PUT" {
             request.command = request.command.replacing(in: self.host.store)

@@ -73,7 +73,8 @@ package enum APIRouter {
                         reason: terms.reason,
                         basedOn: terms.basedOn,
                         isDryRun: terms.isDryRun,
-                        isProposal: terms.isProposal
+                        isProposal: terms.isProposal,
+                        choosesClientSide: terms.choosesClientSide
                     )
                 )
             )
@@ -161,6 +162,7 @@ struct ChangeTerms: Sendable {
     var basedOn: Revision?
     var isDryRun = false
     var isProposal = false
+    var choosesClientSide = false
 }
 
 /// Everything that a request says, wherever it stands.
@@ -222,6 +224,9 @@ private struct Parameters {
             var body = try route.value(request.body)
             if case .object(let members) = body, let names = route.names {
                 try Self.check(members.count, "members in the body")
+                self.terms.choosesClientSide = members.contains {
+                    $0.name == "client_side" && $0.value == .bool(true)
+                }
                 let changes = route.verb == .patch ? try Self.changes(members, present) : members
                 body = .object(try Self.contents(changes, variables, names))
                 fields.removeAll { field in

@@ -1197,6 +1197,9 @@ enum APIDocuments {
         },
         "web_origins": {
         "type": "string"
+        },
+        "hide_new_flags": {
+        "type": "boolean"
         }
         },
         "additionalProperties": false
@@ -10337,6 +10340,9 @@ enum APIDocuments {
         },
         "web_origins": {
         "type": "string"
+        },
+        "hide_new_flags": {
+        "type": "boolean"
         }
         },
         "required": [
@@ -11212,7 +11218,7 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/cluster/topology</code></summary><p>What a client needs in order to choose a node.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/transfer</code></summary><p>Hands leadership over.</p><table><tr><td><code>to</code></td><td>body</td><td>0 = the leader chooses.</td></tr></table></details>
         <h2>Environments</h2>
-        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Create or change an environment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>approvals</code></td><td>body</td><td></td></tr><tr><td><code>web_origins</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Create or change an environment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>approvals</code></td><td>body</td><td></td></tr><tr><td><code>web_origins</code></td><td>body</td><td></td></tr><tr><td><code>hide_new_flags</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>An environment with everything in it. Its history stays.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-references</code></summary><p>List the files and lines that contain flag keys.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only this flag. Empty = all flags, including archived ones.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-scans</code></summary><p>List the scanned repositories with their latest commit.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>

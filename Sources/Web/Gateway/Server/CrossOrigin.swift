@@ -8,7 +8,7 @@ enum CrossOrigin {
         for environment: Environment?
     ) -> [WebResponse.Field] {
         guard let origin = request.header("origin"), let environment,
-            environment.origins.contains(where: { $0 == origin || $0 == "*" })
+            environment.origins.contains(where: { WebOrigin.matches($0, origin) })
         else {
             // A cache must not give a page what it keeps for a program.
             return [("vary", "origin")]
@@ -32,11 +32,13 @@ enum CrossOrigin {
             status: 204,
             headers: self.allow(origin) + [
                 ("access-control-allow-methods", "GET, POST, PUT, PATCH, DELETE"),
+                // Tracing libraries add their headers to every request of a page. The origin decides.
                 (
                     "access-control-allow-headers",
-                    "authorization, content-type, if-match, if-none-match, last-event-id, x-api-key, "
-                        + "bandera-environment, bandera-context-signature"
+                    request.header("access-control-request-headers")
+                        ?? "authorization, content-type"
                 ),
+                ("vary", "access-control-request-headers"),
                 ("access-control-max-age", "600"),
             ]
         )

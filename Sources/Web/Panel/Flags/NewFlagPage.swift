@@ -102,7 +102,10 @@ struct FlagCreateAction: PanelAction {
             title: self.say("Create \(key)", "Crear \(key)"),
             verb: self.here("Create", "Crear"),
             writes: [
-                WriteRequest(command: .createFlag(self.environment, try definition.validated()))
+                WriteRequest(
+                    command: .createFlag(self.environment, try definition.validated()),
+                    choosesClientSide: true
+                )
             ],
             destination: { _ in
                 form["start"] == "release"

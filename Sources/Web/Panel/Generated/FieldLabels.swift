@@ -21,6 +21,9 @@ extension FieldWords {
         "excluded": ("Excluded", "Excluidos"),
         "expires_at": ("Expires", "Vence"),
         "flags": ("Flags", "Flags"),
+        "hide_new_flags": (
+            "Hide new flags from browsers and apps", "Ocultar los flags nuevos a navegadores y apps"
+        ),
         "host": ("Host", "Dominio"),
         "id": ("ID", "ID"),
         "included": ("Members", "Miembros"),

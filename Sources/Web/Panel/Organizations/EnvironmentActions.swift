@@ -30,11 +30,15 @@ struct SaveEnvironmentAction: PanelAction {
             "web_origins",
             (environment?.origins ?? []).joined(separator: "\n"),
             hint: self.say(
-                "Sites that may call the HTTP API from a browser (CORS), one per line: https://shop.example. Up to \(FlagsLimits.webOriginsMax).",
-                "Sitios que pueden llamar a la API HTTP desde un navegador (CORS), uno por línea: https://shop.example. Hasta \(FlagsLimits.webOriginsMax)."
+                "Sites that may call the HTTP API from a browser (CORS), one per line: https://shop.example, or https://*.shop.example for its subdomains. Up to \(FlagsLimits.webOriginsMax).",
+                "Sitios que pueden llamar a la API HTTP desde un navegador (CORS), uno por línea: https://shop.example, o https://*.shop.example para sus subdominios. Hasta \(FlagsLimits.webOriginsMax)."
             )
         )
-        return "\(id)\(self.nameField(environment?.name ?? ""))\(approvals)\(origins)"
+        let hiding: HTML = """
+            <label><input type="checkbox" name="hide_new_flags"\(if: environment?.hidesNewFlags == true, " checked")> \
+            \(FieldWords(context: self.context).label("hide_new_flags"))</label>
+            """
+        return "\(id)\(self.nameField(environment?.name ?? ""))\(approvals)\(origins)\(hiding)"
     }
 
     func change(_ form: PanelForm) async throws -> PanelChange {
@@ -49,10 +53,14 @@ struct SaveEnvironmentAction: PanelAction {
         environment.name = form["name"]
         environment.approvals = approvals == 0 ? nil : approvals
         environment.webOrigins = origins.isEmpty ? nil : origins.joined(separator: " ")
+        environment.hidesNewFlags = form.has("hide_new_flags") ? true : nil
         if let current { environment = try form.merge(environment, with: current) }
         // In a command, `nil` keeps the current value.
         if current?.approvals != nil { environment.approvals = environment.approvals ?? 0 }
         if current?.webOrigins != nil { environment.webOrigins = environment.webOrigins ?? "" }
+        if current?.hidesNewFlags != nil {
+            environment.hidesNewFlags = environment.hidesNewFlags ?? false
+        }
         var change = self.saving(
             .putEnvironment(environment),
             named: id.environment,

@@ -45,12 +45,10 @@ struct FlagCreateCommand: AsyncParsableCommand {
         let definition = try self.connection.reading { () throws(CommandFailure) in
             try self.definition(in: zone)
         }
-        try await FlagChange.run(
-            self.connection,
-            "create",
-            definition.key,
-            on: self.change.terms
-        ) { environment in
+        var terms = self.change.terms
+        terms.choosesClientSide = self.fields.targeting.clientSide == true
+        try await FlagChange.run(self.connection, "create", definition.key, on: terms) {
+            environment in
             .createFlag(environment, definition)
         }
     }

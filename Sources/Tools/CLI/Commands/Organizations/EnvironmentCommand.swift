@@ -44,12 +44,20 @@ struct EnvironmentCommand: AsyncParsableCommand {
         @Option(
             name: .customLong("web-origin"),
             help: ArgumentHelp(
-                "Allow the pages of this origin to call the HTTP interfaces, such as https://shop.example. Can "
-                    + "be repeated; an empty text allows none.",
+                "Allow the pages of this origin to call the HTTP interfaces, such as https://shop.example, "
+                    + "https://*.shop.example or capacitor://localhost. Can be repeated; an empty text allows none.",
                 valueName: "origin"
             )
         )
         var origins: [String] = []
+
+        @ArgumentParser.Flag(
+            name: .customLong("hide-new-flags"),
+            inversion: .prefixedNo,
+            help:
+                "Whether new flags are hidden from browsers and apps, unless they are created with --client-side."
+        )
+        var hidesNewFlags: Bool?
 
         @OptionGroup var change: ChangeOptions
         @OptionGroup var connection: ConnectionOptions
@@ -68,6 +76,7 @@ struct EnvironmentCommand: AsyncParsableCommand {
                     var environment = known ?? Environment(id: id, name: id.environment)
                     environment.name = self.name ?? environment.name
                     environment.approvals = self.approvals
+                    environment.hidesNewFlags = self.hidesNewFlags
                     environment.webOrigins =
                         self.origins.isEmpty ? nil : self.origins.joined(separator: " ")
                     try environment.validate()

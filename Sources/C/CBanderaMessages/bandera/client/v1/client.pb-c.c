@@ -6352,7 +6352,7 @@ void   bandera__v1__overview_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__overview_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descriptors[40] =
+static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descriptors[41] =
 {
   {
     "session",
@@ -6834,12 +6834,25 @@ static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descript
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "chooses_client_side",
+    58,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WriteRequest, chooses_client_side),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__write_request__field_indices_by_name[] = {
   25,   /* field[25] = acknowledge_alert */
   27,   /* field[27] = advance_release */
   9,   /* field[9] = archive_flag */
   11,   /* field[11] = based_on */
+  40,   /* field[40] = chooses_client_side */
   24,   /* field[24] = control_release */
   32,   /* field[32] = correct_time */
   7,   /* field[7] = create_flag */
@@ -6883,7 +6896,7 @@ static const ProtobufCIntRange bandera__v1__write_request__number_ranges[4 + 1] 
   { 40, 34 },
   { 50, 36 },
   { 55, 37 },
-  { 0, 40 }
+  { 0, 41 }
 };
 const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
 {
@@ -6893,7 +6906,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   "Bandera__V1__WriteRequest",
   "bandera.v1",
   sizeof(Bandera__V1__WriteRequest),
-  40,
+  41,
   bandera__v1__write_request__field_descriptors,
   bandera__v1__write_request__field_indices_by_name,
   4,  bandera__v1__write_request__number_ranges,

@@ -7983,7 +7983,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__quotas__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__quotas__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__environment__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__environment__field_descriptors[6] =
 {
   {
     "id",
@@ -8045,9 +8045,22 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__environment__field_des
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "hide_new_flags",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Bandera__Flags__V1__Environment, hidden_case),
+    offsetof(Bandera__Flags__V1__Environment, hide_new_flags),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__environment__field_indices_by_name[] = {
   3,   /* field[3] = approvals */
+  5,   /* field[5] = hide_new_flags */
   0,   /* field[0] = id */
   1,   /* field[1] = name */
   2,   /* field[2] = revision */
@@ -8056,7 +8069,7 @@ static const unsigned bandera__flags__v1__environment__field_indices_by_name[] =
 static const ProtobufCIntRange bandera__flags__v1__environment__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__environment__descriptor =
 {
@@ -8066,7 +8079,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__environment__descriptor =
   "Bandera__Flags__V1__Environment",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Environment),
-  5,
+  6,
   bandera__flags__v1__environment__field_descriptors,
   bandera__flags__v1__environment__field_indices_by_name,
   1,  bandera__flags__v1__environment__number_ranges,

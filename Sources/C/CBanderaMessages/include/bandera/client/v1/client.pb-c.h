@@ -310,6 +310,10 @@ struct  Bandera__V1__WriteRequest
    * Make it when others have approved it.
    */
   protobuf_c_boolean proposal;
+  /*
+   * A new flag is client-side if its definition says so, although the environment hides new flags.
+   */
+  protobuf_c_boolean chooses_client_side;
   Bandera__V1__WriteRequest__CommandCase command_case;
   union {
     /*
@@ -447,7 +451,7 @@ struct  Bandera__V1__WriteRequest
 };
 #define BANDERA__V1__WRITE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__write_request__descriptor) \
-    , 0, 0, {0,NULL}, 0, 0, BANDERA__V1__WRITE_REQUEST__COMMAND__NOT_SET, {0}, BANDERA__V1__WRITE_REQUEST__BASIS__NOT_SET, {0} }
+    , 0, 0, {0,NULL}, 0, 0, 0, BANDERA__V1__WRITE_REQUEST__COMMAND__NOT_SET, {0}, BANDERA__V1__WRITE_REQUEST__BASIS__NOT_SET, {0} }
 
 
 typedef enum {

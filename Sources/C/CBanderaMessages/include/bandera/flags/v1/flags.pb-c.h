@@ -2023,6 +2023,12 @@ typedef enum {
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__ENVIRONMENT__ORIGINS__CASE)
 } Bandera__Flags__V1__Environment__OriginsCase;
 
+typedef enum {
+  BANDERA__FLAGS__V1__ENVIRONMENT__HIDDEN__NOT_SET = 0,
+  BANDERA__FLAGS__V1__ENVIRONMENT__HIDDEN_HIDE_NEW_FLAGS = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__ENVIRONMENT__HIDDEN__CASE)
+} Bandera__Flags__V1__Environment__HiddenCase;
+
 /*
  * A place of an organization that flags live in, such as production.
  */
@@ -2049,10 +2055,14 @@ struct  Bandera__Flags__V1__Environment
   union {
     ProtobufCBinaryData web_origins;
   };
+  Bandera__Flags__V1__Environment__HiddenCase hidden_case;
+  union {
+    protobuf_c_boolean hide_new_flags;
+  };
 };
 #define BANDERA__FLAGS__V1__ENVIRONMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__environment__descriptor) \
-    , NULL, {0,NULL}, 0, BANDERA__FLAGS__V1__ENVIRONMENT__APPROVED__NOT_SET, {0}, BANDERA__FLAGS__V1__ENVIRONMENT__ORIGINS__NOT_SET, {0} }
+    , NULL, {0,NULL}, 0, BANDERA__FLAGS__V1__ENVIRONMENT__APPROVED__NOT_SET, {0}, BANDERA__FLAGS__V1__ENVIRONMENT__ORIGINS__NOT_SET, {0}, BANDERA__FLAGS__V1__ENVIRONMENT__HIDDEN__NOT_SET, {0} }
 
 
 /*

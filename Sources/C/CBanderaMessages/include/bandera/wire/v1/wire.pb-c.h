@@ -79,7 +79,7 @@ struct  Bandera__Wire__V1__Settings
    */
   uint32_t initial_credit;
   /*
-   * The highest format level that the sender's build knows, between nodes. 0 = 1.
+   * The highest format level that the sender's build knows, if it is a node. 0 = 1.
    */
   uint32_t format;
 };

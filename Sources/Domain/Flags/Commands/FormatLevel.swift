@@ -1,0 +1,63 @@
+/// What nodes write to the log, to their records and to each other, and how they judge commands.
+///
+/// A build knows all levels up to its newest. The leader raises the cluster's level by a log entry
+/// once every member's build knows the next one; until then commands, judgements, history rows and
+/// snapshots are exactly those of the level before. So nodes of two releases never differ.
+///
+/// A change of any of these gets a new level: raise ``newest``, and ask for `cluster.format` where
+/// the new behaviour begins.
+package enum FormatLevel {
+    /// Release 591e845: log format 1, record schema 2.
+    package static let first: UInt32 = 1
+    /// Release 05cfee8: epochs of the log, record schema 3, a replicated time that can be corrected, and
+    /// certificates that can be revoked.
+    package static let epochs: UInt32 = 2
+    /// Record schema 4, batches of events that every node recognizes, and measurements that count from
+    /// a unit's first exposure.
+    package static let events: UInt32 = 3
+    /// The newest that this build knows.
+    package static let newest = Self.events
+}
+
+extension Command {
+    /// The commands that bring a new cluster to the newest format level.
+    package static let formatRaises = (FormatLevel.first + 1...FormatLevel.newest).map {
+        Command.cluster(ClusterCommand(.raiseFormat(to: $0, epoch: 1)))
+    }
+
+    /// The format level from which on nodes know the command.
+    ///
+    /// Those of an earlier release pass over it, so at a lower level it must do nothing at all.
+    package var format: UInt32 {
+        switch self {
+        case .cluster(let command):
+            switch command.kind {
+            // Judged when every member knows it, to get to the level itself.
+            case .raiseFormat: FormatLevel.first
+            case .correctTime, .notifications, .revokeCertificates, .signIn: FormatLevel.epochs
+            }
+        case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
+            definition.format
+        case .updateFlag(_, _, let patch): patch.fields.format
+        case .putOrganization(let organization):
+            organization.timeZone.isEmpty && EmbeddedLogo(url: organization.branding.logo) == nil
+                ? FormatLevel.first : FormatLevel.epochs
+        case .putEnvironment(let environment):
+            if environment.hidesNewFlags != nil {
+                FormatLevel.events
+            } else {
+                environment.approvals == nil && environment.webOrigins == nil
+                    ? FormatLevel.first : FormatLevel.epochs
+            }
+        case .putMember(let member):
+            member.environmentRoles.isEmpty ? FormatLevel.first : FormatLevel.epochs
+        case .createToken(let token):
+            token.contextKey.isEmpty && token.scopes.isEmpty
+                ? FormatLevel.first : FormatLevel.epochs
+        case .startRelease(_, _, let plan):
+            plan.guardrails.isEmpty ? FormatLevel.first : FormatLevel.epochs
+        case .tenancy(let command): command.format
+        default: FormatLevel.first
+        }
+    }
+}
