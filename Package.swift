@@ -433,7 +433,9 @@ func tests(_ name: String, _ imports: String = "", exclude: [String] = []) -> Ta
         name: name,
         dependencies: dependencies(imports),
         exclude: exclude,
-        swiftSettings: settings(safe: false)
+        swiftSettings: settings(safe: false),
+        // Unoptimized rounding calls libm, which nothing brings in if only pure targets are tested.
+        linkerSettings: [.linkedLibrary("m", .when(platforms: [.linux]))]
     )
 }
 
