@@ -1,8 +1,11 @@
 /// Every bound of counting usage, in one place.
 package enum UsageLimits {
-    /// Values of one dimension that a flag is counted by in one minute on one node; the others are
-    /// counted together as `UsageRow.others`.
+    /// Values of one dimension that a flag is counted by in one minute on one node, whatever their size.
+    ///
+    /// Later ones are counted together as `UsageRow.others`, until they have one in this many events.
     package static let valuesPerDimensionMax = 200
+    /// The same with the large values that are added.
+    static let namedValuesMax = 1_000
     /// Variations of one flag that are counted apart, over all that is reported; a flag has at most
     /// 64 at a time, but may be given others.
     package static let variationsPerFlagMax = 128

@@ -13,7 +13,7 @@ struct UsagePeriod: Sendable {
     /// The values that are counted by name, by dimension.
     ///
     /// They outlive the rows: a minute is drained several times, and bounded as a whole.
-    private var values: [UsageDimension: Set<String>] = [:]
+    private var values: [UsageDimension: NamedValues] = [:]
     private var variations: Set<String> = []
 
     /// Whether anything waits to be drained.
@@ -33,7 +33,9 @@ struct UsagePeriod: Sendable {
             case .region: value = key.region
             }
             guard !value.isEmpty else { continue }
-            let kept = self.value(value, of: dimension)
+            let isNamed = self.values[dimension, default: NamedValues()]
+                .admit(value, weight: counts.total)
+            let kept = isNamed ? value : UsageRow.others
             added += self.add(Key(variation: variation, dimension: dimension, value: kept), counts)
         }
         return added
@@ -92,25 +94,13 @@ struct UsagePeriod: Sendable {
         return self.rows.count - before
     }
 
-    private mutating func value(_ value: String, of dimension: UsageDimension) -> String {
-        Self.admit(
-            value,
-            to: &self.values[dimension, default: []],
-            max: UsageLimits.valuesPerDimensionMax
-        )
-    }
-
+    /// `name` while there is room for it among the others.
     private mutating func variation(_ name: String) -> String {
-        Self.admit(name, to: &self.variations, max: UsageLimits.variationsPerFlagMax)
-    }
-
-    /// `text` while there is room for it among the others.
-    private static func admit(_ text: String, to seen: inout Set<String>, max: Int) -> String {
-        if seen.contains(text) { return text }
-        guard seen.count < max, text.utf8.count <= UsageLimits.valueBytesMax else {
-            return UsageRow.others
-        }
-        seen.insert(text)
-        return text
+        if self.variations.contains(name) { return name }
+        guard self.variations.count < UsageLimits.variationsPerFlagMax,
+            name.utf8.count <= UsageLimits.valueBytesMax
+        else { return UsageRow.others }
+        self.variations.insert(name)
+        return name
     }
 }

@@ -79,6 +79,24 @@ import Testing
         #expect(total.reduce(0) { $0 + $1.counts.evaluations } == UInt64(max + 50))
     }
 
+    @Test(arguments: [1, 100_000] as [UInt64])
+    func aLargeValueThatComesLateIsCountedByName(perReport: UInt64) {
+        var aggregator = UsageAggregator(node: 1)
+        func add(_ company: String, _ count: UInt64) {
+            let key = Fixture.key(company: company)
+            aggregator.add(key, Fixture.evaluations(count), at: Fixture.midnight)
+        }
+        for index in 0..<1_500 { add("small-\(index)", 1) }
+        for index in 0..<max(1, 500 / perReport) {
+            add("large", perReport)
+            for other in 0..<9 { add("tiny-\(index)-\(other)", 1) }
+        }
+        let rows = aggregator.drain().rows.filter { $0.dimension == .company }
+        let large = rows.first { $0.value == "large" }?.counts.evaluations ?? 0
+        #expect(perReport == 1 ? large > 480 : large == perReport)
+        #expect(rows.count == UsageLimits.valuesPerDimensionMax + 2)
+    }
+
     @Test func onlyRegistersThatGrewAreSentAgain() {
         var aggregator = UsageAggregator(node: 1)
         aggregator.add(Fixture.sketch("on", Fixture.users(500)))
