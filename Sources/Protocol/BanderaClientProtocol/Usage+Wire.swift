@@ -9,6 +9,7 @@ extension UsageQueryResponse: WireMessage {
                 message.revision = self.revision.rawValue
                 message.table = arena.usage(self.rows)
                 message.is_cut = self.isCut ? 1 : 0
+                message.may_be_in_others = self.mayBeInOthers ? 1 : 0
             }
         )
     }
@@ -20,11 +21,13 @@ extension UsageQueryResponse: WireMessage {
         try arena.unpack(bytes, with: bandera__v1__usage_query_response__unpack) {
             (pointer) throws(WireError) -> UsageQueryResponse in
             let raw = pointer.pointee
-            return UsageQueryResponse(
+            var response = UsageQueryResponse(
                 revision: Revision(raw.revision),
                 rows: try readUsage(raw.table).rows,
                 isCut: raw.is_cut != 0
             )
+            response.mayBeInOthers = raw.may_be_in_others != 0
+            return response
         }
     }
 }

@@ -58,6 +58,8 @@ package struct UsageQueryResponse: Hashable, Sendable {
     package var rows: [UsageRow]
     /// Whether there was more than one answer may have: ask for less.
     package var isCut: Bool
+    /// Whether usage of the value that the query names may be in rows of `UsageRow.others`.
+    package var mayBeInOthers = false
 
     package init(revision: Revision, rows: [UsageRow], isCut: Bool) {
         self.revision = revision

@@ -7,6 +7,8 @@ package struct UsageSelection: Hashable, Sendable {
     package var environment: EnvironmentID
     /// The only flag; empty means all.
     package var flag: String
+    /// Unless empty, all flags from `flag` through this one are selected.
+    package var lastFlag = ""
     /// The first period's beginning, inclusive.
     package var from: Timestamp
     /// Exclusive.
@@ -162,7 +164,7 @@ extension UsageSelection {
             latencies, latency_us, feedbacks, feedback_thousandths
         FROM feature_usage
         WHERE resolution = ? AND start_ms = ? AND organization = ? AND environment = ?
-            AND dimension = ?\(self.flag.isEmpty ? "" : " AND flag = ?")\
+            AND dimension = ?\(self.flag.isEmpty ? "" : " AND flag BETWEEN ? AND ?")\
         \(self.value.isEmpty ? "" : " AND value = ?")
         ORDER BY flag, variation, value LIMIT ?
         """
@@ -173,7 +175,7 @@ extension UsageSelection {
             self.resolution.rawValue, start, self.environment.organization,
             self.environment.environment, self.dimension.rawValue,
         ]
-        if !self.flag.isEmpty { arguments += [self.flag] }
+        if !self.flag.isEmpty { arguments += [self.flag, max(self.flag, self.lastFlag)] }
         if !self.value.isEmpty { arguments += [self.value] }
         return arguments + [limit]
     }

@@ -7,6 +7,8 @@ package enum ServiceLimits {
     static let companiesPerAnswerMax = 2_000
     /// Flags whose metrics are in one answer: each takes some microseconds to add up.
     static let metricsPerAnswerMax = 500
+    /// Rows of usage that one answer adds up: five years of a full page with two variations.
+    static let metricsRowsMax = 2_000_000
     /// Flags that are evaluated for one call on the loop that serves it.
     static let evaluationsAtOnceMax = 200
     /// New sessions and links of one actor, on one node, in one window.

@@ -20,33 +20,18 @@ extension UsageQuery: ServedRequest {
         )
         return .records(of: self.environment.organization) { ledger, _ throws(Status) in
             let page = try Status.reading { () throws(LedgerError) in try ledger.usage(selection) }
-            return UsageQueryResponse(revision: page.revision, rows: page.rows, isCut: page.isCut)
-        }
-    }
-}
-
-extension MetricsRequest: ServedRequest {
-    package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<MetricsResponse>
-    {
-        let store = context.store
-        guard store.hasEnvironment(self.environment) else { throw .noEnvironment(self.environment) }
-        guard self.flag.isEmpty else {
-            let one = store.metrics(self.environment, FlagKey(self.flag))
-            return .state(MetricsResponse(revision: store.applied, metrics: one.map { [$0] } ?? []))
-        }
-        let bytesMax = context.pageBytesMax
-        return .computed(for: self.environment.organization) {
-            let countMax = ServiceLimits.metricsPerAnswerMax
-            let page = AnswerPage(
-                store.metrics(in: self.environment, after: self.after, limit: countMax + 1),
-                countMax: countMax,
-                bytesMax: bytesMax
-            ) { MetricsResponse(revision: .zero, metrics: [$0]).encode().count }
-            return MetricsResponse(
-                revision: store.applied,
-                metrics: page.elements,
-                hasMore: page.hasMore
+            var response = UsageQueryResponse(
+                revision: page.revision,
+                rows: page.rows,
+                isCut: page.isCut
             )
+            guard !["", UsageRow.others].contains(self.value) else { return response }
+            var others = selection
+            others.value = UsageRow.others
+            _ = try Status.reading { () throws(LedgerError) in
+                try ledger.visitUsage(others, rowsMax: 1) { _ in response.mayBeInOthers = true }
+            }
+            return response
         }
     }
 }

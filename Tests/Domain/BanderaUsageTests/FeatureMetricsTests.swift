@@ -55,7 +55,25 @@ import Testing
             users: 4,
             lastUpdated: Fixture.midnight
         )
-        #expect(FeatureMetrics(totals, of: self.flag) == expected)
+        var metrics = FeatureMetrics(totals, of: self.flag)
+        #expect(metrics.variations.map(\.variation) == ["", "off", "on"])
+        #expect(metrics.variations.map(\.userFeedbackScore) == [nil, 1.5, 4.5])
+        #expect(metrics.variations.map(\.latencyMilliseconds) == [nil, 1, 1.2])
+        #expect(metrics.variations.map(\.users) == [0, 2, 3])
+        #expect(metrics.errorRate(withFeature: true) == 0.05)
+        metrics.variations = []
+        #expect(metrics == expected)
+    }
+
+    @Test func theLatestAdoptionFallsAfterARollback() {
+        let (on, off) = (Fixture.evaluations(300), Fixture.evaluations(100))
+        let period = PeriodMetrics(
+            ["on": on, "off": off, "": off],
+            latest: ["off": off],
+            in: Fixture.midnight..<Fixture.midnight.advanced(by: 120_000),
+            of: self.flag
+        )
+        #expect(period.adoptionRate == 0.75 && period.latestAdoptionRate == 0)
     }
 
     @Test func nothingReportedIsNothingDividedByZero() {

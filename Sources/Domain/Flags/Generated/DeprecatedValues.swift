@@ -2286,6 +2286,10 @@ public struct FeatureMetrics: Hashable, Sendable {
     public var users: UInt64
     /// When the last report came.
     public var lastUpdated: Timestamp
+    /// The same for each variation, sorted by name.
+    public var variations: [VariationMetrics]
+    /// The metrics of the period that the request names; `nil` without one.
+    public var period: PeriodMetrics?
 
     /// Creates a value without validating it.
     public init(
@@ -2296,7 +2300,9 @@ public struct FeatureMetrics: Hashable, Sendable {
         adoptionRate: Double? = nil,
         userFeedbackScore: Double? = nil,
         users: UInt64,
-        lastUpdated: Timestamp
+        lastUpdated: Timestamp,
+        variations: [VariationMetrics] = [],
+        period: PeriodMetrics? = nil
     ) {
         self.flag = flag
         self.usageCount = usageCount
@@ -2306,22 +2312,27 @@ public struct FeatureMetrics: Hashable, Sendable {
         self.userFeedbackScore = userFeedbackScore
         self.users = users
         self.lastUpdated = lastUpdated
+        self.variations = variations
+        self.period = period
     }
 }
 
 extension FeatureMetrics: Packed {
     /// At least as many bytes as it takes on the wire.
-    package var packedBytesMax: Int { fieldBytesMax * 8 + self.flag.packedBytesMax }
+    package var packedBytesMax: Int {
+        fieldBytesMax * 10 + self.flag.packedBytesMax + self.variations.packedBytesMax
+            + self.period.packedBytesMax
+    }
 }
 
 extension FeatureMetrics: Documented {
     private static let names = [
         "flag", "usage_count", "error_rate", "performance_impact", "adoption_rate",
-        "user_feedback_score", "users", "last_updated",
+        "user_feedback_score", "users", "last_updated", "variations", "period",
     ]
 
     /// An object of `flag`, `usage_count`, `error_rate`, `performance_impact`, `adoption_rate`,
-    /// `user_feedback_score`, `users`, `last_updated`.
+    /// `user_feedback_score`, `users`, `last_updated`, `variations`, `period`.
     public var document: Value {
         .document([
             "flag": .string(self.flag.rawValue), "usage_count": .whole(self.usageCount),
@@ -2330,6 +2341,8 @@ extension FeatureMetrics: Documented {
             "adoption_rate": self.adoptionRate.map { .number($0) } ?? .null,
             "user_feedback_score": self.userFeedbackScore.map { .number($0) } ?? .null,
             "users": .whole(self.users), "last_updated": .moment(self.lastUpdated),
+            "variations": .documents(self.variations),
+            "period": self.period.map(\.document) ?? .null,
         ])
     }
 
@@ -2348,7 +2361,174 @@ extension FeatureMetrics: Documented {
             adoptionRate: try reader.numberIfAny("adoption_rate"),
             userFeedbackScore: try reader.numberIfAny("user_feedback_score"),
             users: try reader.whole("users"),
-            lastUpdated: try reader.moment("last_updated")
+            lastUpdated: try reader.moment("last_updated"),
+            variations: try reader.items("variations"),
+            period: try reader.itemIfAny("period")
+        )
+    }
+}
+
+/// The metrics of one variation of a flag.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
+public struct VariationMetrics: Hashable, Sendable {
+    /// Empty for evaluations that gave no variation.
+    public var variation: String
+    /// Whether it is a variation of the flag other than the off variation.
+    public var hasFeature: Bool
+    public var evaluations: UInt64
+    public var errors: UInt64
+    /// Errors among evaluations, 0 through 1; `nil` without any of either.
+    public var errorRate: Double?
+    /// The mean latency; `nil` without any.
+    public var latencyMilliseconds: Double?
+    /// The mean of the scores, 0 through 5; `nil` without any.
+    public var userFeedbackScore: Double?
+    /// Distinct users, estimated; `nil` in a period, for which they are not kept.
+    public var users: UInt64?
+
+    /// Creates a value without validating it.
+    public init(
+        variation: String = "",
+        hasFeature: Bool,
+        evaluations: UInt64,
+        errors: UInt64,
+        errorRate: Double? = nil,
+        latencyMilliseconds: Double? = nil,
+        userFeedbackScore: Double? = nil,
+        users: UInt64? = nil
+    ) {
+        self.variation = variation
+        self.hasFeature = hasFeature
+        self.evaluations = evaluations
+        self.errors = errors
+        self.errorRate = errorRate
+        self.latencyMilliseconds = latencyMilliseconds
+        self.userFeedbackScore = userFeedbackScore
+        self.users = users
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.variation.isSame(as: rhs.variation) && lhs.hasFeature == rhs.hasFeature
+            && lhs.evaluations == rhs.evaluations && lhs.errors == rhs.errors
+            && lhs.errorRate == rhs.errorRate && lhs.latencyMilliseconds == rhs.latencyMilliseconds
+            && lhs.userFeedbackScore == rhs.userFeedbackScore && lhs.users == rhs.users
+    }
+}
+
+extension VariationMetrics: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 8 + self.variation.packedBytesMax }
+}
+
+extension VariationMetrics: Documented {
+    private static let names = [
+        "variation", "has_feature", "evaluations", "errors", "error_rate", "latency_ms",
+        "user_feedback_score", "users",
+    ]
+
+    /// An object of `variation`, `has_feature`, `evaluations`, `errors`, `error_rate`,
+    /// `latency_ms`, `user_feedback_score`, `users`.
+    public var document: Value {
+        .document([
+            "variation": .text(self.variation), "has_feature": .bool(self.hasFeature),
+            "evaluations": .whole(self.evaluations), "errors": .whole(self.errors),
+            "error_rate": self.errorRate.map { .number($0) } ?? .null,
+            "latency_ms": self.latencyMilliseconds.map { .number($0) } ?? .null,
+            "user_feedback_score": self.userFeedbackScore.map { .number($0) } ?? .null,
+            "users": self.users.map { .whole($0) } ?? .null,
+        ])
+    }
+
+    /// Creates a value from its document.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "the metrics of a variation", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            variation: try reader.text("variation", default: ""),
+            hasFeature: try reader.bool("has_feature"),
+            evaluations: try reader.whole("evaluations"),
+            errors: try reader.whole("errors"),
+            errorRate: try reader.numberIfAny("error_rate"),
+            latencyMilliseconds: try reader.numberIfAny("latency_ms"),
+            userFeedbackScore: try reader.numberIfAny("user_feedback_score"),
+            users: try reader.wholeIfAny("users")
+        )
+    }
+}
+
+/// The metrics of a flag in a period.
+#if BANDERA_IS_DEPENDENCY
+@available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
+#endif
+public struct PeriodMetrics: Hashable, Sendable {
+    /// The start, rounded down to the minute, hour or day that is still kept.
+    public var from: Timestamp
+    /// The end, exclusive, rounded up likewise.
+    public var to: Timestamp
+    /// Evaluations that gave the feature among those that gave a variation, 0 through 1; `nil`
+    /// without any.
+    public var adoptionRate: Double?
+    /// The same in the latest minute with evaluations, among the period's last ten; `nil`
+    /// without one.
+    public var latestAdoptionRate: Double?
+    /// Sorted by name.
+    public var variations: [VariationMetrics]
+
+    /// Creates a value without validating it.
+    public init(
+        from: Timestamp,
+        to: Timestamp,
+        adoptionRate: Double? = nil,
+        latestAdoptionRate: Double? = nil,
+        variations: [VariationMetrics] = []
+    ) {
+        self.from = from
+        self.to = to
+        self.adoptionRate = adoptionRate
+        self.latestAdoptionRate = latestAdoptionRate
+        self.variations = variations
+    }
+}
+
+extension PeriodMetrics: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 5 + self.variations.packedBytesMax }
+}
+
+extension PeriodMetrics: Documented {
+    private static let names = [
+        "from", "to", "adoption_rate", "latest_adoption_rate", "variations",
+    ]
+
+    /// An object of `from`, `to`, `adoption_rate`, `latest_adoption_rate`, `variations`.
+    public var document: Value {
+        .document([
+            "from": .moment(self.from), "to": .moment(self.to),
+            "adoption_rate": self.adoptionRate.map { .number($0) } ?? .null,
+            "latest_adoption_rate": self.latestAdoptionRate.map { .number($0) } ?? .null,
+            "variations": .documents(self.variations),
+        ])
+    }
+
+    /// Creates a value from its document.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "the metrics of a period", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            from: try reader.moment("from"),
+            to: try reader.moment("to"),
+            adoptionRate: try reader.numberIfAny("adoption_rate"),
+            latestAdoptionRate: try reader.numberIfAny("latest_adoption_rate"),
+            variations: try reader.items("variations")
         )
     }
 }

@@ -6160,23 +6160,32 @@ package struct MetricsRequest: Hashable, Sendable {
     package var atLeast: Revision
     /// Flags after this one.
     package var after: String
+    /// The start of a period for which metrics are given too.
+    package var from: Timestamp?
+    /// The end of that period, exclusive; by default now.
+    package var to: Timestamp?
 
     package init(
         environment: EnvironmentID,
         flag: String = "",
         atLeast: Revision = .zero,
-        after: String = ""
+        after: String = "",
+        from: Timestamp? = nil,
+        to: Timestamp? = nil
     ) {
         self.environment = environment
         self.flag = flag
         self.atLeast = atLeast
         self.after = after
+        self.from = from
+        self.to = to
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.flag.isSame(as: rhs.flag)
-            && lhs.atLeast == rhs.atLeast && lhs.after.isSame(as: rhs.after)
+            && lhs.atLeast == rhs.atLeast && lhs.after.isSame(as: rhs.after) && lhs.from == rhs.from
+            && lhs.to == rhs.to
     }
 }
 
@@ -6190,6 +6199,14 @@ extension MetricsRequest: WireStruct {
         message.flag = arena.bytes(self.flag)
         message.at_least = self.atLeast.rawValue
         message.after = arena.bytes(self.after)
+        if let from = self.from {
+            message.start_case = BANDERA__V1__METRICS_REQUEST__START_FROM_MS
+            message.from_ms = from.milliseconds
+        }
+        if let to = self.to {
+            message.end_case = BANDERA__V1__METRICS_REQUEST__END_TO_MS
+            message.to_ms = to.milliseconds
+        }
     }
 
     init(_ message: UnsafePointer<Bandera__V1__MetricsRequest>) throws(WireError) {
@@ -6198,7 +6215,11 @@ extension MetricsRequest: WireStruct {
             environment: try readMessage(raw.environment, "environment"),
             flag: try raw.flag.identifier("flag"),
             atLeast: Revision(raw.at_least),
-            after: try raw.after.identifier("after")
+            after: try raw.after.identifier("after"),
+            from: raw.start_case == BANDERA__V1__METRICS_REQUEST__START_FROM_MS
+                ? Timestamp(milliseconds: raw.from_ms) : nil,
+            to: raw.end_case == BANDERA__V1__METRICS_REQUEST__END_TO_MS
+                ? Timestamp(milliseconds: raw.to_ms) : nil
         )
     }
 }

@@ -1789,6 +1789,9 @@ extension FeatureMetrics: WireStruct {
         }
         message.users = self.users
         message.last_updated_ms = self.lastUpdated.milliseconds
+        message.n_variations = self.variations.count
+        message.variations = arena.messages(self.variations)
+        message.period = self.period?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__FeatureMetrics>) throws(WireError) {
@@ -1808,7 +1811,104 @@ extension FeatureMetrics: WireStruct {
                 == BANDERA__FLAGS__V1__FEATURE_METRICS__SCORE_USER_FEEDBACK_SCORE
                 ? try finite(raw.user_feedback_score, "user feedback score") : nil,
             users: raw.users,
-            lastUpdated: Timestamp(milliseconds: raw.last_updated_ms)
+            lastUpdated: Timestamp(milliseconds: raw.last_updated_ms),
+            variations: try readMessages(
+                raw.n_variations,
+                raw.variations,
+                max: ListMax.variationMetrics,
+                "variations"
+            ),
+            period: try readMessageIfAny(raw.period)
+        )
+    }
+}
+
+extension VariationMetrics: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__VariationMetrics>?) {
+        bandera__flags__v1__variation_metrics__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__VariationMetrics, in arena: Arena) {
+        message.variation = arena.bytes(self.variation)
+        message.has_feature = self.hasFeature ? 1 : 0
+        message.evaluations = self.evaluations
+        message.errors = self.errors
+        if let errorRate = self.errorRate {
+            message.rate_case = BANDERA__FLAGS__V1__VARIATION_METRICS__RATE_ERROR_RATE
+            message.error_rate = errorRate
+        }
+        if let latencyMilliseconds = self.latencyMilliseconds {
+            message.latency_case = BANDERA__FLAGS__V1__VARIATION_METRICS__LATENCY_LATENCY_MS
+            message.latency_ms = latencyMilliseconds
+        }
+        if let userFeedbackScore = self.userFeedbackScore {
+            message.score_case = BANDERA__FLAGS__V1__VARIATION_METRICS__SCORE_USER_FEEDBACK_SCORE
+            message.user_feedback_score = userFeedbackScore
+        }
+        if let users = self.users {
+            message.distinct_case = BANDERA__FLAGS__V1__VARIATION_METRICS__DISTINCT_USERS
+            message.users = users
+        }
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__VariationMetrics>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            variation: try raw.variation.identifier("variation"),
+            hasFeature: raw.has_feature != 0,
+            evaluations: raw.evaluations,
+            errors: raw.errors,
+            errorRate: raw.rate_case == BANDERA__FLAGS__V1__VARIATION_METRICS__RATE_ERROR_RATE
+                ? try finite(raw.error_rate, "error rate") : nil,
+            latencyMilliseconds: raw.latency_case
+                == BANDERA__FLAGS__V1__VARIATION_METRICS__LATENCY_LATENCY_MS
+                ? try finite(raw.latency_ms, "latency ms") : nil,
+            userFeedbackScore: raw.score_case
+                == BANDERA__FLAGS__V1__VARIATION_METRICS__SCORE_USER_FEEDBACK_SCORE
+                ? try finite(raw.user_feedback_score, "user feedback score") : nil,
+            users: raw.distinct_case == BANDERA__FLAGS__V1__VARIATION_METRICS__DISTINCT_USERS
+                ? raw.users : nil
+        )
+    }
+}
+
+extension PeriodMetrics: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__PeriodMetrics>?) {
+        bandera__flags__v1__period_metrics__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__PeriodMetrics, in arena: Arena) {
+        message.from_ms = self.from.milliseconds
+        message.to_ms = self.to.milliseconds
+        if let adoptionRate = self.adoptionRate {
+            message.adoption_case = BANDERA__FLAGS__V1__PERIOD_METRICS__ADOPTION_ADOPTION_RATE
+            message.adoption_rate = adoptionRate
+        }
+        if let latestAdoptionRate = self.latestAdoptionRate {
+            message.latest_case = BANDERA__FLAGS__V1__PERIOD_METRICS__LATEST_LATEST_ADOPTION_RATE
+            message.latest_adoption_rate = latestAdoptionRate
+        }
+        message.n_variations = self.variations.count
+        message.variations = arena.messages(self.variations)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__PeriodMetrics>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            from: Timestamp(milliseconds: raw.from_ms),
+            to: Timestamp(milliseconds: raw.to_ms),
+            adoptionRate: raw.adoption_case
+                == BANDERA__FLAGS__V1__PERIOD_METRICS__ADOPTION_ADOPTION_RATE
+                ? try finite(raw.adoption_rate, "adoption rate") : nil,
+            latestAdoptionRate: raw.latest_case
+                == BANDERA__FLAGS__V1__PERIOD_METRICS__LATEST_LATEST_ADOPTION_RATE
+                ? try finite(raw.latest_adoption_rate, "latest adoption rate") : nil,
+            variations: try readMessages(
+                raw.n_variations,
+                raw.variations,
+                max: ListMax.variationMetrics,
+                "variations"
+            )
         )
     }
 }

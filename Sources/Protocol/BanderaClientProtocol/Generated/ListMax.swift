@@ -36,6 +36,7 @@ enum ListMax {
     static let deliveryReport = 4_096
     static let observations = 4_096
     static let featureMetrics = 20_000
+    static let variationMetrics = 256
     static let staleFlag = 20_000
     static let codeLocation = 1_000
     static let keyMatches = 65_536

@@ -16,10 +16,15 @@ enum UsageRendering {
             ],
             rows: response.rows.map(self.cells)
         )
-        let note =
-            response.isCut
-            ? "\nthe result is truncated: query a shorter period, a single flag or a single value"
-            : ""
+        var note = ""
+        if response.isCut {
+            note +=
+                "\nthe result is truncated: query a shorter period, a single flag or a single value"
+        }
+        if response.mayBeInOthers {
+            note +=
+                "\nthere may be more: in this period, small values were counted together as \(UsageRow.others)"
+        }
         return Document(text: table.text + note, json: response)
     }
 
@@ -39,13 +44,13 @@ enum UsageRendering {
         ]
     }
 
-    /// The metrics of flags, a row each.
+    /// The metrics of flags over their whole life, and of their variations in a period.
     static func document(_ response: MetricsResponse) -> Document {
         let table = Table(
             [
                 .words("FLAG"), .numbers("EVALUATIONS"),
                 .numbers("USERS"), .numbers("ERROR RATE"),
-                .numbers("LATENCY IMPACT"), .numbers("ADOPTION"),
+                .numbers("LATENCY IMPACT"), .numbers("EVER ADOPTED"),
                 .numbers("FEEDBACK"), .words("UPDATED"),
             ],
             rows: response.metrics.map { metrics in
@@ -59,7 +64,47 @@ enum UsageRendering {
                 ]
             }
         )
-        return Document(table: table, json: response)
+        guard let period = response.metrics.first?.period else {
+            return Document(table: table, json: response)
+        }
+        let text = """
+            All time, users with and without the feature together:
+            \(table.text)
+
+            From \(period.from.rfc3339) to \(period.to.rfc3339), by variation:
+            \(self.variations(of: response.metrics).text)
+            """
+        return Document(text: text, json: response)
+    }
+
+    private static func variations(of metrics: [FeatureMetrics]) -> Table {
+        var rows: [[String]] = []
+        for flag in metrics {
+            guard let period = flag.period else { continue }
+            var adoption = [period.adoptionRate, period.latestAdoptionRate].map {
+                $0.map(DecimalText.percent) ?? "unknown"
+            }
+            for one in period.variations {
+                let figures = [
+                    one.errorRate.map(DecimalText.percent),
+                    one.latencyMilliseconds.map { "\(DecimalText.text($0)) ms" },
+                    one.userFeedbackScore.map(DecimalText.text),
+                ]
+                let names = [flag.flag.rawValue, one.variation, String(one.evaluations)]
+                rows.append(names + figures.map { $0 ?? "" } + adoption)
+                // They are of the flag, so they stand once.
+                adoption = ["", ""]
+            }
+        }
+        return Table(
+            [
+                .words("FLAG"), .words("VARIATION"), .numbers("EVALUATIONS"),
+                .numbers("ERROR RATE"),
+                .numbers("LATENCY"), .numbers("FEEDBACK"), .numbers("FLAG'S ADOPTION"),
+                .numbers("IN LATEST MINUTE"),
+            ],
+            rows: rows
+        )
     }
 
     /// The overview: names and values in rows.

@@ -4744,6 +4744,30 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "Flags after this one."
+        },
+        {
+        "name": "from",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": [
+        "string",
+        "null"
+        ],
+        "format": "date-time"
+        }
+        },
+        {
+        "name": "to",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": [
+        "string",
+        "null"
+        ],
+        "format": "date-time"
+        }
         }
         ],
         "responses": {
@@ -11245,7 +11269,7 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/history</code></summary><p>The last changes of a flag, newest first.</p><table><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this revision. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release/wait</code></summary><p>Waits until a release reaches a state. Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.</p><table><tr><td><code>for</code></td><td>query</td><td>The state to wait for; `completed` by default.</td></tr><tr><td><code>release</code></td><td>query</td><td>The revision that started or proposed the release. 0 = the latest release of the flag.</td></tr><tr><td><code>timeout</code></td><td>query</td><td>How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/restore</code></summary><p>Restore a flag to what it was at a revision, also an archived one.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/observations</code></summary><p>Report exposures and outcomes of experiments. A node counts a batch that is repeated with the same id once.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>units</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/proposals</code></summary><p>Changes that wait for approvals, and earlier ones, newest first.</p><table><tr><td><code>include_finished</code></td><td>query</td><td>Those that were made or rejected too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Proposals older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/decision</code></summary><p></p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>approve</code></td><td>body, required</td><td>Whether it is approved or rejected.</td></tr></table></details>

@@ -800,14 +800,16 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("metrics")],
         body: .none,
-        names: ["environment", "flag", "at_least", "after"]
+        names: ["environment", "flag", "at_least", "after", "from", "to"]
     ) { reader throws(FlagsError) in
         .read(
             MetricsRequest(
                 environment: try reader.environment("environment"),
                 flag: try reader.text("flag", default: ""),
                 atLeast: try reader.revision("at_least"),
-                after: try reader.text("after", default: "")
+                after: try reader.text("after", default: ""),
+                from: try reader.momentIfAny("from"),
+                to: try reader.momentIfAny("to")
             ),
             MethodCall.metrics
         )

@@ -1,4 +1,5 @@
 internal import BanderaReleases
+internal import BanderaUsage
 internal import Flags
 internal import Markup
 internal import Service
@@ -141,7 +142,16 @@ struct RunningRelease: PanelView {
                 self.say("Evaluations", "Evaluaciones"),
                 self.format.whole(self.metrics?.usageCount ?? 0)
             ),
-            self.line(.bolt, self.say("Errors", "Errores"), percent(self.metrics?.errorRate)),
+            self.line(
+                .bolt,
+                self.say("Errors with the feature", "Errores con la función"),
+                percent(self.metrics?.errorRate(withFeature: true))
+            ),
+            self.line(
+                .bolt,
+                self.say("Errors without it", "Errores sin ella"),
+                percent(self.metrics?.errorRate(withFeature: false))
+            ),
             self.line(
                 .clock,
                 self.say("Added latency", "Latencia adicional"),

@@ -8,9 +8,12 @@ struct MetricsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "metrics",
         abstract: "Show flag metrics: usage, errors, latency, adoption, feedback.",
-        discussion:
-            "JSON fields: revision, metrics (flag, usage_count, error_rate, performance_impact, "
-            + "adoption_rate, user_feedback_score, users, last_updated)."
+        discussion: """
+            Shows each flag over its whole life, and each variation in a period.
+
+            JSON fields: revision, metrics (flag, usage_count, error_rate, performance_impact, \
+            adoption_rate, user_feedback_score, users, last_updated, variations, period).
+            """
     )
 
     @Argument(
@@ -18,15 +21,19 @@ struct MetricsCommand: AsyncParsableCommand {
     )
     var key: String = ""
 
+    @OptionGroup var period: PeriodOptions
     @OptionGroup var watch: WatchOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
+        let zone = try await self.period.zone(self.connection)
+        _ = try self.period.moments(in: zone)
         try await self.watch.show(self.connection, doing: Texts.cannot("show", "metrics")) {
             session in
             let environment = try session.settings.requiredEnvironment()
+            let (from, to) = try self.period.moments(in: zone)
             let found = try await session.client.metrics(
-                MetricsRequest(environment: environment, flag: self.key)
+                MetricsRequest(environment: environment, flag: self.key, from: from, to: to)
             )
             // Nothing was measured, or there is no such flag.
             if found.metrics.isEmpty, !self.key.isEmpty {

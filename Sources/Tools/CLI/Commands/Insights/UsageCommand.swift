@@ -18,12 +18,12 @@ struct UsageCommand: AsyncParsableCommand {
             abstract: "Query usage by period, variation and a dimension such as plan or region.",
             discussion: """
                 Data per minute is kept for 2 days, per hour for 90 days and per day for 5 years. \
-                The row '(others)' contains the values that exceed the limit of separately counted \
-                values.
+                The row '(others)' contains small values: beyond the first 200 of a minute on a node, \
+                a value is counted by name once it has more than about 0.5 % of that minute's events.
 
                   bandera usage query new_search --from 2h --resolution minute --by plan
 
-                JSON fields: revision, cut, rows (start, flag, variation, dimension, value, and \
+                JSON fields: revision, cut, may_be_in_others, rows (start, flag, variation, dimension, value, and \
                 the counts).
                 """
         )
@@ -31,18 +31,7 @@ struct UsageCommand: AsyncParsableCommand {
         @Argument(help: ArgumentHelp("The flag's key (default: all flags).", valueName: "key"))
         var key: String = ""
 
-        @Option(
-            help: ArgumentHelp("The start: a date, or a duration before now.", valueName: "when")
-        )
-        var from: String = "24h"
-
-        @Option(
-            help: ArgumentHelp(
-                "The end: a date, or a duration before now (default: now).",
-                valueName: "when"
-            )
-        )
-        var to: String?
+        @OptionGroup var period: PeriodOptions
 
         @Option(
             help: ArgumentHelp("The length of a period: minute, hour or day.", valueName: "period"),
@@ -70,12 +59,7 @@ struct UsageCommand: AsyncParsableCommand {
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
-            let now = SystemClock.now
-            let zone = try await OrganizationTime.zone(for: [self.from, self.to], self.connection)
-            let from = try MomentText.checked(self.from, .ago, from: "--from", now: now, in: zone)
-            let to = try self.to.map { text throws(CommandFailure) in
-                try MomentText.checked(text, .ago, from: "--to", now: now, in: zone)
-            }
+            let (from, to) = try self.period.moments(in: await self.period.zone(self.connection))
             let (resolution, dimension) = try self.choices()
             try await ClusterSession.run(self.connection, doing: Texts.cannot("query", "usage")) {
                 session in
@@ -85,7 +69,7 @@ struct UsageCommand: AsyncParsableCommand {
                         environment: environment,
                         flag: self.key,
                         from: resolution.start(of: from),
-                        to: to ?? now.advanced(by: 1),
+                        to: to ?? SystemClock.now.advanced(by: 1),
                         resolution: resolution,
                         dimension: dimension,
                         value: self.value

@@ -16328,7 +16328,7 @@ const ProtobufCMessageDescriptor bandera__v1__usage_query__descriptor =
   (ProtobufCMessageInit) bandera__v1__usage_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__usage_query_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__usage_query_response__field_descriptors[4] =
 {
   {
     "revision",
@@ -16366,16 +16366,29 @@ static const ProtobufCFieldDescriptor bandera__v1__usage_query_response__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "may_be_in_others",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageQueryResponse, may_be_in_others),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__usage_query_response__field_indices_by_name[] = {
   2,   /* field[2] = is_cut */
+  3,   /* field[3] = may_be_in_others */
   0,   /* field[0] = revision */
   1,   /* field[1] = table */
 };
 static const ProtobufCIntRange bandera__v1__usage_query_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__usage_query_response__descriptor =
 {
@@ -16385,14 +16398,14 @@ const ProtobufCMessageDescriptor bandera__v1__usage_query_response__descriptor =
   "Bandera__V1__UsageQueryResponse",
   "bandera.v1",
   sizeof(Bandera__V1__UsageQueryResponse),
-  3,
+  4,
   bandera__v1__usage_query_response__field_descriptors,
   bandera__v1__usage_query_response__field_indices_by_name,
   1,  bandera__v1__usage_query_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__usage_query_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__metrics_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__metrics_request__field_descriptors[6] =
 {
   {
     "environment",
@@ -16442,17 +16455,43 @@ static const ProtobufCFieldDescriptor bandera__v1__metrics_request__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "from_ms",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__V1__MetricsRequest, start_case),
+    offsetof(Bandera__V1__MetricsRequest, from_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "to_ms",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__V1__MetricsRequest, end_case),
+    offsetof(Bandera__V1__MetricsRequest, to_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__metrics_request__field_indices_by_name[] = {
   3,   /* field[3] = after */
   2,   /* field[2] = at_least */
   0,   /* field[0] = environment */
   1,   /* field[1] = flag */
+  4,   /* field[4] = from_ms */
+  5,   /* field[5] = to_ms */
 };
 static const ProtobufCIntRange bandera__v1__metrics_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__metrics_request__descriptor =
 {
@@ -16462,7 +16501,7 @@ const ProtobufCMessageDescriptor bandera__v1__metrics_request__descriptor =
   "Bandera__V1__MetricsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__MetricsRequest),
-  4,
+  6,
   bandera__v1__metrics_request__field_descriptors,
   bandera__v1__metrics_request__field_indices_by_name,
   1,  bandera__v1__metrics_request__number_ranges,

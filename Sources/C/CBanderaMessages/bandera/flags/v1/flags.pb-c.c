@@ -2977,6 +2977,96 @@ void   bandera__flags__v1__feature_metrics__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__feature_metrics__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__variation_metrics__init
+                     (Bandera__Flags__V1__VariationMetrics         *message)
+{
+  static const Bandera__Flags__V1__VariationMetrics init_value = BANDERA__FLAGS__V1__VARIATION_METRICS__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__variation_metrics__get_packed_size
+                     (const Bandera__Flags__V1__VariationMetrics *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__variation_metrics__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__variation_metrics__pack
+                     (const Bandera__Flags__V1__VariationMetrics *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__variation_metrics__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__variation_metrics__pack_to_buffer
+                     (const Bandera__Flags__V1__VariationMetrics *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__variation_metrics__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__VariationMetrics *
+       bandera__flags__v1__variation_metrics__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__VariationMetrics *)
+     protobuf_c_message_unpack (&bandera__flags__v1__variation_metrics__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__variation_metrics__free_unpacked
+                     (Bandera__Flags__V1__VariationMetrics *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__variation_metrics__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__period_metrics__init
+                     (Bandera__Flags__V1__PeriodMetrics         *message)
+{
+  static const Bandera__Flags__V1__PeriodMetrics init_value = BANDERA__FLAGS__V1__PERIOD_METRICS__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__period_metrics__get_packed_size
+                     (const Bandera__Flags__V1__PeriodMetrics *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__period_metrics__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__period_metrics__pack
+                     (const Bandera__Flags__V1__PeriodMetrics *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__period_metrics__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__period_metrics__pack_to_buffer
+                     (const Bandera__Flags__V1__PeriodMetrics *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__period_metrics__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__PeriodMetrics *
+       bandera__flags__v1__period_metrics__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__PeriodMetrics *)
+     protobuf_c_message_unpack (&bandera__flags__v1__period_metrics__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__period_metrics__free_unpacked
+                     (Bandera__Flags__V1__PeriodMetrics *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__period_metrics__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__stale_flag__init
                      (Bandera__Flags__V1__StaleFlag         *message)
 {
@@ -9642,7 +9732,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__observations__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__feature_metrics__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__feature_metrics__field_descriptors[10] =
 {
   {
     "flag",
@@ -9740,6 +9830,30 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__feature_metrics__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "variations",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__FeatureMetrics, n_variations),
+    offsetof(Bandera__Flags__V1__FeatureMetrics, variations),
+    &bandera__flags__v1__variation_metrics__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "period",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FeatureMetrics, period),
+    &bandera__flags__v1__period_metrics__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__feature_metrics__field_indices_by_name[] = {
   4,   /* field[4] = adoption_rate */
@@ -9747,14 +9861,16 @@ static const unsigned bandera__flags__v1__feature_metrics__field_indices_by_name
   0,   /* field[0] = flag */
   7,   /* field[7] = last_updated_ms */
   3,   /* field[3] = performance_impact */
+  9,   /* field[9] = period */
   1,   /* field[1] = usage_count */
   5,   /* field[5] = user_feedback_score */
   6,   /* field[6] = users */
+  8,   /* field[8] = variations */
 };
 static const ProtobufCIntRange bandera__flags__v1__feature_metrics__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__feature_metrics__descriptor =
 {
@@ -9764,11 +9880,230 @@ const ProtobufCMessageDescriptor bandera__flags__v1__feature_metrics__descriptor
   "Bandera__Flags__V1__FeatureMetrics",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__FeatureMetrics),
-  8,
+  10,
   bandera__flags__v1__feature_metrics__field_descriptors,
   bandera__flags__v1__feature_metrics__field_indices_by_name,
   1,  bandera__flags__v1__feature_metrics__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__feature_metrics__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__variation_metrics__field_descriptors[8] =
+{
+  {
+    "variation",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__VariationMetrics, variation),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "has_feature",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__VariationMetrics, has_feature),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "evaluations",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__VariationMetrics, evaluations),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "errors",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__VariationMetrics, errors),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "error_rate",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__VariationMetrics, rate_case),
+    offsetof(Bandera__Flags__V1__VariationMetrics, error_rate),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "latency_ms",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__VariationMetrics, latency_case),
+    offsetof(Bandera__Flags__V1__VariationMetrics, latency_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "user_feedback_score",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__VariationMetrics, score_case),
+    offsetof(Bandera__Flags__V1__VariationMetrics, user_feedback_score),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "users",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Bandera__Flags__V1__VariationMetrics, distinct_case),
+    offsetof(Bandera__Flags__V1__VariationMetrics, users),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__variation_metrics__field_indices_by_name[] = {
+  4,   /* field[4] = error_rate */
+  3,   /* field[3] = errors */
+  2,   /* field[2] = evaluations */
+  1,   /* field[1] = has_feature */
+  5,   /* field[5] = latency_ms */
+  6,   /* field[6] = user_feedback_score */
+  7,   /* field[7] = users */
+  0,   /* field[0] = variation */
+};
+static const ProtobufCIntRange bandera__flags__v1__variation_metrics__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 8 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__variation_metrics__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.VariationMetrics",
+  "VariationMetrics",
+  "Bandera__Flags__V1__VariationMetrics",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__VariationMetrics),
+  8,
+  bandera__flags__v1__variation_metrics__field_descriptors,
+  bandera__flags__v1__variation_metrics__field_indices_by_name,
+  1,  bandera__flags__v1__variation_metrics__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__variation_metrics__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__period_metrics__field_descriptors[5] =
+{
+  {
+    "from_ms",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__PeriodMetrics, from_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "to_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__PeriodMetrics, to_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "adoption_rate",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__PeriodMetrics, adoption_case),
+    offsetof(Bandera__Flags__V1__PeriodMetrics, adoption_rate),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "latest_adoption_rate",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__PeriodMetrics, latest_case),
+    offsetof(Bandera__Flags__V1__PeriodMetrics, latest_adoption_rate),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "variations",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__PeriodMetrics, n_variations),
+    offsetof(Bandera__Flags__V1__PeriodMetrics, variations),
+    &bandera__flags__v1__variation_metrics__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__period_metrics__field_indices_by_name[] = {
+  2,   /* field[2] = adoption_rate */
+  0,   /* field[0] = from_ms */
+  3,   /* field[3] = latest_adoption_rate */
+  1,   /* field[1] = to_ms */
+  4,   /* field[4] = variations */
+};
+static const ProtobufCIntRange bandera__flags__v1__period_metrics__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__period_metrics__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.PeriodMetrics",
+  "PeriodMetrics",
+  "Bandera__Flags__V1__PeriodMetrics",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__PeriodMetrics),
+  5,
+  bandera__flags__v1__period_metrics__field_descriptors,
+  bandera__flags__v1__period_metrics__field_indices_by_name,
+  1,  bandera__flags__v1__period_metrics__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__period_metrics__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__stale_flag__field_descriptors[6] =

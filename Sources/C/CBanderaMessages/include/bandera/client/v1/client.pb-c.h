@@ -3709,11 +3709,27 @@ struct  Bandera__V1__UsageQueryResponse
    * There was more than one answer may have.
    */
   protobuf_c_boolean is_cut;
+  /*
+   * The query names a value, and some values of its dimension were counted together: it may be among them.
+   */
+  protobuf_c_boolean may_be_in_others;
 };
 #define BANDERA__V1__USAGE_QUERY_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__usage_query_response__descriptor) \
-    , 0, NULL, 0 }
+    , 0, NULL, 0, 0 }
 
+
+typedef enum {
+  BANDERA__V1__METRICS_REQUEST__START__NOT_SET = 0,
+  BANDERA__V1__METRICS_REQUEST__START_FROM_MS = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__METRICS_REQUEST__START__CASE)
+} Bandera__V1__MetricsRequest__StartCase;
+
+typedef enum {
+  BANDERA__V1__METRICS_REQUEST__END__NOT_SET = 0,
+  BANDERA__V1__METRICS_REQUEST__END_TO_MS = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__METRICS_REQUEST__END__CASE)
+} Bandera__V1__MetricsRequest__EndCase;
 
 /*
  * Asks how flags do.
@@ -3734,10 +3750,18 @@ struct  Bandera__V1__MetricsRequest
    * Flags after this one.
    */
   ProtobufCBinaryData after;
+  Bandera__V1__MetricsRequest__StartCase start_case;
+  union {
+    int64_t from_ms;
+  };
+  Bandera__V1__MetricsRequest__EndCase end_case;
+  union {
+    int64_t to_ms;
+  };
 };
 #define BANDERA__V1__METRICS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__metrics_request__descriptor) \
-    , NULL, {0,NULL}, 0, {0,NULL} }
+    , NULL, {0,NULL}, 0, {0,NULL}, BANDERA__V1__METRICS_REQUEST__START__NOT_SET, {0}, BANDERA__V1__METRICS_REQUEST__END__NOT_SET, {0} }
 
 
 /*

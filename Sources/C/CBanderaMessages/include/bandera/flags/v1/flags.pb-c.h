@@ -81,6 +81,8 @@ typedef struct Bandera__Flags__V1__DeliveryReport Bandera__Flags__V1__DeliveryRe
 typedef struct Bandera__Flags__V1__UsageBatch Bandera__Flags__V1__UsageBatch;
 typedef struct Bandera__Flags__V1__Observations Bandera__Flags__V1__Observations;
 typedef struct Bandera__Flags__V1__FeatureMetrics Bandera__Flags__V1__FeatureMetrics;
+typedef struct Bandera__Flags__V1__VariationMetrics Bandera__Flags__V1__VariationMetrics;
+typedef struct Bandera__Flags__V1__PeriodMetrics Bandera__Flags__V1__PeriodMetrics;
 typedef struct Bandera__Flags__V1__StaleFlag Bandera__Flags__V1__StaleFlag;
 typedef struct Bandera__Flags__V1__CodeLocation Bandera__Flags__V1__CodeLocation;
 typedef struct Bandera__Flags__V1__KeyMatches Bandera__Flags__V1__KeyMatches;
@@ -2634,6 +2636,15 @@ struct  Bandera__Flags__V1__FeatureMetrics
    * When the last report came.
    */
   int64_t last_updated_ms;
+  /*
+   * The same for each variation, sorted by name.
+   */
+  size_t n_variations;
+  Bandera__Flags__V1__VariationMetrics **variations;
+  /*
+   * The metrics of the period that the request names; `nil` without one.
+   */
+  Bandera__Flags__V1__PeriodMetrics *period;
   Bandera__Flags__V1__FeatureMetrics__ErrorsCase errors_case;
   union {
     double error_rate;
@@ -2653,7 +2664,114 @@ struct  Bandera__Flags__V1__FeatureMetrics
 };
 #define BANDERA__FLAGS__V1__FEATURE_METRICS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__feature_metrics__descriptor) \
-    , {0,NULL}, 0, 0, 0, BANDERA__FLAGS__V1__FEATURE_METRICS__ERRORS__NOT_SET, {0}, BANDERA__FLAGS__V1__FEATURE_METRICS__IMPACT__NOT_SET, {0}, BANDERA__FLAGS__V1__FEATURE_METRICS__ADOPTION__NOT_SET, {0}, BANDERA__FLAGS__V1__FEATURE_METRICS__SCORE__NOT_SET, {0} }
+    , {0,NULL}, 0, 0, 0, 0,NULL, NULL, BANDERA__FLAGS__V1__FEATURE_METRICS__ERRORS__NOT_SET, {0}, BANDERA__FLAGS__V1__FEATURE_METRICS__IMPACT__NOT_SET, {0}, BANDERA__FLAGS__V1__FEATURE_METRICS__ADOPTION__NOT_SET, {0}, BANDERA__FLAGS__V1__FEATURE_METRICS__SCORE__NOT_SET, {0} }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__VARIATION_METRICS__RATE__NOT_SET = 0,
+  BANDERA__FLAGS__V1__VARIATION_METRICS__RATE_ERROR_RATE = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__VARIATION_METRICS__RATE__CASE)
+} Bandera__Flags__V1__VariationMetrics__RateCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__VARIATION_METRICS__LATENCY__NOT_SET = 0,
+  BANDERA__FLAGS__V1__VARIATION_METRICS__LATENCY_LATENCY_MS = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__VARIATION_METRICS__LATENCY__CASE)
+} Bandera__Flags__V1__VariationMetrics__LatencyCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__VARIATION_METRICS__SCORE__NOT_SET = 0,
+  BANDERA__FLAGS__V1__VARIATION_METRICS__SCORE_USER_FEEDBACK_SCORE = 7
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__VARIATION_METRICS__SCORE__CASE)
+} Bandera__Flags__V1__VariationMetrics__ScoreCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__VARIATION_METRICS__DISTINCT__NOT_SET = 0,
+  BANDERA__FLAGS__V1__VARIATION_METRICS__DISTINCT_USERS = 8
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__VARIATION_METRICS__DISTINCT__CASE)
+} Bandera__Flags__V1__VariationMetrics__DistinctCase;
+
+/*
+ * The metrics of one variation of a flag.
+ */
+struct  Bandera__Flags__V1__VariationMetrics
+{
+  ProtobufCMessage base;
+  /*
+   * Empty for evaluations that gave no variation.
+   */
+  ProtobufCBinaryData variation;
+  /*
+   * Whether it is a variation of the flag other than the off variation.
+   */
+  protobuf_c_boolean has_feature;
+  uint64_t evaluations;
+  uint64_t errors;
+  Bandera__Flags__V1__VariationMetrics__RateCase rate_case;
+  union {
+    double error_rate;
+  };
+  Bandera__Flags__V1__VariationMetrics__LatencyCase latency_case;
+  union {
+    double latency_ms;
+  };
+  Bandera__Flags__V1__VariationMetrics__ScoreCase score_case;
+  union {
+    double user_feedback_score;
+  };
+  Bandera__Flags__V1__VariationMetrics__DistinctCase distinct_case;
+  union {
+    uint64_t users;
+  };
+};
+#define BANDERA__FLAGS__V1__VARIATION_METRICS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__variation_metrics__descriptor) \
+    , {0,NULL}, 0, 0, 0, BANDERA__FLAGS__V1__VARIATION_METRICS__RATE__NOT_SET, {0}, BANDERA__FLAGS__V1__VARIATION_METRICS__LATENCY__NOT_SET, {0}, BANDERA__FLAGS__V1__VARIATION_METRICS__SCORE__NOT_SET, {0}, BANDERA__FLAGS__V1__VARIATION_METRICS__DISTINCT__NOT_SET, {0} }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__PERIOD_METRICS__ADOPTION__NOT_SET = 0,
+  BANDERA__FLAGS__V1__PERIOD_METRICS__ADOPTION_ADOPTION_RATE = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__PERIOD_METRICS__ADOPTION__CASE)
+} Bandera__Flags__V1__PeriodMetrics__AdoptionCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__PERIOD_METRICS__LATEST__NOT_SET = 0,
+  BANDERA__FLAGS__V1__PERIOD_METRICS__LATEST_LATEST_ADOPTION_RATE = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__PERIOD_METRICS__LATEST__CASE)
+} Bandera__Flags__V1__PeriodMetrics__LatestCase;
+
+/*
+ * The metrics of a flag in a period.
+ */
+struct  Bandera__Flags__V1__PeriodMetrics
+{
+  ProtobufCMessage base;
+  /*
+   * The start, rounded down to the minute, hour or day that is still kept.
+   */
+  int64_t from_ms;
+  /*
+   * The end, exclusive, rounded up likewise.
+   */
+  int64_t to_ms;
+  /*
+   * Sorted by name.
+   */
+  size_t n_variations;
+  Bandera__Flags__V1__VariationMetrics **variations;
+  Bandera__Flags__V1__PeriodMetrics__AdoptionCase adoption_case;
+  union {
+    double adoption_rate;
+  };
+  Bandera__Flags__V1__PeriodMetrics__LatestCase latest_case;
+  union {
+    double latest_adoption_rate;
+  };
+};
+#define BANDERA__FLAGS__V1__PERIOD_METRICS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__period_metrics__descriptor) \
+    , 0, 0, 0,NULL, BANDERA__FLAGS__V1__PERIOD_METRICS__ADOPTION__NOT_SET, {0}, BANDERA__FLAGS__V1__PERIOD_METRICS__LATEST__NOT_SET, {0} }
 
 
 typedef enum {
@@ -4175,6 +4293,44 @@ Bandera__Flags__V1__FeatureMetrics *
 void   bandera__flags__v1__feature_metrics__free_unpacked
                      (Bandera__Flags__V1__FeatureMetrics *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__VariationMetrics methods */
+void   bandera__flags__v1__variation_metrics__init
+                     (Bandera__Flags__V1__VariationMetrics         *message);
+size_t bandera__flags__v1__variation_metrics__get_packed_size
+                     (const Bandera__Flags__V1__VariationMetrics   *message);
+size_t bandera__flags__v1__variation_metrics__pack
+                     (const Bandera__Flags__V1__VariationMetrics   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__variation_metrics__pack_to_buffer
+                     (const Bandera__Flags__V1__VariationMetrics   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__VariationMetrics *
+       bandera__flags__v1__variation_metrics__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__variation_metrics__free_unpacked
+                     (Bandera__Flags__V1__VariationMetrics *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__PeriodMetrics methods */
+void   bandera__flags__v1__period_metrics__init
+                     (Bandera__Flags__V1__PeriodMetrics         *message);
+size_t bandera__flags__v1__period_metrics__get_packed_size
+                     (const Bandera__Flags__V1__PeriodMetrics   *message);
+size_t bandera__flags__v1__period_metrics__pack
+                     (const Bandera__Flags__V1__PeriodMetrics   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__period_metrics__pack_to_buffer
+                     (const Bandera__Flags__V1__PeriodMetrics   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__PeriodMetrics *
+       bandera__flags__v1__period_metrics__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__period_metrics__free_unpacked
+                     (Bandera__Flags__V1__PeriodMetrics *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__StaleFlag methods */
 void   bandera__flags__v1__stale_flag__init
                      (Bandera__Flags__V1__StaleFlag         *message);
@@ -4527,6 +4683,12 @@ typedef void (*Bandera__Flags__V1__Observations_Closure)
 typedef void (*Bandera__Flags__V1__FeatureMetrics_Closure)
                  (const Bandera__Flags__V1__FeatureMetrics *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__VariationMetrics_Closure)
+                 (const Bandera__Flags__V1__VariationMetrics *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__PeriodMetrics_Closure)
+                 (const Bandera__Flags__V1__PeriodMetrics *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__StaleFlag_Closure)
                  (const Bandera__Flags__V1__StaleFlag *message,
                   void *closure_data);
@@ -4635,6 +4797,8 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__delivery_report__des
 extern const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__feature_metrics__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__variation_metrics__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__period_metrics__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__stale_flag__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__code_location__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__key_matches__descriptor;
