@@ -112,8 +112,7 @@ extension FlagMetric {
             return Double(sums.units)
         }
         guard sums.yy > 0 else { return 0 }
-        // Kish's effective sample size.
-        return max(Double(sums.nonzeroUnits), Double(sums.y) * Double(sums.y) / Double(sums.yy))
+        return max(Double(sums.nonzeroUnits), sums.effectiveUnits)
     }
 
     /// The metric in a group; `nil` if its denominator is zero.

@@ -1,5 +1,5 @@
 internal import FlagStore
-internal import Flags
+package import Flags
 internal import Statistics
 
 /// Checks the guardrails of an experiment or of a release's current step.
@@ -26,7 +26,7 @@ struct GuardrailAnalysis {
             let arms = self.plan.variations.indices.dropFirst().filter {
                 self.plan.variations[$0].weight > 0
             }
-            let results = arms.map { self.checkDespiteOutliers(guardrail, metric, arm: $0) }
+            let results = arms.map { self.check(guardrail, metric, arm: $0) }
             let worst = GuardrailResult.Status.allCases.last { status in
                 results.contains { $0.status == status }
             }
@@ -38,60 +38,136 @@ struct GuardrailAnalysis {
     private func checkQuery(_ guardrail: Guardrail) -> GuardrailResult {
         var result = GuardrailResult(guardrail: guardrail, status: .unknown)
         switch self.signals.readings[guardrail.query] {
-        case .value(let value):
-            result.value = value
+        case .value(let value), .partial(let value):
             result.status = value > guardrail.threshold ?? 0 ? .breached : .passed
-        case .problem(let problem): result.problem = problem
+            // Results hold only finite numbers.
+            result.value = value.isFinite ? value : nil
+            if value.isInfinite { result.problem = "the result is \(value > 0 ? "+" : "-")Inf" }
+            if self.signals.readings[guardrail.query] == .partial(value) {
+                if result.status == .passed { result.status = .unknown }
+                if value < .infinity { result.problem = Signals.Reading.partialProblem }
+            }
+        case .problem(let problem), .invalid(let problem): result.problem = problem
         case nil: break
         }
         return result
     }
 
-    /// Checks the metric, and again with a cap if a unit exceeds that.
-    private func checkDespiteOutliers(
-        _ guardrail: Guardrail,
-        _ metric: FlagMetric,
-        arm: Int
-    ) -> GuardrailResult {
-        let result = self.check(guardrail, metric, arm: arm)
-        guard result.status != .breached, let capped = guardrail.cappedMetric,
-            self.summary.sums(of: capped) != self.summary.sums(of: metric)
-        else { return result }
-        let second = self.check(guardrail, capped, arm: arm)
-        return second.status == .breached ? second : result
-    }
-
     private func check(_ guardrail: Guardrail, _ metric: FlagMetric, arm: Int) -> GuardrailResult {
-        let sums = self.summary.sums(of: metric)
-        var check = MetricCheck(
-            guardrail,
-            metric,
-            control: sums[0],
-            treatment: sums[arm],
-            test: self.test
+        let (sums, histograms) = (
+            self.summary.sums(of: metric), self.summary.histograms(of: metric)
         )
-        check.result.variation = self.plan.variations[arm].variation
+        let plain = ArmPair(control: sums[0], treatment: sums[arm])
+        func capped(_ select: (UnitHistogram.Caps) -> UnitHistogram.Caps) -> ArmPair {
+            histograms.isEmpty ? plain : ArmPair(histograms, arm: arm, capping: select)
+        }
+        var result = MetricCheck(guardrail, metric, plain, test: self.test).result
         if guardrail.threshold == nil, self.plan.variations[0].weight == 0 {
-            check.result.status = .notApplicable
+            result.status = .notApplicable
         } else if BuiltInEvent(rawValue: metric.event) == nil,
             sums.allSatisfy({ $0.nonzeroUnits == 0 })
         {
             // The name may be misspelled, so the absence of events is no evidence.
-            check.result.unreported = true
+            result.unreported = true
         } else if let threshold = guardrail.threshold {
-            check.compare(with: threshold)
-            if check.result.status != .breached, let start = self.signals.windowStart {
-                MetricWindow(metric: metric, start: start.sums(of: metric)[arm], end: sums[arm])
-                    .check(threshold, &check.result)
+            result = self.compare(guardrail, metric, plain, with: threshold)
+            // A cap lowers the value, so it can prove only that a maximum is exceeded.
+            if metric.lowerIsBetter {
+                result.reconsider(capped(\.ofValues)) {
+                    self.compare(guardrail, metric, $0, with: threshold)
+                }
+            }
+            if result.status != .breached, let start = self.signals.windowStart?.sums(of: metric) {
+                let control = MetricWindow(metric: metric, start: start[0], end: sums[0])
+                MetricWindow(metric: metric, start: start[arm], end: sums[arm])
+                    .check(threshold, control: control, &result)
             }
         } else {
-            check.compareWithControl()
+            result = self.compareWithControl(guardrail, metric, plain, capped)
         }
+        if result.status == .unknown || result.status == .notApplicable,
+            TotalFailure(metric: metric, threshold: guardrail.threshold, arms: capped({ $0 }))
+                .isEvident
+        {
+            result.status = .predicted
+        }
+        result.variation = self.plan.variations[arm].variation
+        return result
+    }
+
+    private func compare(
+        _ guardrail: Guardrail,
+        _ metric: FlagMetric,
+        _ arms: ArmPair,
+        with threshold: Double
+    ) -> GuardrailResult {
+        var check = MetricCheck(guardrail, metric, arms, test: self.test)
+        check.compare(with: threshold)
         return check.result
+    }
+
+    private func compareWithControl(
+        _ guardrail: Guardrail,
+        _ metric: FlagMetric,
+        _ plain: ArmPair,
+        _ capped: ((UnitHistogram.Caps) -> UnitHistogram.Caps) -> ArmPair
+    ) -> GuardrailResult {
+        let robust = capped { $0 }
+        func compare(_ arms: ArmPair) -> GuardrailResult {
+            var check = MetricCheck(guardrail, metric, arms, test: self.test)
+            check.compareWithControl(
+                Tolerance(guardrail, metric, control: arms.control, capped: robust.control)
+            )
+            return check.result
+        }
+        // A unit with most of an arm's events, such as a health check, sets the arm's ratio
+        // without widening its interval.
+        func isDominated(_ sums: MetricSums) -> Bool {
+            metric.isRatio && sums.effectiveUnits < Double(Comparison.eventUnitsMin)
+        }
+        let isSkewed = isDominated(plain.control) || isDominated(plain.treatment)
+        var result = compare(isSkewed ? capped(\.ofWeights) : plain)
+        if isDominated(plain.treatment) {
+            // It may also be the largest customer, whose harm counts in full.
+            let full = compare(plain)
+            if full.status.isWorse(than: result.status) { result = full }
+        }
+        result.reconsider(robust, compare)
+        return result
+    }
+}
+
+extension GuardrailResult.Status {
+    fileprivate func isWorse(than other: Self) -> Bool {
+        Self.allCases.drop { $0 != other }.dropFirst().contains(self)
     }
 }
 
 extension GuardrailResult {
+    /// Repeats an open check with extreme units capped.
+    ///
+    /// Such a unit widens an interval by more than it moves the estimate, so it can hide a breach. The cap
+    /// never lets a guardrail pass, because the extreme units may be the harm.
+    fileprivate mutating func reconsider(_ capped: ArmPair, _ check: (ArmPair) -> GuardrailResult) {
+        guard capped.cappedUnits > 0, self.status != .passed, self.status != .breached else {
+            return
+        }
+        let second = check(capped)
+        if second.status == .breached { self = second }
+        if second.status == .passed { self.blockingUnits = second.cappedUnits }
+    }
+
+    /// Whether all units have the feature, so that it has nothing to compare them with.
+    package var lacksControl: Bool { self.status == .notApplicable && !self.variation.isEmpty }
+
+    /// Whether it is unknown because a group has no data at all.
+    var lacksData: Bool {
+        guard self.status == .unknown, let metric = self.guardrail.metric else { return false }
+        let isSilent = !metric.lowerIsBetter && self.value == 0 && self.controlValue ?? 0 == 0
+        return self.unreported || isSilent || self.value == nil
+            || self.guardrail.threshold == nil && self.controlValue == nil
+    }
+
     /// Whether it lets a release advance.
     ///
     /// A guardrail that only warns never holds it.

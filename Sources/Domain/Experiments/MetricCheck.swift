@@ -6,10 +6,6 @@ internal import Statistics
 struct MetricCheck {
     /// A breach is predicted if the bound would show it with this multiple of the present units.
     private static let horizon = 1.5
-    /// The harm that a guardrail without a margin must rule out, in standard deviations between units.
-    private static let defaultTolerance = 0.1
-    /// The same for rare events, as a share of affected units.
-    private static let rareTolerance = 0.01
 
     var result: GuardrailResult
     private let metric: FlagMetric
@@ -17,13 +13,8 @@ struct MetricCheck {
     private let treatment: MetricSums
     private let test: SequentialTest
 
-    init(
-        _ guardrail: Guardrail,
-        _ metric: FlagMetric,
-        control: MetricSums,
-        treatment: MetricSums,
-        test: SequentialTest
-    ) {
+    init(_ guardrail: Guardrail, _ metric: FlagMetric, _ arms: ArmPair, test: SequentialTest) {
+        let (control, treatment) = (arms.control, arms.treatment)
         (self.metric, self.control, self.treatment, self.test) = (metric, control, treatment, test)
         self.result = GuardrailResult(
             guardrail: guardrail,
@@ -31,7 +22,8 @@ struct MetricCheck {
             units: UInt64(treatment.units),
             value: metric.sample(Moments(treatment))?.value,
             controlUnits: UInt64(control.units),
-            controlValue: metric.sample(Moments(control))?.value
+            controlValue: metric.sample(Moments(control))?.value,
+            cappedUnits: UInt64(arms.cappedUnits)
         )
     }
 
@@ -49,66 +41,80 @@ struct MetricCheck {
             // Far below the threshold, more than this factor would only delay a clear result.
             sample.variance *= min(max(1, threshold / sample.value), 4)
         }
-        self.judge(sample.estimate, reference: threshold, margin: 0, tolerance: 0)
+        let estimate = sample.estimate
+        let upper = self.metric.isProportion && sample.value <= 1 ? 1 : Double.infinity
+        let isSigned = self.metric.usesValues && (self.metric.unit == .plain || sample.value < 0)
+        self.judge(estimate, reference: threshold, within: (isSigned ? -.infinity : 0)...upper)
+        if self.result.status == .undecided,
+            (threshold - estimate.value) * self.metric.direction + self.reach(estimate) <= 0
+        {
+            self.result.status = .passed
+        }
     }
 
-    mutating func compareWithControl() {
-        let guardrail = self.result.guardrail
-        let scale = guardrail.relative ? abs(self.result.controlValue ?? 0) : 1
-        // No amount of data could prove a fraction of zero.
-        let margin = scale > 0 ? guardrail.margin.map { $0 * scale } : nil
-        guard
-            let comparison = Comparison(
-                self.metric,
-                control: self.control,
-                treatment: self.treatment
-            ), comparison.isReliable
-        else {
-            if self.metric.lowerIsBetter { self.judgeRare(limit: margin ?? Self.rareTolerance) }
-            return
+    mutating func compareWithControl(_ tolerance: Tolerance) {
+        let comparison = Comparison(self.metric, control: self.control, treatment: self.treatment)
+        guard let comparison, comparison.isReliable else {
+            guard self.metric.lowerIsBetter, !self.metric.usesValues else { return }
+            self.result.tolerance = tolerance.share
+            return self.judgeRare(limit: tolerance.share)
         }
-        let difference = comparison.cautiousDifference
-        let inverseUnits =
-            1 / self.metric.measuredUnits(self.control) + 1
-            / self.metric.measuredUnits(self.treatment)
-        var tolerance =
-            margin ?? Self.defaultTolerance * difference.standardError / inverseUnits.squareRoot()
-        if guardrail.relative, margin != nil {
-            // The control's value is an estimate too: passing uses its lower bound.
-            let critical = self.test.oneSidedCriticalValue(count: difference.count)
-            tolerance *= max(0, 1 - critical / abs(comparison.control.estimate.score))
+        self.result.tolerance = tolerance.size
+        var difference = comparison.cautiousDifference
+        let isBounded =
+            self.metric.isProportion && !comparison.isAdjusted
+            && max(comparison.control.value, comparison.treatment.value) <= 1
+        self.judge(
+            difference,
+            margin: tolerance.isDefault ? 0 : tolerance.size,
+            within: isBounded ? -1...1 : -Double.infinity...Double.infinity
+        )
+        guard self.result.status == .undecided else { return }
+        let harm = -difference.value * self.metric.direction
+        let isTooEarly = tolerance.isDefault && self.treatment.units < Tolerance.unitsMin
+        // A relative tolerance shares the error of the control's value (Fieller). An extreme unit
+        // therefore widens the bound by more than it can widen the tolerance.
+        if comparison.control.value * self.metric.direction < 0 {
+            let extra = tolerance.fraction * (2 + tolerance.fraction)
+            let variance = difference.standardError * difference.standardError
+            difference.standardError =
+                (variance + extra * comparison.control.squaredError).squareRoot()
         }
-        self.judge(difference, reference: 0, margin: margin ?? 0, tolerance: tolerance)
+        if harm + self.reach(difference) <= (isTooEarly ? 0 : tolerance.size) {
+            self.result.status = .passed
+        }
+    }
+
+    /// The distance from an estimate to its bound, after the units have grown by a factor.
+    private func reach(_ estimate: Estimate, growth: Double = 1) -> Double {
+        self.test.oneSidedCriticalValue(count: estimate.count * growth) * estimate.standardError
+            / growth.squareRoot()
     }
 
     /// A breach needs significant harm whose estimate exceeds `margin`.
     ///
-    /// To pass, the upper bound of the harm must be within `tolerance`.
+    /// - Parameter possible: the values that the estimated quantity can have.
     private mutating func judge(
         _ estimate: Estimate,
-        reference: Double,
-        margin: Double,
-        tolerance: Double
+        reference: Double = 0,
+        margin: Double = 0,
+        within possible: ClosedRange<Double>
     ) {
-        let test = self.test
-        func reach(growth: Double) -> Double {
-            test.oneSidedCriticalValue(count: estimate.count * growth) * estimate.standardError
-                / growth.squareRoot()
-        }
-        let critical = test.oneSidedCriticalValue(count: estimate.count)
+        let reach = self.reach(estimate)
         self.result.bounds = ResultInterval(
-            estimate.value,
-            estimate.interval(criticalValue: critical)
+            estimate: estimate.value,
+            lower: max(possible.lowerBound, estimate.value - reach),
+            upper: min(possible.upperBound, estimate.value + reach)
         )
         let harm = (reference - estimate.value) * self.metric.direction
-        if harm > max(margin, reach(growth: 1)) {
+        if harm > max(margin, reach) {
             self.result.status = .breached
-        } else if harm > max(margin, reach(growth: Self.horizon)) {
+        } else if harm > max(margin, self.reach(estimate, growth: Self.horizon)) {
             self.result.status = .predicted
-            let growth = bisect(1...Self.horizon) { harm > reach(growth: $0) }
+            let growth = bisect(1...Self.horizon) { harm > self.reach(estimate, growth: $0) }
             self.result.breachAtUnits = UInt64((Double(self.result.units) * growth).rounded(.up))
         } else {
-            self.result.status = harm + reach(growth: 1) <= tolerance ? .passed : .undecided
+            self.result.status = .undecided
         }
     }
 

@@ -14,7 +14,7 @@ struct MetricWindow {
     let end: MetricSums
 
     /// Marks the result as breached if the recent value is clearly beyond the threshold.
-    func check(_ threshold: Double, _ result: inout GuardrailResult) {
+    func check(_ threshold: Double, control: MetricWindow, _ result: inout GuardrailResult) {
         let events = (self.end.y - self.start.y) / Int128(EventTotal.scale)
         guard self.metric.isRatio, events >= Comparison.unitsMin,
             self.end.nonzeroUnits >= Comparison.eventUnitsMin
@@ -24,8 +24,12 @@ struct MetricWindow {
         guard harm > Self.criticalValue * self.variance(threshold).squareRoot() else { return }
         result.status = .breached
         result.value = x / y
+        if control.end.y > control.start.y {
+            result.controlValue =
+                Double(control.end.x - control.start.x) / Double(control.end.y - control.start.y)
+        }
         result.bounds = nil
-        result.breachAtUnits = 0
+        (result.breachAtUnits, result.blockingUnits) = (0, 0)
         result.recentEvents = UInt64(clamping: events)
     }
 

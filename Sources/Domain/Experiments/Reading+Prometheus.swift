@@ -10,33 +10,38 @@ extension Signals.Reading {
             // Other errors can name the operator's servers.
             let isSyntax = response?.value("errorType") == "bad_data"
             let error = isSyntax ? try? response?.text("error") : nil
-            self = .problem(
-                error.map { "the query is invalid: \($0.line(bytesMax: 200))" }
-                    ?? "Prometheus answered with HTTP status \(status)"
-            )
+            self =
+                error.map { .invalid("the query is invalid: \($0.line(bytesMax: 200))") }
+                ?? .problem("Prometheus answered with HTTP status \(status)")
             return
         }
-        guard let response, let values = try? Self.values(in: response.value("data")) else {
-            self = .problem("the result is not a scalar or an instant vector")
+        guard let response,
+            let data = try? DocumentReader(opening: response.value("data"), "the data"),
+            let type = try? data.text("resultType"), let result = try? data.values("result")
+        else {
+            self = .problem("the answer is not a result of Prometheus")
             return
         }
-        if let largest = values.filter({ !$0.isNaN }).max(), largest.isFinite {
-            self = .value(largest)
-        } else {
-            self = .problem(values.isEmpty ? "no series matches" : "the result is NaN or infinite")
+        guard type == "scalar" || type == "vector" else {
+            self = .invalid("the result is not a scalar or an instant vector")
+            return
         }
-    }
-
-    private static func values(in data: Value) throws -> [Double]? {
-        let data = try DocumentReader(opening: data, "the data")
-        let result = try data.values("result")
         let samples =
-            try data.value("resultType") == "scalar"
-            ? [result] : result.map { try DocumentReader(opening: $0, "a series").values("value") }
+            type == "scalar"
+            ? [result]
+            : result.map { try? DocumentReader(opening: $0, "a series").values("value") }
         let values = samples.compactMap { sample -> Double? in
-            if case .string(let text)? = sample.last { Double(text) } else { nil }
+            if case .string(let text)? = sample?.last { Double(text) } else { nil }
         }
-        return values.count == samples.count ? values : nil
+        let isComplete =
+            values.count == samples.count && (try? response.values("warnings"))?.isEmpty == true
+        if let largest = values.filter({ !$0.isNaN }).max() {
+            self = isComplete ? .value(largest) : .partial(largest)
+        } else if isComplete {
+            self = .problem(values.isEmpty ? "no series matches" : "the result is NaN")
+        } else {
+            self = .problem(Self.partialProblem)
+        }
     }
 }
 

@@ -15,6 +15,8 @@ package struct SignalHistory: Sendable {
     /// Oldest first.
     private var summaries: [(time: Duration, summary: PhaseSummary)]
     private var readings: [String: (askedAt: Duration, reading: Signals.Reading)] = [:]
+    /// For each query whose last result is not a value, the first such result in a row.
+    private var failingSince: [String: Duration] = [:]
 
     /// Creates the history of a phase that began at `start`.
     package init(_ experiment: Experiment, start: Duration) {
@@ -36,7 +38,10 @@ package struct SignalHistory: Sendable {
         phase: Revision,
         askedAt: Duration
     ) {
-        if phase == self.phase { self.readings[query] = (askedAt, reading) }
+        guard phase == self.phase else { return }
+        self.readings[query] = (askedAt, reading)
+        self.failingSince[query] =
+            if case .value = reading { nil } else { self.failingSince[query] ?? askedAt }
     }
 
     /// When a query must run next.
@@ -46,12 +51,19 @@ package struct SignalHistory: Sendable {
 
     /// The start of the window and the current results.
     package func signals(at now: Duration) -> Signals {
-        Signals(
+        var signals = Signals(
             windowStart: self.summaries.first { now - $0.time <= Self.window }?.summary,
             readings: self.readings.mapValues {
                 now - $0.askedAt < Self.readingLifetime
                     ? $0.reading : .problem("the last result is too old")
             }
         )
+        for (query, last) in self.readings {
+            let failing = last.askedAt - (self.failingSince[query] ?? last.askedAt)
+            if failing >= Self.readingLifetime || now - last.askedAt > Self.window {
+                signals.failingQueries.insert(query)
+            }
+        }
+        return signals
     }
 }

@@ -7,16 +7,26 @@ package struct Signals: Sendable {
 
     /// The result of a Prometheus query.
     package enum Reading: Hashable, Sendable {
-        /// A finite number.
+        /// A number, which may be infinite.
         case value(Double)
-        /// Why there is none.
+        /// The number of an answer that may lack series; the true one can be higher.
+        case partial(Double)
+        /// The reason why there is no number now.
         case problem(String)
+        /// The reason why the query can never have a number.
+        case invalid(String)
+
+        /// The description of a partial answer, without the warnings, which can name the operator's servers.
+        package static let partialProblem =
+            "the answer of Prometheus has warnings or unreadable series, so it may be incomplete"
     }
 
     /// The summary of the current phase at the start of the window, or later.
     package var windowStart: PhaseSummary?
     /// The latest result of each query.
     package var readings: [String: Reading]
+    /// The queries that have had no complete result for longer than a passing fault lasts.
+    package var failingQueries: Set<String> = []
 
     package init(windowStart: PhaseSummary? = nil, readings: [String: Reading] = [:]) {
         self.windowStart = windowStart

@@ -4,21 +4,34 @@ internal import Statistics
 
 /// Decides what the leader does about one experiment.
 package struct Steering: Sendable {
+    /// The time after which a metric without any data raises an alert.
+    private static let silenceMilliseconds: Int64 = 15 * 60_000
+    /// The time after which a step without a control group raises an alert, unless it has ended.
+    private static let unwatchedMilliseconds: Int64 = 5_000
+
     private let experiment: Experiment
     private let data: PhaseData
     private let signals: Signals
     private let now: Timestamp
+    /// The time for which users have been served in this phase.
+    private let ageMilliseconds: Int64
 
+    /// Creates the steering of the current phase.
+    ///
+    /// - Parameter flagStart: the scheduled start of the flag, before which no data can be expected.
     package init(
         _ experiment: Experiment,
         _ data: PhaseData,
         signals: Signals = Signals(),
+        flagStart: Timestamp? = nil,
         now: Timestamp
     ) {
         self.experiment = experiment
         self.data = data
         self.signals = signals
         self.now = now
+        let start = experiment.phaseStartedAt
+        self.ageMilliseconds = now.milliseconds(since: max(start, flagStart ?? start))
     }
 
     /// Whether `command` takes time in proportion to the number of units; never for an alarm.
@@ -43,7 +56,7 @@ package struct Steering: Sendable {
             command.result = experiment.analyzed(self.data, signals: self.signals, now: self.now)
             return command
         }
-        if let alarm = self.alarm() {
+        if let alarm = self.alarm(isStepDue: isStepDue) {
             command.decision = alarm
         } else if isStepDue {
             let result = experiment.analyzed(self.data, signals: self.signals, now: self.now)
@@ -76,7 +89,7 @@ package struct Steering: Sendable {
     }
 
     /// The most severe problem that was not yet decided in this phase.
-    private func alarm() -> SteeringDecision? {
+    private func alarm(isStepDue: Bool = false) -> SteeringDecision? {
         let earlier = self.experiment.decisions.filter { $0.phase == self.experiment.phase }
         let results = GuardrailAnalysis(self.experiment, self.data.summary, self.signals).results()
             .filter { result in
@@ -99,8 +112,39 @@ package struct Steering: Sendable {
         // An alert cannot be taken back, so it needs the test that holds at every look.
         let isBroken =
             self.quality.sampleRatio?.sequentialPValue ?? 1 < DataQuality.sampleRatioAlpha
-        return isBroken && !earlier.contains { $0.cause == .brokenSplit }
-            ? self.decision(.brokenSplit, .warn) : nil
+        if isBroken, !earlier.contains(where: { $0.cause == .brokenSplit }) {
+            return self.decision(.brokenSplit, .warn)
+        }
+        let blind = results.filter { self.isBlind($0, isStepDue: isStepDue) }
+        guard !blind.isEmpty else { return nil }
+        var decision = self.decision(.predictedBreach, .warn, evidence: blind)
+        decision.isBlind = true
+        return decision
+    }
+
+    /// Whether a guardrail cannot check the feature, and waiting is unlikely to change that.
+    private func isBlind(_ result: GuardrailResult, isStepDue: Bool) -> Bool {
+        func wasDecided(_ status: GuardrailResult.Status) -> Bool {
+            self.experiment.decisions.lazy.flatMap(\.evidence).contains {
+                $0.guardrail == result.guardrail && $0.status == status
+            }
+        }
+        switch result.status {
+        case .notApplicable:
+            // At 0 % nobody can be harmed. A last step without a hold only completes what has passed.
+            guard result.lacksControl else { return false }
+            return isStepDue
+                ? !wasDecided(.passed) : self.ageMilliseconds >= Self.unwatchedMilliseconds
+        case .unknown, .undecided:
+            // The periods of a bandit are too many for an alert in each.
+            guard self.experiment.isRelease || !wasDecided(result.status) else { return false }
+            guard result.guardrail.metric != nil else {
+                return self.signals.failingQueries.contains(result.guardrail.query)
+            }
+            return self.data.unitCount >= ExperimentLimits.unitsMax
+                || result.lacksData && self.ageMilliseconds >= Self.silenceMilliseconds
+        case .passed, .predicted, .breached: return false
+        }
     }
 
     private func decision(

@@ -13,11 +13,12 @@ struct GuardrailStatusTests {
 
     @Test func comparisonWithoutAMargin() {
         let step = self.step(Guardrail(metric: .errorRate))
-        #expect(step.with([0, 49], of: 49).status == .unknown)
+        #expect(step.with([0, 9], of: 49).status == .unknown)
         #expect(step.with([0, 0], of: 100).status == .unknown)
-        #expect(step.with([0, 1], of: 2_000).status == .passed)
+        #expect(step.with([0, 1], of: 2_000).status == .unknown)
+        #expect(step.with([0, 1], of: 5_000).status == .passed)
         #expect(step.with([20, 20], of: 200).status == .undecided)
-        #expect(step.with([30, 30], of: 3_000).status == .passed)
+        #expect(step.with([120, 120], of: 12_000).status == .passed)
         #expect(step.with([30, 46], of: 3_000).status == .undecided)
         #expect(step.with([30, 53], of: 3_000).status == .predicted)
         #expect(step.with([30, 70], of: 3_000).status == .breached)
@@ -30,7 +31,7 @@ struct GuardrailStatusTests {
         #expect(absolute.with([30, 200], of: 3_000).status == .breached)
         let relative = self.step(Guardrail(metric: .errorRate, margin: 0.5, relative: true))
         #expect(relative.with([300, 300], of: 2_000).status == .passed)
-        #expect(relative.with([0, 0], of: 2_000).status == .passed)
+        #expect(relative.with([0, 0], of: 4_000).status == .passed)
         #expect(relative.with([0, 30], of: 2_000).status == .breached)
     }
 
@@ -120,18 +121,21 @@ struct GuardrailStatusTests {
         #expect(step.status == .breached && step.result.guardrails[0].recentEvents == 300)
     }
 
-    @Test func queries() {
+    @Test(
+        arguments: [
+            (nil, .unknown), (.problem("timeout"), .unknown), (.invalid("syntax"), .unknown),
+            (.value(1), .passed), (.value(1.1), .breached), (.value(.infinity), .breached),
+            (.value(-.infinity), .passed), (.partial(0), .unknown), (.partial(2), .breached),
+        ] as [(Signals.Reading?, GuardrailResult.Status)]
+    )
+    func queries(reading: Signals.Reading?, status: GuardrailResult.Status) {
         var step = self.step(Guardrail(query: "up", threshold: 1))
-        let readings: [Signals.Reading?] = [nil, .problem("timeout"), .value(1), .value(1.1)]
-        let statuses = readings.map { reading in
-            step.signals.readings["up"] = reading
-            return step.status
-        }
-        #expect(statuses == [.unknown, .unknown, .passed, .breached])
+        step.signals.readings["up"] = reading
+        #expect(step.status == status && step.result.guardrails[0].value?.isFinite != false)
     }
 
     @Test func steeringWaitsWarnsOnceAndRollsBack() throws {
-        var step = self.step(Guardrail(metric: .errorRate))
+        var step = self.step(Guardrail(metric: .errorRate, margin: 0.0074))
         #expect(step.command(isStepDue: true) == nil)
         step = step.with([30, 30], of: 3_000)
         #expect(step.command() == nil && step.command(isStepDue: true)?.decision?.cause == .passed)

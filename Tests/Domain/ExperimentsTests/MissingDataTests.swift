@@ -55,7 +55,7 @@ struct MissingDataTests {
         let silent = step.with([0, 0], of: 2_000)
         #expect(silent.status == .unknown)
         #expect(self.text(silent).contains("No exposed unit has reported the event errors."))
-        #expect(step.with([1, 0], of: 2_000).status == .passed)
+        #expect(step.with([1, 0], of: 4_000).status == .passed)
     }
 
     @Test(arguments: Language.allCases, [UInt64(0), 5])

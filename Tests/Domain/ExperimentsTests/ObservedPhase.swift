@@ -1,6 +1,7 @@
 import Experiments
 import FlagStore
 import Flags
+import Markup
 
 /// An experiment or a step of a release, with observations that a test adds.
 struct ObservedPhase {
@@ -30,10 +31,19 @@ struct ObservedPhase {
         self.data = PhaseData(plan)
     }
 
+    /// A step of a release with one guardrail, in the notation of the command line.
+    init(guarding text: String, percent: UInt32 = 50) throws {
+        let plan = ExperimentPlan(guardrails: [try Guardrail(text: text)])
+        self.init(plan, percentages: [100 - percent, percent])
+    }
+
     var result: ExperimentResult {
         self.experiment.analyzed(self.data, signals: self.signals, now: self.now)
     }
     var status: GuardrailResult.Status { self.result.guardrails[0].status }
+
+    /// The first guardrail with its evidence, in English.
+    var sentence: String { ExperimentWording(.english).sentence(self.result.guardrails[0]) }
 
     func command(isStepDue: Bool = false) -> SteeringCommand? {
         Steering(self.experiment, self.data, signals: self.signals, now: self.now).command(

@@ -53,14 +53,32 @@ struct SignalTests {
     @Test(arguments: [
         (["1", "3e2", "NaN"], Signals.Reading.value(300)),
         ([], .problem("no series matches")),
-        (["NaN"], .problem("the result is NaN or infinite")),
-        (["0", "+Inf"], .problem("the result is NaN or infinite")),
-        (["0", "x"], .problem("the result is not a scalar or an instant vector")),
+        (["NaN"], .problem("the result is NaN")),
+        (["NaN", "9", "+Inf"], .value(.infinity)),
+        (["7", "x"], .partial(7)),
     ])
     func theLargestSeriesCounts(_ values: [String], _ expected: Signals.Reading) {
         let series = values.map { #"{"value": [1, "\#($0)"]}"# }.joined(separator: ",")
         let body = #"{"data": {"resultType": "vector", "result": [\#(series)]}}"#
         #expect(Signals.Reading(status: 200, body: Array(body.utf8)) == expected)
+    }
+
+    @Test(arguments: [("warnings", Signals.Reading.partial(0)), ("infos", .value(0))])
+    func warningsMakeAnAnswerPartial(_ member: String, _ expected: Signals.Reading) {
+        let body = #"{"data": {"resultType": "scalar", "result": [1, "0"]}, "\#(member)": ["a"]}"#
+        #expect(Signals.Reading(status: 200, body: Array(body.utf8)) == expected)
+    }
+
+    @Test func onlyALastingFailureIsReported() {
+        var history = SignalHistory(self.experiment, start: .zero)
+        let down = Signals.Reading.problem("down")
+        let readings = [down, down, .value(0), down, .partial(0), down, down, .value(0)]
+        let failing = readings.enumerated().filter { index, reading in
+            let time = SignalHistory.interval * index
+            history.record(reading, of: "up", phase: Revision(7), askedAt: time)
+            return history.signals(at: time).failingQueries == ["up"]
+        }
+        #expect(failing.map(\.offset) == [6])
     }
 
     @Test func anErrorOfTheServerIsNotShownToTenants() {

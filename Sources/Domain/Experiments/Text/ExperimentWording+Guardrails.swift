@@ -34,7 +34,17 @@ extension ExperimentWording {
             isMaximum
             ? self.say("above the control group", "por encima del grupo de control")
             : self.say("below the control group", "por debajo del grupo de control")
-        guard let margin = guardrail.margin else { return self.say("not ", "no ") + side }
+        guard let margin = guardrail.margin else {
+            return isMaximum
+                ? self.say(
+                    "no significant increase against the control group",
+                    "sin aumento significativo frente al grupo de control"
+                )
+                : self.say(
+                    "no significant decrease against the control group",
+                    "sin disminución significativa frente al grupo de control"
+                )
+        }
         let size =
             guardrail.relative
             ? self.amount(margin, .percent) + self.say(" (relative)", " (relativo)")
@@ -67,70 +77,32 @@ extension ExperimentWording {
             + self.evidence(result)
     }
 
-    /// What was measured for a guardrail, and what it waits for.
-    package func evidence(_ result: GuardrailResult) -> String {
-        if result.status == .notApplicable {
-            return self.say(
-                "This step has no two groups to compare.",
-                "Este paso no tiene dos grupos para comparar."
-            )
-        }
-        guard let metric = result.guardrail.metric else {
-            guard let value = result.value else {
-                return self.say("The query has no result", "La consulta no tiene resultado")
-                    + (result.problem.isEmpty ? "." : ": \(result.problem).")
-            }
-            return self.say("The query returned ", "La consulta devolvió ")
-                + self.value(value, of: nil) + "."
-        }
-        if result.unreported, result.units > 0 {
-            return self.unreported(metric)
-                + self.say(
-                    " Check its name, and that the application tracks it.",
-                    " Verifica su nombre y que la aplicación lo registre."
-                )
-        }
-        var text = self.measurement(result, metric)
-        if let bounds = result.bounds {
-            let isAbsolute = result.guardrail.threshold != nil
-            let ends = [bounds.lower, bounds.upper].map {
-                isAbsolute
-                    ? self.value(metric.unit == .plain ? $0 : max(0, $0), of: metric)
-                    : self.difference($0, of: metric)
-            }
-            text +=
-                isAbsolute
-                ? self.say(" The true value", " El valor real")
-                : self.say(" The difference", " La diferencia")
-            text += self.say(
-                " is very likely between \(ends[0]) and \(ends[1]).",
-                " está muy probablemente entre \(ends[0]) y \(ends[1])."
-            )
-        }
-        if result.status == .predicted {
-            let units = self.units(result.breachAtUnits)
-            text += self.say(
-                " If this continues, the breach is confirmed at about \(units).",
-                " Si sigue así, el incumplimiento se confirma con unas \(units)."
-            )
-        } else if result.status == .unknown, result.units < Comparison.unitsMin {
-            text +=
-                self.say(" It needs at least ", " Necesita al menos ")
-                + self.units(Comparison.unitsMin) + "."
-        } else if result.status == .unknown || result.status == .undecided {
-            text += self.say(" It needs more units or events.", " Necesita más unidades o eventos.")
-        }
-        return text
-    }
-
     /// What the leader did, and why.
     package func sentence(_ decision: SteeringDecision, of experiment: Experiment) -> String {
         let evidence =
             decision.cause == .brokenSplit
             ? [self.brokenSplit(decision.quality)] : decision.evidence.map(self.sentence)
-        return ([self.action(decision, isRelease: experiment.isRelease)] + evidence).joined(
-            separator: " "
-        )
+        var lead = [self.action(decision, isRelease: experiment.isRelease)]
+        if decision.isBlind {
+            lead.append(
+                self.say(
+                    "A guardrail cannot check the feature.",
+                    "Un guardrail no puede revisar la funcionalidad."
+                )
+            )
+            let quality = decision.quality
+            let units = quality.units &+ quality.unexposedUnits &+ quality.multipleExposures
+            if units >= ExperimentLimits.unitsMax {
+                let limit = self.units(ExperimentLimits.unitsMax)
+                lead.append(
+                    self.say(
+                        "The measurement has reached its limit of \(limit).",
+                        "La medición alcanzó su límite de \(limit)."
+                    )
+                )
+            }
+        }
+        return (lead + evidence).joined(separator: " ")
     }
 
     /// What the leader did, without the evidence.
@@ -152,33 +124,5 @@ extension ExperimentWording {
         weights.map {
             "\($0.variation) \(self.percent(Double($0.weight) / Double(WeightedVariation.total)))"
         }.joined(separator: ", ")
-    }
-
-    private func measurement(_ result: GuardrailResult, _ metric: FlagMetric) -> String {
-        let (name, units) = (result.variation, self.units(result.units))
-        guard result.value != nil else {
-            return self.say(
-                "Nothing was measured with \"\(name)\" (\(units)).",
-                "No se midió nada con \"\(name)\" (\(units))."
-            )
-        }
-        let value = self.value(result.value, of: metric)
-        let text = self.say(
-            "Measured \(value) with \"\(name)\"",
-            "Se midió \(value) con \"\(name)\""
-        )
-        if result.recentEvents > 0 {
-            let events = self.count(result.recentEvents)
-            return text
-                + self.say(
-                    " in \(events) events of the last minute.",
-                    " en \(events) eventos del último minuto."
-                )
-        }
-        guard result.guardrail.threshold == nil else { return "\(text) (\(units))." }
-        let control = self.value(result.controlValue, of: metric)
-        return "\(text) (\(units)), \(control) "
-            + self.say("in the control group", "en el grupo de control")
-            + " (\(self.units(result.controlUnits)))."
     }
 }

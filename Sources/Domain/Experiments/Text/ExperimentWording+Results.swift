@@ -38,6 +38,11 @@ extension ExperimentWording {
                 "Los grupos se superponen. No confíes en los resultados."
             )
         case .guardrailBreached: self.say("A guardrail was breached.", "Se incumplió un guardrail.")
+        case .ship where experiment.isRelease && result.guardrails.contains(where: \.lacksControl):
+            self.say(
+                "A guardrail cannot check this step: it has no control group.",
+                "Un guardrail no puede revisar este paso: no tiene grupo de control."
+            )
         case .ship where experiment.isRelease:
             self.say("No guardrail blocks the release.", "Ningún guardrail bloquea el lanzamiento.")
         case .ship: self.say("\"\(leader)\" is better.", "\"\(leader)\" es mejor.") + decide

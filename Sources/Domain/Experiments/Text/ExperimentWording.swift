@@ -127,7 +127,8 @@ package struct ExperimentWording: Sendable {
         )
         return switch unit {
         case .plain: digits
-        case .points: digits + self.say(" point", " punto") + (abs(number) == 1 ? "" : "s")
+        case .points:
+            digits + self.say(" point", " punto") + (digits.drop { !$0.isNumber } == "1" ? "" : "s")
         case .percent, .milliseconds: "\(digits) \(unit.rawValue)"
         }
     }

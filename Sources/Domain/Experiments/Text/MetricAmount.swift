@@ -100,5 +100,6 @@ extension FlagMetric {
 
     var differenceUnit: MetricAmount.Unit { self.unit == .percent ? .points : self.unit }
 
-    fileprivate var isProportion: Bool { self.aggregation == .share || self == .errorRate }
+    /// Whether its values are shares of units or of evaluations.
+    var isProportion: Bool { self.aggregation == .share || self == .errorRate }
 }

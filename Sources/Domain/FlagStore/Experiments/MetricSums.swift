@@ -30,6 +30,36 @@ package struct MetricSums: Hashable, Sendable {
         self.yy += y * Int128(value.y)
         self.xy += x * Int128(value.y)
     }
+
+    /// Adds the units of another group.
+    mutating func add(_ other: MetricSums) {
+        self.units += other.units
+        self.nonzeroUnits += other.nonzeroUnits
+        self.unitsWithY += other.unitsWithY
+        self.x += other.x
+        self.y += other.y
+        self.xx += other.xx
+        self.yy += other.yy
+        self.xy += other.xy
+    }
+
+    /// Gives each unit the value `sign · 2^exponent`; in a ratio, for each event of its denominator, or once.
+    mutating func replaceValues(sign: Int128, exponent: Int, isRatio: Bool) {
+        let scale = Int128(EventTotal.scale)
+        let single = Int128(isRatio ? self.units - self.unitsWithY : self.units) * scale
+        self.x = sign * ((single + (isRatio ? self.y : 0)) << exponent)
+        self.xx = (single * scale + (isRatio ? self.yy : 0)) << (2 * exponent)
+        self.xy = sign * ((isRatio ? self.yy : self.y * scale) << exponent)
+    }
+
+    /// Divides `x` and `y` of each unit by `2^exponent`.
+    mutating func divide(exponent: Int) {
+        self.x >>= exponent
+        self.y >>= exponent
+        self.xx >>= 2 * exponent
+        self.yy >>= 2 * exponent
+        self.xy >>= 2 * exponent
+    }
 }
 
 /// Reads the value of one metric from the records of units.
@@ -81,20 +111,5 @@ package struct MetricReader: Hashable, Sendable {
 
     private static func scaled(_ count: UInt64) -> Int64 {
         min(Int64(clamping: count), Self.limit / EventTotal.scale) * EventTotal.scale
-    }
-}
-
-extension Guardrail {
-    /// Its metric with a cap that only extreme units reach; `nil` if it has a cap, or none suggests itself.
-    ///
-    /// One extreme unit widens an interval by more than it moves the estimate, and would hide a breach.
-    package var cappedMetric: FlagMetric? {
-        guard var metric = self.metric, metric.lowerIsBetter, metric.cap == nil,
-            metric.aggregation != .share
-        else { return nil }
-        let cap = min(10 * (self.threshold ?? 0), ExperimentLimits.valueMax)
-        // Events are counted whole, so a lower cap would change every unit that has one.
-        metric.cap = metric.usesValues ? cap : max(1, cap)
-        return cap > 0 || metric.aggregation == .rate ? metric : nil
     }
 }

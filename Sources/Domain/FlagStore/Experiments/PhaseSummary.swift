@@ -15,13 +15,19 @@ package struct PhaseSummary: Hashable, Sendable {
     private let readers: [MetricReader]
     /// By metric, then by arm.
     private var sums: [[MetricSums]]
+    /// The same for the metrics of guardrails that can have extreme units; otherwise empty.
+    private var histograms: [[UnitHistogram]]
 
     /// Creates the summary of no units.
     package init(_ plan: ExperimentPlan) {
         let (events, arms) = (plan.events, plan.variations.count)
         self.armUnits = Array(repeating: 0, count: arms)
-        let metrics = plan.metrics + plan.guardrails.compactMap(\.cappedMetric)
-        self.readers = metrics.map { MetricReader($0, events: events) }
+        self.readers = plan.metrics.map { MetricReader($0, events: events) }
+        self.histograms = plan.metrics.map { metric in
+            let isNeeded =
+                metric.aggregation != .share && plan.guardrails.contains { $0.metric == metric }
+            return Array(repeating: UnitHistogram(metric), count: isNeeded ? arms : 0)
+        }
         self.sums = self.readers.map { _ in Array(repeating: MetricSums(), count: arms) }
     }
 
@@ -29,6 +35,11 @@ package struct PhaseSummary: Hashable, Sendable {
     package func sums(of metric: FlagMetric) -> [MetricSums] {
         self.readers.firstIndex { $0.metric == metric }.map { self.sums[$0] }
             ?? self.armUnits.map { _ in MetricSums() }
+    }
+
+    /// The histogram of each arm for the metric of a guardrail; empty for a share.
+    package func histograms(of metric: FlagMetric) -> [UnitHistogram] {
+        self.readers.firstIndex { $0.metric == metric }.map { self.histograms[$0] } ?? []
     }
 
     /// Adds a unit `sign` times; -1 removes it.
@@ -46,7 +57,11 @@ package struct PhaseSummary: Hashable, Sendable {
         }
         self.armUnits[arm] += sign
         for index in self.readers.indices {
-            self.sums[index][arm].add(self.readers[index].value(of: record), sign: sign)
+            let value = self.readers[index].value(of: record)
+            self.sums[index][arm].add(value, sign: sign)
+            if !self.histograms[index].isEmpty {
+                self.histograms[index][arm].add(value, sign: sign)
+            }
         }
     }
 }

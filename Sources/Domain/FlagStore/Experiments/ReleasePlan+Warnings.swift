@@ -8,12 +8,18 @@ extension ReleasePlan {
     }
 
     private func comparisonWarnings(for flag: Flag) -> [Phrase] {
-        let hasBothGroups = self.preview(from: flag, startingAt: Timestamp(milliseconds: 0))
-            .contains { $0.rollout.thousandths > 0 && $0.rollout != .all }
-        guard !hasBothGroups else { return [] }
-        return self.guardrails.indices.filter { self.guardrails[$0].threshold == nil }.map {
-            .guardrailNeverChecked($0 + 1)
+        let rollouts = self.preview(from: flag, startingAt: Timestamp(milliseconds: 0))
+            .map(\.rollout)
+        let comparisons = self.guardrails.indices.filter { self.guardrails[$0].threshold == nil }
+        guard rollouts.contains(where: { $0.thousandths > 0 && $0 != .all }) else {
+            return comparisons.map { .guardrailNeverChecked($0 + 1) }
         }
+        let unwatched = zip(rollouts, self.steps).enumerated().first {
+            $1.0 == .all && $1.1.holdMilliseconds > 0
+        }
+        return unwatched.map { step in
+            comparisons.map { .guardrailLacksControl($0 + 1, step.offset + 1) }
+        } ?? []
     }
 
     private var holdWarnings: [Phrase] {

@@ -109,6 +109,12 @@ extension Phrase {
         es:
             "el paso {0} dura menos de un minuto: puede terminar antes de que los guardrails detecten su efecto"
     )
+    static let guardrailLacksControl = Phrase(
+        en:
+            "guardrail {0} cannot check step {1}: at 100 % there is no control group; add a guardrail with a threshold",
+        es:
+            "el guardrail {0} no puede revisar el paso {1}: al 100 % no hay grupo de control; agrega un guardrail con un umbral"
+    )
     static let guardrailNeverChecked = Phrase(
         en:
             "guardrail {0} is never checked: it needs a control group, and no step has a rollout between 0 % and 100 %; use a threshold, or add such a step",

@@ -56,7 +56,8 @@ extension Command {
                 ? FormatLevel.first : FormatLevel.epochs
         case .startRelease(_, _, let plan):
             plan.guardrails.isEmpty ? FormatLevel.first : FormatLevel.epochs
-        case .tenancy(let command): command.format
+        case .tenancy(let command):
+            if case .steer(let steering) = command.kind { steering.format } else { command.format }
         default: FormatLevel.first
         }
     }

@@ -70,4 +70,10 @@ extension SteeringDecision {
         case passed
         case periodEnded = "period_ended"
     }
+
+    /// All values of `label`.
+    package static let labels = Cause.allCases.map(\.rawValue) + ["blind"]
+
+    /// The cause as one word for logs and metrics.
+    package var label: String { self.isBlind ? "blind" : self.cause.rawValue }
 }

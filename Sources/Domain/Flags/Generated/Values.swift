@@ -191,11 +191,19 @@ package struct GuardrailResult: Hashable, Sendable {
     package var recentEvents: UInt64
     /// For a predicted breach: the number of units in the arm at which it is expected.
     package var breachAtUnits: UInt64
-    /// Why the query has no result.
+    /// Why the query has no value, or why its value may be too low.
     package var problem: String
     /// Whether it is unknown because no unit of any arm has its custom event, or all values are
     /// 0.
     package var unreported: Bool
+    /// The harm that a comparison with the control group must rule out to pass, in the unit of
+    /// the metric.
+    package var tolerance: Double?
+    /// The extreme units that the values and bounds contain only up to a cap.
+    package var cappedUnits: UInt64
+    /// The extreme units that the values and bounds contain in full, and without which the
+    /// guardrail would pass.
+    package var blockingUnits: UInt64
 
     package init(
         guardrail: Guardrail,
@@ -209,7 +217,10 @@ package struct GuardrailResult: Hashable, Sendable {
         recentEvents: UInt64 = 0,
         breachAtUnits: UInt64 = 0,
         problem: String = "",
-        unreported: Bool = false
+        unreported: Bool = false,
+        tolerance: Double? = nil,
+        cappedUnits: UInt64 = 0,
+        blockingUnits: UInt64 = 0
     ) {
         self.guardrail = guardrail
         self.status = status
@@ -223,6 +234,9 @@ package struct GuardrailResult: Hashable, Sendable {
         self.breachAtUnits = breachAtUnits
         self.problem = problem
         self.unreported = unreported
+        self.tolerance = tolerance
+        self.cappedUnits = cappedUnits
+        self.blockingUnits = blockingUnits
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -233,13 +247,15 @@ package struct GuardrailResult: Hashable, Sendable {
             && lhs.controlValue == rhs.controlValue && lhs.bounds == rhs.bounds
             && lhs.recentEvents == rhs.recentEvents && lhs.breachAtUnits == rhs.breachAtUnits
             && lhs.problem.isSame(as: rhs.problem) && lhs.unreported == rhs.unreported
+            && lhs.tolerance == rhs.tolerance && lhs.cappedUnits == rhs.cappedUnits
+            && lhs.blockingUnits == rhs.blockingUnits
     }
 }
 
 extension GuardrailResult: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 12 + self.guardrail.packedBytesMax + self.variation.packedBytesMax
+        fieldBytesMax * 15 + self.guardrail.packedBytesMax + self.variation.packedBytesMax
             + self.bounds.packedBytesMax + self.problem.packedBytesMax
     }
 }
@@ -247,11 +263,13 @@ extension GuardrailResult: Packed {
 extension GuardrailResult: Documented {
     private static let names = [
         "guardrail", "status", "variation", "units", "value", "control_units", "control_value",
-        "bounds", "recent_events", "breach_at_units", "problem", "unreported",
+        "bounds", "recent_events", "breach_at_units", "problem", "unreported", "tolerance",
+        "capped_units", "blocking_units",
     ]
 
     /// An object of `guardrail`, `status`, `variation`, `units`, `value`, `control_units`,
-    /// `control_value`, `bounds`, `recent_events`, `breach_at_units`, `problem`, `unreported`.
+    /// `control_value`, `bounds`, `recent_events`, `breach_at_units`, `problem`, `unreported`,
+    /// `tolerance`, `capped_units`, `blocking_units`.
     package var document: Value {
         .document([
             "guardrail": self.guardrail.document, "status": .string(self.status.rawValue),
@@ -263,6 +281,9 @@ extension GuardrailResult: Documented {
             "recent_events": .wholeIfAny(self.recentEvents),
             "breach_at_units": .wholeIfAny(self.breachAtUnits), "problem": .text(self.problem),
             "unreported": .ifTrue(self.unreported),
+            "tolerance": self.tolerance.map { .number($0) } ?? .null,
+            "capped_units": .wholeIfAny(self.cappedUnits),
+            "blocking_units": .wholeIfAny(self.blockingUnits),
         ])
     }
 
@@ -285,7 +306,10 @@ extension GuardrailResult: Documented {
             recentEvents: try reader.whole("recent_events", default: 0),
             breachAtUnits: try reader.whole("breach_at_units", default: 0),
             problem: try reader.text("problem", default: ""),
-            unreported: try reader.bool("unreported", default: false)
+            unreported: try reader.bool("unreported", default: false),
+            tolerance: try reader.numberIfAny("tolerance"),
+            cappedUnits: try reader.whole("capped_units", default: 0),
+            blockingUnits: try reader.whole("blocking_units", default: 0)
         )
     }
 }
@@ -549,6 +573,10 @@ package struct SteeringDecision: Hashable, Sendable {
     package var quality: DataQuality
     /// The new weights of a bandit.
     package var weights: [WeightedVariation]
+    /// The guardrails of the evidence cannot be checked.
+    ///
+    /// The cause is `predicted_breach`, because older clients reject other causes.
+    package var isBlind: Bool
 
     package init(
         time: Timestamp,
@@ -557,7 +585,8 @@ package struct SteeringDecision: Hashable, Sendable {
         action: Guardrail.Action? = nil,
         evidence: [GuardrailResult] = [],
         quality: DataQuality,
-        weights: [WeightedVariation] = []
+        weights: [WeightedVariation] = [],
+        isBlind: Bool = false
     ) {
         self.time = time
         self.phase = phase
@@ -566,30 +595,32 @@ package struct SteeringDecision: Hashable, Sendable {
         self.evidence = evidence
         self.quality = quality
         self.weights = weights
+        self.isBlind = isBlind
     }
 }
 
 extension SteeringDecision: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 7 + self.evidence.packedBytesMax + self.quality.packedBytesMax
+        fieldBytesMax * 8 + self.evidence.packedBytesMax + self.quality.packedBytesMax
             + self.weights.packedBytesMax
     }
 }
 
 extension SteeringDecision: Documented {
     private static let names = [
-        "time", "phase", "cause", "action", "evidence", "quality", "weights",
+        "time", "phase", "cause", "action", "evidence", "quality", "weights", "blind",
     ]
 
-    /// An object of `time`, `phase`, `cause`, `action`, `evidence`, `quality`, `weights`.
+    /// An object of `time`, `phase`, `cause`, `action`, `evidence`, `quality`, `weights`,
+    /// `blind`.
     package var document: Value {
         .document([
             "time": .moment(self.time), "phase": .whole(self.phase.rawValue),
             "cause": .string(self.cause.rawValue),
             "action": self.action.map { .string($0.rawValue) } ?? .null,
             "evidence": .documents(self.evidence), "quality": self.quality.document,
-            "weights": .documents(self.weights),
+            "weights": .documents(self.weights), "blind": .ifTrue(self.isBlind),
         ])
     }
 
@@ -607,7 +638,8 @@ extension SteeringDecision: Documented {
             action: try reader.choiceIfAny("action"),
             evidence: try reader.items("evidence"),
             quality: try reader.item("quality"),
-            weights: try reader.items("weights")
+            weights: try reader.items("weights"),
+            isBlind: try reader.bool("blind", default: false)
         )
     }
 }

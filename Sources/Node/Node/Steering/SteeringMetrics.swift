@@ -4,7 +4,8 @@ internal import Flags
 struct SteeringMetrics {
     var experiments = 0
     var units = 0
-    var decisions: [SteeringDecision.Cause: Double] = [:]
+    /// By label.
+    var decisions: [String: Double] = [:]
     var answeredQueries = 0.0
     var unknownQueries = 0.0
 
@@ -19,7 +20,7 @@ struct SteeringMetrics {
             "bandera_steering_decisions_total",
             "Decisions that this node committed as the leader.",
             by: "cause",
-            SteeringDecision.Cause.allCases.map { ($0.rawValue, self.decisions[$0] ?? 0) }
+            SteeringDecision.labels.map { ($0, self.decisions[$0] ?? 0) }
         )
         text.add(
             "bandera_guardrail_queries_total",

@@ -56,7 +56,14 @@ actor SteeringWorker {
     {
         let (experiment, now) = (stored.experiment, self.node.time.now)
         let signals = self.node.signals.signals(of: experiment)
-        let steering = Steering(experiment, stored.data, signals: signals, now: now)
+        let start = store.flag(experiment.environment, experiment.flag)?.flag.start
+        let steering = Steering(
+            experiment,
+            stored.data,
+            signals: signals,
+            flagStart: start,
+            now: now
+        )
         var attempt = Attempt(basedOn: experiment.revision, experiment: experiment.id)
         var command: SteeringCommand?
         if !steering.readsAllUnits {
@@ -72,7 +79,10 @@ actor SteeringWorker {
         let locale = store.organization(experiment.environment.organization)?.branding.locale ?? ""
         let wording = ExperimentWording(Language(tag: locale) ?? .english)
         let reason = command.decision.map { wording.sentence($0, of: experiment) } ?? ""
-        self.write(command, reason: reason.line(bytesMax: FlagsLimits.reasonBytesMax))
+        self.write(
+            command.known(at: store.cluster.format),
+            reason: reason.line(bytesMax: FlagsLimits.reasonBytesMax)
+        )
     }
 
     /// Starts a slow analysis on the answer thread, unless one is running.
@@ -95,12 +105,12 @@ actor SteeringWorker {
             write.reason = reason
             let pending = ClientLoop.PendingCall.background { isCommitted in
                 guard isCommitted, let decision = command.decision else { return }
-                node.signals.metrics.withLock { $0.decisions[decision.cause, default: 0] += 1 }
+                node.signals.metrics.withLock { $0.decisions[decision.label, default: 0] += 1 }
                 node.logger.info(
                     "steering decision committed",
                     metadata: [
                         "environment": "\(command.environment)", "flag": "\(command.flag)",
-                        "cause": "\(decision.cause.rawValue)",
+                        "cause": "\(decision.label)",
                         "action": "\(decision.action?.rawValue ?? "none")",
                     ]
                 )

@@ -110,6 +110,12 @@ extension GuardrailResult: WireStruct {
         message.breach_at_units = self.breachAtUnits
         message.problem = arena.bytes(self.problem)
         message.unreported = self.unreported ? 1 : 0
+        if let tolerance = self.tolerance {
+            message.tolerated_case = BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED_TOLERANCE
+            message.tolerance = tolerance
+        }
+        message.capped_units = self.cappedUnits
+        message.blocking_units = self.blockingUnits
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__GuardrailResult>) throws(WireError) {
@@ -129,7 +135,12 @@ extension GuardrailResult: WireStruct {
             recentEvents: raw.recent_events,
             breachAtUnits: raw.breach_at_units,
             problem: try raw.problem.text("problem"),
-            unreported: raw.unreported != 0
+            unreported: raw.unreported != 0,
+            tolerance: raw.tolerated_case
+                == BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED_TOLERANCE
+                ? try finite(raw.tolerance, "tolerance") : nil,
+            cappedUnits: raw.capped_units,
+            blockingUnits: raw.blocking_units
         )
     }
 }
@@ -260,6 +271,7 @@ extension SteeringDecision: WireStruct {
         message.quality = self.quality.build(in: arena)
         message.n_weights = self.weights.count
         message.weights = arena.messages(self.weights)
+        message.is_blind = self.isBlind ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__SteeringDecision>) throws(WireError) {
@@ -282,7 +294,8 @@ extension SteeringDecision: WireStruct {
                 raw.weights,
                 max: ListMax.weightedVariation,
                 "weights"
-            )
+            ),
+            isBlind: raw.is_blind != 0
         )
     }
 }

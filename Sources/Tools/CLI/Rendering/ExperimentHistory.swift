@@ -27,7 +27,7 @@ enum ExperimentHistory {
         case ("decision", let value):
             // The reason of the row describes the evidence.
             let decision = try SteeringDecision(document: value)
-            return decision.cause.rawValue + (decision.action.map { ", \($0.rawValue)" } ?? "")
+            return decision.label + (decision.action.map { ", \($0.rawValue)" } ?? "")
         case ("result", let value):
             let result = try ExperimentResult(document: value)
             return "final result \(result.recommendation.rawValue), units \(result.quality.units)"

@@ -21,8 +21,8 @@ struct GuardrailFields: PanelView {
             self.row
         )
         let hint = self.say(
-            "Optional. Your application must report the metric; add “lower” to your own if less is better, or “higher” if more is. Against the control group, 10% is relative, 0.5pp is percentage points, and no limit means any reliable harm.",
-            "Opcional. Tu aplicación debe reportar la métrica; agrega «lower» a una propia si menos es mejor, o «higher» si más es mejor. Frente al grupo de control, 10% es relativo, 0.5pp son puntos porcentuales, y sin límite cuenta cualquier daño comprobado."
+            "Optional. Your application must report the metric; add “lower” to your own if less is better, or “higher” if more is. Against the control group, 10% is relative, 0.5pp is percentage points, and no limit means any significant harm, with a default tolerance to pass.",
+            "Opcional. Tu aplicación debe reportar la métrica; agrega «lower» a una propia si menos es mejor, o «higher» si más es mejor. Frente al grupo de control, 10% es relativo, 0.5pp son puntos porcentuales, y sin límite cuenta cualquier daño significativo, con una tolerancia predeterminada para cumplirse."
         )
         return """
             <fieldset class="guards"><legend class="field">Guardrails</legend><small>\(hint)</small>\(rows)</fieldset>

@@ -22,7 +22,7 @@ struct GuardrailsView: PanelView {
                 case .breached: .bad
                 case .predicted: .warn
                 case .undecided, .unknown: .clock
-                case .notApplicable: .info
+                case .notApplicable: result.lacksControl ? .warn : .info
                 }
             return .check(
                 icon,

@@ -70,6 +70,9 @@ import Testing
         #expect(warnings([half, all]).hasPrefix("step 1 holds for less than a minute"))
         half.holdMilliseconds = 60_000
         #expect(warnings([half, all]).isEmpty)
+        var held = all
+        held.holdMilliseconds = 60_000
+        #expect(warnings([half, held]).hasPrefix("guardrail 1 cannot check step 2"))
     }
 
     @Test func resumingAfterABreachMeasuresAgain() {

@@ -760,7 +760,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__arm_result__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__arm_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__field_descriptors[12] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__field_descriptors[15] =
 {
   {
     "guardrail",
@@ -906,25 +906,65 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__guardrail_result__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "tolerance",
+    70,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__GuardrailResult, tolerated_case),
+    offsetof(Bandera__Flags__V1__GuardrailResult, tolerance),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "capped_units",
+    71,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailResult, capped_units),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "blocking_units",
+    72,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__GuardrailResult, blocking_units),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__guardrail_result__field_indices_by_name[] = {
+  14,   /* field[14] = blocking_units */
   7,   /* field[7] = bounds */
   9,   /* field[9] = breach_at_units */
+  13,   /* field[13] = capped_units */
   5,   /* field[5] = control_units */
   6,   /* field[6] = control_value */
   0,   /* field[0] = guardrail */
   10,   /* field[10] = problem */
   8,   /* field[8] = recent_events */
   1,   /* field[1] = status */
+  12,   /* field[12] = tolerance */
   3,   /* field[3] = units */
   11,   /* field[11] = unreported */
   4,   /* field[4] = value */
   2,   /* field[2] = variation */
 };
-static const ProtobufCIntRange bandera__flags__v1__guardrail_result__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__guardrail_result__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 70, 12 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descriptor =
 {
@@ -934,10 +974,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descripto
   "Bandera__Flags__V1__GuardrailResult",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__GuardrailResult),
-  12,
+  15,
   bandera__flags__v1__guardrail_result__field_descriptors,
   bandera__flags__v1__guardrail_result__field_indices_by_name,
-  1,  bandera__flags__v1__guardrail_result__number_ranges,
+  2,  bandera__flags__v1__guardrail_result__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__guardrail_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1262,7 +1302,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__checkpoint__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__checkpoint__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__steering_decision__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__steering_decision__field_descriptors[8] =
 {
   {
     "time_ms",
@@ -1348,20 +1388,34 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__steering_decision__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "is_blind",
+    70,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__SteeringDecision, is_blind),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__steering_decision__field_indices_by_name[] = {
   3,   /* field[3] = action */
   2,   /* field[2] = cause */
   4,   /* field[4] = evidence */
+  7,   /* field[7] = is_blind */
   1,   /* field[1] = phase */
   5,   /* field[5] = quality */
   0,   /* field[0] = time_ms */
   6,   /* field[6] = weights */
 };
-static const ProtobufCIntRange bandera__flags__v1__steering_decision__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__steering_decision__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 70, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__steering_decision__descriptor =
 {
@@ -1371,10 +1425,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__steering_decision__descript
   "Bandera__Flags__V1__SteeringDecision",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__SteeringDecision),
-  7,
+  8,
   bandera__flags__v1__steering_decision__field_descriptors,
   bandera__flags__v1__steering_decision__field_indices_by_name,
-  1,  bandera__flags__v1__steering_decision__number_ranges,
+  2,  bandera__flags__v1__steering_decision__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__steering_decision__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

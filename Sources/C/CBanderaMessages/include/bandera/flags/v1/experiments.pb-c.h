@@ -61,7 +61,7 @@ typedef enum _Bandera__Flags__V1__GuardrailStatus {
    */
   BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNKNOWN = 4,
   /*
-   * It will be breached soon if the difference stays the same.
+   * It will be breached soon if the difference stays the same, or units that are too few for a test mostly fail.
    */
   BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_PREDICTED = 5,
   BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_BREACHED = 6
@@ -226,6 +226,12 @@ typedef enum {
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_RESULT__COMPARED__CASE)
 } Bandera__Flags__V1__GuardrailResult__ComparedCase;
 
+typedef enum {
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED_TOLERANCE = 70
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED__CASE)
+} Bandera__Flags__V1__GuardrailResult__ToleratedCase;
+
 /*
  * The evidence about one guardrail, in the arm where it is worst.
  */
@@ -250,13 +256,21 @@ struct  Bandera__Flags__V1__GuardrailResult
    */
   uint64_t breach_at_units;
   /*
-   * Why the query has no result.
+   * Why the query has no value, or why its value may be too low.
    */
   ProtobufCBinaryData problem;
   /*
    * Whether it is unknown because no unit of any arm has its custom event, or all values are 0.
    */
   protobuf_c_boolean unreported;
+  /*
+   * The extreme units that the values and bounds contain only up to a cap.
+   */
+  uint64_t capped_units;
+  /*
+   * The extreme units that the values and bounds contain in full, and without which the guardrail would pass.
+   */
+  uint64_t blocking_units;
   Bandera__Flags__V1__GuardrailResult__MeasuredCase measured_case;
   union {
     double value;
@@ -265,10 +279,14 @@ struct  Bandera__Flags__V1__GuardrailResult
   union {
     double control_value;
   };
+  Bandera__Flags__V1__GuardrailResult__ToleratedCase tolerated_case;
+  union {
+    double tolerance;
+  };
 };
 #define BANDERA__FLAGS__V1__GUARDRAIL_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__guardrail_result__descriptor) \
-    , NULL, BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNSPECIFIED, {0,NULL}, 0, 0, NULL, 0, 0, {0,NULL}, 0, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__COMPARED__NOT_SET, {0} }
+    , NULL, BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNSPECIFIED, {0,NULL}, 0, 0, NULL, 0, 0, {0,NULL}, 0, 0, 0, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__MEASURED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__COMPARED__NOT_SET, {0}, BANDERA__FLAGS__V1__GUARDRAIL_RESULT__TOLERATED__NOT_SET, {0} }
 
 
 /*
@@ -399,6 +417,11 @@ struct  Bandera__Flags__V1__SteeringDecision
    */
   size_t n_weights;
   Bandera__Flags__V1__WeightedVariation **weights;
+  /*
+   * The guardrails of the evidence cannot be checked. The cause is `predicted_breach`, because older clients reject
+   * other causes.
+   */
+  protobuf_c_boolean is_blind;
   Bandera__Flags__V1__SteeringDecision__ActedCase acted_case;
   union {
     Bandera__Flags__V1__GuardrailAction action;
@@ -406,7 +429,7 @@ struct  Bandera__Flags__V1__SteeringDecision
 };
 #define BANDERA__FLAGS__V1__STEERING_DECISION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__steering_decision__descriptor) \
-    , 0, 0, BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_UNSPECIFIED, 0,NULL, NULL, 0,NULL, BANDERA__FLAGS__V1__STEERING_DECISION__ACTED__NOT_SET, {0} }
+    , 0, 0, BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_UNSPECIFIED, 0,NULL, NULL, 0,NULL, 0, BANDERA__FLAGS__V1__STEERING_DECISION__ACTED__NOT_SET, {0} }
 
 
 /*

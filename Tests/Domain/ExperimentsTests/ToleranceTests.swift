@@ -1,0 +1,103 @@
+import Experiments
+import FlagStore
+import Flags
+import Testing
+
+/// Guardrails without a limit, and their evidence.
+struct ToleranceTests {
+    @Test(
+        arguments: [
+            ("latency", [100, 150], 0), ("latency", [100, 150], 1),
+            ("latency margin=10%", [100, 150], 0),
+            ("sum(revenue) higher", [10, 5], 1), ("sum(revenue) higher", [10, 5], 0),
+        ] as [(String, [Int64], Int)],
+        [1, 5]
+    )
+    func outliersHideNoRegression(scenario: (String, [Int64], Int), outliers: Int) throws {
+        let (text, values, arm) = scenario
+        var step = try ObservedPhase(guarding: text)
+        for arm in 0...1 { step.add(arm: arm, 3_000, of: 3_000, value: values[arm]) }
+        step.add(arm: arm, outliers, of: outliers, value: 600_000)
+        #expect(step.status == .breached && step.result.guardrails[0].cappedUnits == outliers)
+        #expect(step.sentence.contains("These figures cap the extremes"))
+    }
+
+    @Test(arguments: [0, 1])
+    func anOutlierNeitherWidensTheToleranceNorIsIgnored(arm: Int) throws {
+        var step = try ObservedPhase(guarding: "latency")
+        for arm in 0...1 { step.add(arm: arm, 3_000, of: 3_000, value: 100) }
+        #expect(step.sentence.contains("The tolerance is 10 ms; greater harm is ruled out."))
+        step.add(arm: arm, 1, of: 1, value: 600_000)
+        #expect(step.status == .undecided && step.sentence.contains("give the metric a cap"))
+        #expect(try #require(step.result.guardrails[0].tolerance) < 10.2)
+    }
+
+    @Test(arguments: [0, 1])
+    func aHealthCheckNeitherHidesNorCausesABreach(arm: Int) throws {
+        var step = try ObservedPhase(guarding: "error_rate")
+        step.add(arm: arm, 0, of: 1, times: 1_000_000)
+        #expect(step.with([200, 400], of: 2_000).status == .breached)
+        #expect(step.with([800, 800], of: 8_000).status == .passed)
+    }
+
+    @Test(arguments: ["conversion", "sum(spend) higher"])
+    func halfOfRarePurchasesIsNotTolerated(text: String) throws {
+        let step = try ObservedPhase(guarding: text).with([38, 27], of: 3_750)
+        let result = step.result.guardrails[0]
+        #expect(result.status == .undecided && !step.sentence.contains("not below"))
+        #expect(abs(try #require(result.tolerance) - 0.2 * 38 / 3_750) < 1e-12)
+    }
+
+    @Test func aControlGroupWithoutErrorsToleratesAQuarterPoint() throws {
+        let step = try ObservedPhase(guarding: "error_rate").with([0, 0], of: 4_000)
+        #expect(step.status == .passed && step.sentence.contains("tolerance is 0.25 points"))
+    }
+
+    @Test func theDefaultNeedsAThousandUnits() throws {
+        let step = try ObservedPhase(guarding: "latency").with([999, 999], of: 999)
+        #expect(step.status == .undecided && step.sentence.contains("It needs at least"))
+        #expect(step.with([1, 1], of: 1).status == .passed)
+    }
+
+    @Test func aThresholdShowsTheControlGroup() throws {
+        let step = try ObservedPhase(guarding: "error_rate max=2%")
+        let outage = step.with([130, 120], of: 1_000).sentence
+        #expect(outage.contains("13 % in the control group") && outage.contains("about as bad"))
+        #expect(step.with([30, 120], of: 1_000).sentence.contains("but by less"))
+        #expect(!step.with([10, 120], of: 1_000).sentence.contains("The control group is"))
+    }
+
+    @Test func theWindowShowsTheControlGroupOfTheSameMinute() throws {
+        var step = try ObservedPhase(guarding: "error_rate max=2%")
+        for arm in 0...1 { step.add(arm: arm, 0, of: 200, times: 1_000) }
+        step.signals.windowStart = step.data.summary
+        let outage = step.with([90, 90], of: 300)
+        #expect(outage.sentence.contains("last minute, 30 % in the control group"))
+    }
+
+    @Test func boundsOfARateEndAtAHundredPercent() throws {
+        let step = try ObservedPhase(guarding: "error_rate max=2%").with([0, 59], of: 60)
+        #expect(step.result.guardrails[0].bounds?.upper == 1)
+    }
+
+    @Test(arguments: ["latency", "sum(profit) higher", "error_rate"], [1, -1] as [Int64])
+    func cappedSumsEqualThoseOfCappedUnits(text: String, sign: Int64) throws {
+        let plan = try ObservedPhase(guarding: text).experiment.plan
+        let metric = plan.metrics[0]
+        func summary(extreme: Int64) -> PhaseSummary {
+            var summary = PhaseSummary(plan)
+            for value in Array(repeating: 1, count: 50) + [extreme] {
+                let total =
+                    metric.aggregation == .rate
+                    ? EventTotal(count: 3 * UInt64(value))
+                    : EventTotal(count: 3, sum: sign * value * (metric.isRatio ? 3_000 : 1_000))
+                summary.add(UnitRecord(arms: 1, totals: [EventTotal(count: 3), total]))
+            }
+            return summary
+        }
+        let histograms = summary(extreme: 1_000_000).histograms(of: metric)
+        let capped = histograms[0].sums(within: histograms[0].caps(with: histograms[1]))
+        let expected = summary(extreme: metric.usesValues ? 16 : 1).sums(of: metric)[0]
+        #expect(capped.sums == expected && capped.cappedUnits == 1)
+    }
+}
