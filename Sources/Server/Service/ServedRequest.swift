@@ -36,6 +36,8 @@ package enum NodeWork: Sendable {
     case write(WriteRequest, packed: [UInt8], warnings: [String])
     /// Find out what a flag was, and then have it restored by this write.
     case restore(WriteRequest, @Sendable (Ledger) throws(Status) -> Flag)
+    /// Run the Prometheus queries of this write, and then answer it.
+    case checkQueries(WriteRequest, packed: [UInt8])
     /// Have the leader change the cluster.
     case administer(ClusterAction)
     /// Suffer a fault.
@@ -85,6 +87,8 @@ package struct ServiceContext {
     package var authorityExpiresAt = Timestamp(milliseconds: 0)
     /// `nil` outside a running node.
     package var signals: (any SignalSource)?
+    /// The warnings about the Prometheus queries of a write; `nil` until they have run.
+    package var queryWarnings: [Phrase]?
     /// `nil` outside a running node.
     package var channels: (any ChannelSource)?
 

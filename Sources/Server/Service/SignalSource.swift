@@ -1,3 +1,4 @@
+package import BanderaWire
 package import Experiments
 internal import FlagStore
 package import Flags
@@ -8,21 +9,67 @@ package protocol SignalSource: AnyObject, Sendable {
     func hasPrometheus(for organization: String) -> Bool
     /// The window and the query results of the experiment's current phase.
     func signals(of experiment: Experiment) -> Signals
+    /// Runs a query on the organization's Prometheus server.
+    func read(
+        _ query: String,
+        of organization: String,
+        within milliseconds: Int
+    ) async
+        -> Signals.Reading
+}
+
+extension SignalSource {
+    /// Runs the queries of the guardrails that a command starts, and returns warnings about their results.
+    ///
+    /// Only a query that can never work is rejected: an outage of Prometheus must not prevent a release.
+    package func checkQueries(
+        of command: Command,
+        within milliseconds: Int
+    ) async throws(Status) -> [Phrase] {
+        let (queries, organization) = (command.queries, command.organization)
+        guard !queries.isEmpty else { return [] }
+        guard self.hasPrometheus(for: organization) else { return [.noPrometheus(organization)] }
+        let tasks = queries.map { _, guardrail in
+            Task { await self.read(guardrail.query, of: organization, within: milliseconds) }
+        }
+        var readings: [Signals.Reading] = []
+        for task in tasks { readings.append(await task.value) }
+        var warnings: [Phrase] = []
+        for ((number, guardrail), reading) in zip(queries, readings) {
+            switch reading {
+            case .invalid(let problem):
+                throw Status(Refusal(code: .invalid, message: .queryRejected(number, problem)))
+            case .problem(let problem): warnings.append(.queryUnanswered(number, problem))
+            case .value(let value), .partial(let value):
+                if value > guardrail.threshold ?? 0 {
+                    warnings.append(.queryAlreadyBreached(number))
+                } else if reading == .partial(value) {
+                    warnings.append(.queryUnanswered(number, Signals.Reading.partialProblem))
+                }
+            }
+        }
+        return warnings
+    }
 }
 
 extension ServiceContext {
-    /// The warnings of the state, and those that depend on the node's configuration.
+    /// The warnings of the state, and those about the command's queries.
     func warnings(about command: Command) -> [Phrase] {
-        let warnings = self.store.warnings(about: command)
-        guard command.guardrails.contains(where: { $0.metric == nil }),
-            self.signals?.hasPrometheus(for: command.organization) == false
-        else { return warnings }
-        return warnings + [.noPrometheus(command.organization)]
+        self.store.warnings(about: command) + (self.queryWarnings ?? [])
     }
 }
 
 extension Command {
-    fileprivate var guardrails: [Guardrail] {
+    /// The valid guardrails with a query, and their positions from 1.
+    var queries: [(number: Int, guardrail: Guardrail)] {
+        let guardrails = self.guardrails
+        guard !guardrails.isEmpty else { return [] }
+        return zip(1...ExperimentLimits.guardrailsMax, guardrails).filter {
+            $1.metric == nil && (try? $1.validate()) != nil
+        }.map { (number: $0, guardrail: $1) }
+    }
+
+    private var guardrails: [Guardrail] {
         switch self {
         case .startRelease(_, _, let plan): plan.guardrails
         case .tenancy(let command):

@@ -69,6 +69,9 @@ extension WriteRequest: ServedRequest {
         in context: ServiceContext
     ) throws(Status) -> AnswerSource<WriteResponse> {
         try self.checkPatterns()
+        if !self.command.queries.isEmpty, context.signals != nil, context.queryWarnings == nil {
+            return .node(.checkQueries(self, packed: context.packed))
+        }
         guard !self.isDryRun else { return .state(try self.preview(in: context)) }
         do throws(Refusal) {
             try context.store.checkWriteQuota(

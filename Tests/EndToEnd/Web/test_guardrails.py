@@ -72,6 +72,14 @@ class Flag:
     def decisions(self):
         return [(each["cause"], each.get("action")) for each in self.experiment().get("decisions", [])]
 
+    def notification(self, cluster):
+        """The first guardrail warning about the flag that reaches the chat."""
+
+        def messages():
+            return [text for request in cluster.web.requests["chat"] if self.key in (text := request.body.decode())]
+
+        return eventually(messages)[0]
+
     def alerts(self):
         return [alert for alert in self.http.get(f"{self.organization}/alerts").json()["alerts"] if alert["flag"] == self.key]
 
@@ -142,17 +150,51 @@ def test_a_bandit_moves_traffic_to_what_converts(cluster):
 
 def test_prometheus_passes_warns_and_holds(cluster):
     held, healthy = Flag(cluster), Flag(cluster)
-    held.release(query("0/0"), query("sum("), query("vector(0)[1m:1s]"), query("1"), hold_ms=0)
-    eventually(lambda: all(held.guardrails("problem")[:3]) and held.guardrails()[3] == "passed")
-    assert "parse error" in held.guardrails("problem")[1]
+    started = held.release(query("0/0"), query("1"), hold_ms=0)
+    assert "guardrail 1 cannot pass" in " ".join(started["warnings"])
+    eventually(lambda: held.guardrails() == ["unknown", "passed"])
     two_series = 'vector(0) or label_replace(vector(3 + 4), "a", "b", "", "")'
     healthy.release(query("vector(1)"), query(two_series, action="warn"))
-    message = eventually(lambda: cluster.web.requests["chat"])[0].body.decode()
-    assert "Guardrail warning" in message and "returned 7" in message
+    assert "returned 7" in healthy.notification(cluster)
     passing = Flag(cluster)
     passing.release(query("vector(1)"), hold_ms=0)
     cluster.json(f"release wait {passing.key} -e {passing.place}")
-    assert (held.decisions(), healthy.decisions()) == ([], [("breach", "warn")])
+    assert "cannot check the feature" in held.notification(cluster)
+    eventually(held.decisions)
+    (decision,) = held.experiment()["decisions"]
+    assert decision["blind"] and len(held.alerts()) == 1 and healthy.decisions() == [("breach", "warn")]
+
+
+def test_infinity_exceeds_every_maximum(cluster):
+    flag = Flag(cluster)
+    started = flag.release(query('vector(1/0) or label_replace(vector(0/0), "a", "b", "", "")'))
+    assert "already exceeds" in " ".join(started["warnings"])
+    (alert,) = eventually(flag.alerts)
+    assert alert["kind"] == "emergency_rollback" and "returned +Inf" in alert["message"]
+
+
+@pytest.mark.parametrize(("expression", "problem"), [("sum(", "parse error"), ("vector(0)[1m:1s]", "not a scalar")])
+def test_a_bad_query_is_rejected_at_the_start(cluster, expression, problem):
+    flag = Flag(cluster, rollout_percentage=0)
+    guardrails = {"guardrails": [ERRORS, query(expression)]}
+    plans = {"release": {"steps": [{"rollout_percentage": 50}]}, "experiment": {"goal": {"event": "conversion"}}}
+    for kind, plan in plans.items():
+        for parameters in ({}, {"dry_run": "true"}):
+            response = flag.pipeline.post(f"{flag.path}/{kind}", json=plan | guardrails, params=parameters)
+            assert response.status_code == 400 and re.search(f"guardrail 2 .*{problem}", response.text)
+    panel, browser = f"http://{cluster.nodes[0].web}/panel", Client()
+    browser.post(f"{panel}/sign-in", data={"token": flag.token(role="release_manager").token})
+    form = {"key": flag.key, "guardrail": expression, "test": "query", "limit": "1"}
+    review = browser.post(f"{panel}/{flag.place}/do/release-start", data=form, headers={"Accept-Language": "es"})
+    assert re.search(f"guardrail 1 no se puede revisar.*{problem}", review.text)
+
+
+def test_total_failure_of_a_few_units_warns(cluster):
+    flag = Flag(cluster)
+    flag.release({"metric": ERROR_RATE})
+    users = (user(new_name(), flag.key, arm, ["error"] * (arm == "on")) for _ in range(16) for arm in ("off", "on"))
+    send(flag.sdk, flag.environment, users)
+    assert re.search("in the control group.*total failure", flag.notification(cluster))
 
 
 def test_an_organization_queries_only_its_own_server(cluster):

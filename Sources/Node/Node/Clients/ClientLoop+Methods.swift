@@ -153,6 +153,12 @@ extension ClientLoop {
                     call.refuse(error)
                 }
             }
+        case .checkQueries(let write, let packed):
+            self.checkQueries(of: write.command, for: call) { warnings throws(Status) in
+                var context = self.context(of: call, caller, packed: packed)
+                context.queryWarnings = warnings
+                try self.finish(call, caller, from: try write.answer(in: context))
+            }
         case .administer(let action):
             self.ask(.administer(call)) { .administer($0, action) }
         case .count(let report): self.count(report, for: call, caller)

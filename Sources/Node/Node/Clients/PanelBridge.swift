@@ -129,6 +129,13 @@ struct PanelBridge: PanelBackend {
         try await self.surroundings.pageUpdates.take(of: organization, render)
     }
 
+    func checkQueries(of command: Command) async throws(Status) -> [Phrase] {
+        try await self.surroundings.signals.checkQueries(
+            of: command,
+            within: SteeringLimits.queryTimeoutMilliseconds
+        )
+    }
+
     func drills(named name: String?) async -> [SavedDrill]? {
         guard let folder = self.surroundings.drillReports else { return nil }
         return await withCheckedContinuation { continuation in

@@ -55,8 +55,8 @@ struct PrometheusServer: Hashable, Sendable {
     }
 
     /// Runs an instant query.
-    func read(_ query: String) async throws(WebClientError) -> Signals.Reading {
-        let timeout = SteeringLimits.queryTimeoutMilliseconds
+    func read(_ query: String, within timeout: Int) async throws(WebClientError) -> Signals.Reading
+    {
         var request = OutgoingRequest(self.url)
         request.body = WebAddress.encode(query: [("query", query), ("timeout", "\(timeout)ms")])
         if let token { request.headers = [("Authorization", "Bearer \(token)")] }

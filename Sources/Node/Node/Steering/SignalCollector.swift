@@ -25,6 +25,8 @@ final class SignalCollector: SignalSource {
     /// By organization.
     let servers: Mutex<[String: PrometheusServer]>
     let metrics = Mutex(SteeringMetrics())
+    /// The writes that wait for the first results of their queries.
+    let checks = WaitingCalls(perOrganizationMax: SteeringLimits.queriesMax)
     private let state = Mutex(State())
     private let start = ContinuousClock.now
 
@@ -70,7 +72,11 @@ final class SignalCollector: SignalSource {
         }
         for (_, query) in due.sorted(by: { $0.time < $1.time }) where self.admit(query) {
             // Not a child task: a slow server must not delay the stop of the node.
-            Task { self.record(await self.read(query), of: query, askedAt: elapsed) }
+            Task {
+                let timeout = SteeringLimits.queryTimeoutMilliseconds
+                let reading = await self.read(query.text, of: query.organization, within: timeout)
+                self.record(reading, of: query, askedAt: elapsed)
+            }
         }
     }
 
@@ -92,12 +98,18 @@ final class SignalCollector: SignalSource {
         }
     }
 
-    private func read(_ query: Query) async -> Signals.Reading {
-        guard let server = self.servers.withLock({ $0[query.organization] }) else {
+    func read(
+        _ query: String,
+        of organization: String,
+        within milliseconds: Int
+    ) async
+        -> Signals.Reading
+    {
+        guard let server = self.servers.withLock({ $0[organization] }) else {
             return .problem("no Prometheus server is configured for this organization")
         }
         do {
-            return try await server.read(query.text)
+            return try await server.read(query, within: milliseconds)
         } catch {
             return .problem("the request to Prometheus failed: \(error.message)")
         }

@@ -47,6 +47,18 @@ extension Phrase {
         es:
             "la organización {0} no tiene un servidor Prometheus: los guardrails con consulta no se cumplirán hasta que un operador configure uno"
     )
+    static let queryRejected = Phrase(
+        en: "guardrail {0} cannot be checked: {1}; correct its query",
+        es: "el guardrail {0} no se puede revisar: {1}; corrige su consulta"
+    )
+    static let queryUnanswered = Phrase(
+        en: "guardrail {0} cannot pass until its query has a complete result: {1}",
+        es: "el guardrail {0} no se cumplirá hasta que su consulta tenga un resultado completo: {1}"
+    )
+    static let queryAlreadyBreached = Phrase(
+        en: "the query of guardrail {0} already exceeds its maximum, so it is breached at once",
+        es: "la consulta del guardrail {0} ya supera su máximo, así que se incumple de inmediato"
+    )
     static let unknownEnvironment = Phrase(
         en: "there is no environment {0}",
         es: "no existe el entorno {0}"

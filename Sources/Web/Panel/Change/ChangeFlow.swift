@@ -52,7 +52,8 @@ struct ChangeFlow: PanelView {
         guard !change.isImmediate || self.needsRenewal(for: change) else {
             return await self.commit(change, change.writes, form)
         }
-        let run = try DryRun(change.writes, in: self.context)
+        var run = try DryRun(change.writes, in: self.context)
+        try await run.checkQueries(in: self.context)
         let review = ChangeReview(self.context, change, run, form)
         // A button of a summary named `_again` asks for the review with its new inputs.
         guard form.has("_seen"), !form.has("_again"), !run.writes.isEmpty else {

@@ -42,6 +42,11 @@ struct DryRun {
         }
     }
 
+    /// Runs the Prometheus queries of the writes; throws if one is invalid.
+    mutating func checkQueries(in context: PanelContext) async throws {
+        for write in self.writes { self.warnings += try await context.checkQueries(of: write) }
+    }
+
     /// Returns whether this is the first change of its object.
     private mutating func add(_ preview: WritePreview) -> Bool {
         let key = [preview.kind, preview.subject]

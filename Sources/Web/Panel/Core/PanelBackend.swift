@@ -26,6 +26,9 @@ package protocol PanelBackend: SignInBackend {
         _ read: @escaping @Sendable (EnvironmentRecords) throws(Status) -> Found
     ) async throws(Status) -> Found
 
+    /// Runs the Prometheus queries of a command that the caller may make, and returns warnings about them.
+    func checkQueries(of command: Command) async throws(Status) -> [Phrase]
+
     /// The latest drill reports, or the one with a name; `nil` if the node has no folder for them.
     func drills(named name: String?) async -> [SavedDrill]?
 

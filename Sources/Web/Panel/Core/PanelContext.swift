@@ -78,6 +78,11 @@ struct PanelContext: Sendable {
         }
     }
 
+    /// Runs the Prometheus queries of a write that has passed its dry run, and returns warnings about them.
+    func checkQueries(of write: WriteRequest) async throws(Status) -> [Phrase] {
+        try await self.backend.checkQueries(of: write.command)
+    }
+
     /// The latest drill reports, or the one with a name.
     ///
     /// - Returns: `nil` if the caller is no operator, or the node has no folder for them.
