@@ -12,7 +12,7 @@ extension BanderaSim {
         )
 
         enum Part: String, CaseIterable, ExpressibleByArgument {
-            case aa, power, harmless, regressions, bandits
+            case aa, power, harmless, regressions, tolerances, bandits
         }
 
         @Argument(help: "What to simulate.")
@@ -39,6 +39,7 @@ extension BanderaSim {
                 case .power: try study.power()
                 case .harmless: study.harmlessReleases()
                 case .regressions: study.regressions()
+                case .tolerances: study.tolerances()
                 case .bandits: study.bandits()
                 }
                 broken += study.broken

@@ -11,6 +11,8 @@ extension Study {
         let scenarios: [(String, FlagMetric, UInt32, Traffic.Behavior, Int)] = [
             ("Conversion of 10 %", .conversion, 50, .events([0.1, 0.1]), self.runs),
             ("Skewed revenue, split 90:10", revenue, 10, .skewed(share: 0.1), self.runs / 8),
+            ("Rare purchases", revenue, 50, .skewed(share: 0.01), self.runs / 8),
+            ("Revenue with outliers", revenue, 50, .skewed(share: 0.1, sigma: 4), self.runs / 8),
             ("Error rate, returning users", .errorRate, 50, .returning, self.runs / 8),
         ]
         for (name, goal, percent, behavior, count) in scenarios {

@@ -13,19 +13,19 @@ extension Study {
             ("Errors 1 %, margin 0.4 points", Self.withMargin, .events([0.01, 0.01])),
             ("Errors 0.05 %", errors, .events([0.0005, 0.0005])),
             ("Conversion 5 %", Guardrail(metric: .conversion), .events([0.05, 0.05])),
-            ("Skewed latency", Guardrail(metric: .latency), .skewed(share: 1)),
             (
                 "Skewed latency, threshold 30 % above", Guardrail(metric: .latency, threshold: 400),
                 .skewed(share: 1)
             ),
-            ("Returning users", errors, .returning),
             (
                 "Returning users, threshold 3 %", Guardrail(metric: .errorRate, threshold: 0.03),
                 .returning
             ),
         ]
-        // The units that one step can hold are too few to prove these.
+        // The units that a step of 1 % can hold are not always enough to prove these.
         let stalling: [(String, Guardrail, Traffic.Behavior)] = [
+            ("Skewed latency", Guardrail(metric: .latency), .skewed(share: 1)),
+            ("Returning users", errors, .returning),
             (
                 "Errors 1 %, margin 0.25 points", Guardrail(metric: .errorRate, margin: 0.0025),
                 .events([0.01, 0.01])
@@ -88,7 +88,7 @@ extension Study {
                 Frequency(stopped) { $0.warnedAt != nil },
                 Self.quantile(0.5, of: leads)
             )
-            // Half a point is within the tolerance of a guardrail without a margin.
+            // Half a point is the default tolerance itself.
             guard guardrail.margin != nil || abs(rates[1] - rates[0]) > 0.009 else { continue }
             self.expect(Frequency(runs, \.isRolledBack), in: 0.95...1, "\(name): rolled back")
         }

@@ -9,8 +9,10 @@ struct Traffic {
     enum Behavior {
         /// A new user has the event with the probability of their arm.
         case events([Double])
-        /// A share of new users reports a log-normal value with a median of 100 and a mean of 308.
-        case skewed(share: Double)
+        /// A share of new users reports a log-normal value with a median of 100; by default, its mean is 308.
+        ///
+        /// In the second arm, the values are multiplied by `factor`.
+        case skewed(share: Double, sigma: Double = 1.5, factor: Double = 1)
         /// Half of the visits are returns, every 20th user has most errors, and some errors repeat 200 times.
         case returning
     }
@@ -35,9 +37,10 @@ struct Traffic {
             let arm = self.nextArm()
             switch behavior {
             case .events(let rates) where self.uniform() < rates[arm]: counts[arm].with += 1
-            case .skewed(let share) where self.uniform() < share:
+            case .skewed(let share, let sigma, let factor) where self.uniform() < share:
                 let normal = sqrt(-2 * log(1 - self.uniform())) * cos(2 * .pi * self.uniform())
-                self.add(arm, EventTotal(value: 100 * exp(1.5 * normal)) ?? EventTotal())
+                let value = 100 * exp(sigma * normal) * (arm == 1 ? factor : 1)
+                self.add(arm, EventTotal(value: value) ?? EventTotal())
             case .returning: self.visitAgain(orJoin: arm)
             default: counts[arm].without += 1
             }
@@ -63,7 +66,8 @@ struct Traffic {
         self.users[index] = user
     }
 
-    private mutating func add(_ arm: Int, _ total: EventTotal, visits: UInt64 = 1, times: Int = 1) {
+    /// Adds a user `times` times.
+    mutating func add(_ arm: Int, _ total: EventTotal, visits: UInt64 = 1, times: Int = 1) {
         self.record.arms = 1 << arm
         self.record.totals[0].count = visits
         self.record.totals[1] = total
