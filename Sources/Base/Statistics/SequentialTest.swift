@@ -5,13 +5,16 @@ internal import RealModule
 /// See Waudby-Smith et al., "Time-uniform central limit theory and asymptotic confidence sequences"
 /// (arXiv 2103.06476).
 package struct SequentialTest: Sendable {
+    /// The number of units that a test is tuned for if no size is planned.
+    package static let defaultTuning = 5_000.0
+
     private let alpha: Double
     private let tuning: Double
 
     /// Creates a test whose intervals are relatively narrowest at `tunedFor` units.
     package init(alpha: Double, tunedFor: Double? = nil) {
         self.alpha = alpha
-        self.tuning = tunedFor ?? 5_000
+        self.tuning = tunedFor ?? Self.defaultTuning
     }
 
     /// The half-width of the two-sided interval after `count` units, in standard errors.

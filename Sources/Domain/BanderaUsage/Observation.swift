@@ -6,34 +6,80 @@ package struct Observation: Sendable {
     package let phase: CompiledPhase
     /// The hash of the unit's id.
     package let unit: UInt64
-    /// The position in the phase's events.
-    let event: Int
+    /// As in `UnitTimeline.Entry`.
+    private let kind: Int
     let total: EventTotal
+    private let time: Timestamp
     /// As in `UnitRecord`.
-    private(set) var arms: UInt16 = 0
+    private var arms: UInt16 = 0
 
-    /// An outcome; `nil` if the phase does not measure the event or the context.
+    /// An outcome that happened at `time`; `nil` if the phase does not measure the event or the context.
     package init?(
         _ name: String,
         _ total: EventTotal,
+        at time: Timestamp,
         of context: borrowing EvaluationContext,
         in phase: CompiledPhase
     ) {
-        guard let event = phase.events.firstIndex(of: name), let unit = phase.unit(of: context)
-        else { return nil }
-        self.phase = phase
-        self.unit = XXH64.hash(unit.utf8.span, seed: phase.id.rawValue)
-        self.event = event
-        self.total = total
+        guard let event = phase.events.firstIndex(of: name) else { return nil }
+        self.init(kind: event, total, at: time, of: context, in: phase)
     }
 
     /// One evaluation; `nil` if the phase does not measure the context.
-    package init?(evaluationOf context: borrowing EvaluationContext, in phase: CompiledPhase) {
-        self.init(BuiltInEvent.evaluation.rawValue, EventTotal(count: 1), of: context, in: phase)
+    package init?(
+        evaluationOf context: borrowing EvaluationContext,
+        at time: Timestamp,
+        in phase: CompiledPhase
+    ) {
+        self.init(
+            BuiltInEvent.evaluation.rawValue,
+            EventTotal(count: 1),
+            at: time,
+            of: context,
+            in: phase
+        )
     }
+
+    /// An evaluation that served a variation without the randomization, such as by an override.
+    package init?(
+        bypassServing variation: String,
+        at time: Timestamp,
+        of context: borrowing EvaluationContext,
+        in phase: CompiledPhase
+    ) {
+        let kind = UnitTimeline.bypass(serving: phase.arm(serving: variation))
+        self.init(kind: kind, EventTotal(), at: time, of: context, in: phase)
+    }
+
+    private init?(
+        kind: Int,
+        _ total: EventTotal,
+        at time: Timestamp,
+        of context: borrowing EvaluationContext,
+        in phase: CompiledPhase
+    ) {
+        guard let unit = phase.unit(of: context) else { return nil }
+        self.phase = phase
+        self.unit = XXH64.hash(unit.utf8.span, seed: phase.id.rawValue)
+        self.kind = kind
+        self.total = total
+        self.time = time
+    }
+
+    var isBypass: Bool { self.kind >= ExperimentLimits.eventsMax }
 
     /// Marks the unit as exposed to an arm.
     package mutating func expose(to arm: Int) { self.arms |= 1 << arm }
+
+    func add(to record: inout UnitRecord) {
+        record.arms |= self.arms
+        record.add(self.total, to: self.kind)
+        guard self.phase.isTimed else { return }
+        record.timeline.expose(to: self.arms, at: self.time)
+        guard self.isBypass || self.phase.timedEvents >> self.kind & 1 == 1 else { return }
+        record.timeline.add(self.total, kind: self.kind, at: self.time)
+        record.timeline.compact(to: ExperimentLimits.pendingTimesPerUnitMax)
+    }
 }
 
 extension UsageCounts {

@@ -3,7 +3,8 @@ package import Flags
 /// Observations that wait to be sent, merged by unit.
 ///
 /// A full buffer rejects new units of all arms alike, and counts their events as dropped. Units leave in
-/// the order of their arrival, and phases take turns.
+/// the order of their arrival, and phases take turns. Bypasses get only half of the room, so that they
+/// displace no exposures.
 package struct ObservationBuffer: Sendable {
     private struct Key: Hashable {
         let environment: EnvironmentID
@@ -22,9 +23,9 @@ package struct ObservationBuffer: Sendable {
         var dropped: UInt64 = 0
 
         /// Whether the unit is known, or was added because there is room.
-        mutating func admit(_ unit: UInt64, room: inout Int) -> Bool {
+        mutating func admit(_ unit: UInt64, room: inout Int, leaving reserve: Int) -> Bool {
             if self.records.index(forKey: unit) != nil { return true }
-            guard room > 0 else { return false }
+            guard room > reserve else { return false }
             room -= 1
             self.order.append(unit)
             return true
@@ -47,12 +48,13 @@ package struct ObservationBuffer: Sendable {
     /// Adds the events of one unit.
     package mutating func add(_ new: Observation, in environment: EnvironmentID) {
         let key = Key(environment: environment, flag: new.phase.flag, phase: new.phase.id)
+        let reserve = new.isBypass ? self.capacity / 2 : 0
         self.change(key) { units, room in
-            guard units.admit(new.unit, room: &room) else {
+            guard units.admit(new.unit, room: &room, leaving: reserve) else {
                 units.dropped &+= new.total.count
                 return
             }
-            units.records[new.unit, default: UnitRecord()].add(new)
+            new.add(to: &units.records[new.unit, default: UnitRecord()])
         }
     }
 
@@ -62,9 +64,11 @@ package struct ObservationBuffer: Sendable {
         guard !report.rows.isEmpty || report.dropped > 0 else { return 0 }
         let key = Key(environment: report.environment, flag: report.flag, phase: report.phase)
         var lost = report.eventCount
+        let half = self.capacity / 2
         self.change(key) { units, room in
-            for row in report.rows where units.admit(row.unit, room: &room) {
-                units.records[row.unit, default: UnitRecord()].merge(row.record)
+            for row in report.rows
+            where units.admit(row.unit, room: &room, leaving: row.record.isBypass ? half : 0) {
+                units.records[row.unit, default: UnitRecord()].mergePending(row.record)
                 lost &-= row.record.eventCount
             }
             units.dropped &+= report.dropped &+ lost
@@ -112,7 +116,8 @@ package struct ObservationBuffer: Sendable {
                 let record = units.records.removeValue(forKey: unit)
             {
                 report.rows.append(Observations.Row(unit: unit, record: record))
-                bytes -= 16 + 20 * record.totals.count
+                bytes -= 18 + 20 * record.totals.count
+                if !record.timeline.isEmpty { bytes -= 8 + 28 * record.timeline.entries.count }
             }
             self.count -= report.rows.count
             reports.append(report)
@@ -125,9 +130,9 @@ package struct ObservationBuffer: Sendable {
 }
 
 extension UnitRecord {
-    fileprivate mutating func add(_ observation: Observation) {
-        self.arms |= observation.arms
-        self.add(observation.total, to: observation.event)
+    fileprivate mutating func mergePending(_ other: UnitRecord) {
+        self.merge(other)
+        self.timeline.compact(to: ExperimentLimits.pendingTimesPerUnitMax)
     }
 }
 

@@ -6,10 +6,13 @@ extension DataQuality {
     /// The p-value below which the split counts as broken.
     package static let sampleRatioAlpha = 0.001
 
-    init(_ plan: ExperimentPlan, _ data: PhaseData) {
-        let summary = data.summary
+    init(_ experiment: Experiment, _ data: PhaseData, now: Timestamp) {
+        let (plan, summary) = (experiment.plan, data.summary)
+        // The weights of a bandit hold only for its current period.
+        let period =
+            plan.hasPeriodCohorts ? data.attribution?.goalSums(in: experiment.currentPeriod) : nil
         self.init(
-            arms: zip(plan.variations, summary.armUnits).map {
+            arms: zip(plan.variations, period?.map(\.units) ?? summary.armUnits).map {
                 ArmSize(
                     variation: $0.variation,
                     share: Double($0.weight) / Double(WeightedVariation.total),
@@ -23,6 +26,21 @@ extension DataQuality {
             droppedEvents: data.droppedEvents
         )
         self.sampleRatioPValue = self.sampleRatio?.pValue
+        guard let attribution = data.attribution else { return }
+        self.outcomesBeforeExposure = attribution.outcomesBeforeExposure
+        self.outcomesAfterWindow = attribution.outcomesAfterWindow
+        guard let bandit = plan.bandit else {
+            self.movedUnits = UInt64(attribution.movedUnits)
+            return
+        }
+        self.reassignedUnits = UInt64(attribution.movedUnits) + self.multipleExposures
+        self.multipleExposures = 0
+        // A period begins with exposures by the weights of the last one.
+        if !experiment.checkpoints.isEmpty,
+            now.milliseconds(since: experiment.splitStartedAt) < Int64(bandit.periodSeconds) * 100
+        {
+            self.sampleRatioPValue = nil
+        }
     }
 
     /// The units of all arms.
@@ -31,9 +49,10 @@ extension DataQuality {
     /// Whether the sizes of the arms contradict their weights.
     package var hasBrokenSplit: Bool { self.sampleRatioPValue ?? 1 < Self.sampleRatioAlpha }
 
-    /// Whether at least 10 units, and more than 1 %, were exposed to several arms.
+    /// Whether at least 10 units, and more than 1 %, got several variations.
     package var hasManyMultipleExposures: Bool {
-        self.multipleExposures >= 10 && self.multipleExposures > self.units / 100
+        let count = self.multipleExposures &+ self.movedUnits
+        return count >= 10 && count > self.units / 100
     }
 
     /// Whether the units in several arms, which no arm counts, are most of those that the split lacks.

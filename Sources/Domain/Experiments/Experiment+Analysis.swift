@@ -1,5 +1,6 @@
 package import FlagStore
 package import Flags
+internal import Statistics
 
 extension Experiment {
     /// The stored result, or the analysis of the current phase.
@@ -16,7 +17,7 @@ extension Experiment {
             recommendation: .keepMeasuring,
             goal: [],
             guardrails: GuardrailAnalysis(self, data.summary, signals).results(),
-            quality: DataQuality(self.plan, data)
+            quality: DataQuality(self, data, now: now)
         )
         // A breach that stopped or paused it stays visible after its window has passed.
         for decision in self.decisions
@@ -26,24 +27,75 @@ extension Experiment {
                 decision.evidence.first { $0.guardrail == current.guardrail } ?? current
             }
         }
-        if let goal = self.plan.goal {
-            result.goal = GoalAnalysis(plan: self.plan, goal: goal, data: data).results()
-            if self.plan.bandit == nil {
-                let better = result.goal.filter { $0.finding == .better }
-                result.leader =
-                    better.max {
-                        abs($0.difference?.estimate ?? 0) < abs($1.difference?.estimate ?? 0)
-                    }?.variation ?? ""
-            } else {
-                result.goal = Bandit.results(self, goal: goal, current: result.goal)
-                result.leader = result.goal.first { $0.chanceToWin ?? 0 > 0.95 }?.variation ?? ""
+        guard let goal = self.plan.goal else { return self.concluded(result, data, now: now) }
+        guard self.plan.bandit == nil else {
+            (result.goal, result.provisional) = Bandit.results(
+                self,
+                goal: goal,
+                data,
+                now: self.stoppedAt ?? now
+            )
+            return self.concluded(result, data, now: now)
+        }
+        // A decision rests only on units whose window has ended. The others favor the variation with quick outcomes.
+        let elapsed = self.seconds(
+            until: (self.stoppedAt ?? now).advanced(by: -self.plan.windowMilliseconds)
+        )
+        let open = data.attribution?.goalSums(in: Int(elapsed)..<Int.max) ?? []
+        result.quality.openUnits = open.reduce(0) { $0 + UInt64($1.units) }
+        if result.quality.openUnits > 0, elapsed > 0 {
+            result.goal = GoalAnalysis(
+                plan: self.plan,
+                goal: goal,
+                data: data,
+                cohorts: 0..<Int(elapsed)
+            ).results()
+            let closed = self.concluded(result, data, now: now)
+            if [.ship, .keepControl, .inconclusive].contains(closed.recommendation) {
+                return closed
             }
         }
-        if result.quality.hasBrokenSplit || result.quality.hasManyMultipleExposures {
-            result.leader = ""
-        }
+        result.goal = GoalAnalysis(plan: self.plan, goal: goal, data: data).results()
+        result.provisional = result.quality.openUnits > 0
+        return self.concluded(result, data, now: now)
+    }
+
+    /// Adds the leader and the recommendation.
+    private func concluded(
+        _ figures: ExperimentResult,
+        _ data: PhaseData,
+        now: Timestamp
+    ) -> ExperimentResult {
+        var result = figures
+        let leader =
+            self.plan.bandit == nil
+            ? result.goal.filter { $0.finding == .better }.max {
+                abs($0.difference?.estimate ?? 0) < abs($1.difference?.estimate ?? 0)
+            } : result.goal.first { $0.chanceToWin ?? 0 > 0.95 }
+        result.leader = result.isComparable ? leader?.variation ?? "" : ""
+        result.reversedAfterWindow = self.isReversedAfterWindow(result, data)
         result.recommendation = self.recommendation(result, data, now: now)
         return result
+    }
+
+    /// Whether a variation that lost within the window is ahead if later outcomes count too.
+    private func isReversedAfterWindow(_ result: ExperimentResult, _ data: PhaseData) -> Bool {
+        guard let goal = self.plan.goal, !goal.readsAllUnits,
+            result.quality.outcomesAfterWindow > 0,
+            let within = data.attribution?.goalSums(in: 0..<Int.max)
+        else { return false }
+        let leader = result.goal.firstIndex { $0.variation == result.leader }
+        let losers = result.goal.indices.filter { arm in
+            guard leader != nil else { return result.goal[arm].finding == .worse }
+            return arm == 0 || self.plan.bandit != nil
+        }
+        func lead(over arm: Int, _ sums: [MetricSums]) -> Double {
+            let comparison = Comparison(goal, control: sums[arm], treatment: sums[leader ?? 0])
+            return (comparison?.difference.value ?? 0) * goal.direction
+        }
+        return losers.contains {
+            lead(over: $0, within) > 0 && lead(over: $0, data.summary.sums(of: goal)) < 0
+        }
     }
 
     /// The number of whole days for which it has run at `time`.
@@ -65,15 +117,18 @@ extension Experiment {
         if result.quality.hasManyMultipleExposures { return .multipleExposures }
         let isSafe = result.guardrails.allSatisfy(\.permitsProgress)
         if self.isRelease, isSafe { return .ship }
+        let isFinal = !result.provisional && !result.reversedAfterWindow
         // Its weights depend on its data, so a bandit makes no claim of significance.
-        if self.plan.bandit != nil, !self.checkpoints.isEmpty { return .keepMeasuring }
+        if self.plan.bandit != nil, !self.checkpoints.isEmpty {
+            return result.leader.isEmpty || isFinal ? .keepMeasuring : .promising
+        }
         if result.quality.units == 0, !self.plan.metrics.isEmpty { return .noExposures }
         guard let goal = self.plan.goal, self.plan.bandit == nil else { return .keepMeasuring }
         if result.guardrails.contains(where: { $0.status == .breached }) {
             return .guardrailBreached
         }
         if data.summary.sums(of: goal).allSatisfy({ $0.nonzeroUnits == 0 }) { return .noOutcomes }
-        let isLongEnough = self.days(at: now) >= self.plan.daysMin
+        let isLongEnough = isFinal && self.days(at: now) >= self.plan.daysMin
         if !result.leader.isEmpty { return isLongEnough && isSafe ? .ship : .promising }
         guard isLongEnough else { return .keepMeasuring }
         if result.goal.dropFirst().allSatisfy({ $0.finding == .worse }) { return .keepControl }
@@ -86,7 +141,13 @@ extension Experiment {
 extension ExperimentResult {
     /// The units that count toward the planned size: for a mean, those with a value.
     package var measuredUnits: UInt64 {
-        self.goal.reduce(self.quality.units) { $0 - min($0, $1.unitsWithoutValue) }
+        self.goal.reduce(self.analyzedUnits) { $0 - min($0, $1.unitsWithoutValue) }
+    }
+
+    /// The units that the figures of the goal include.
+    var analyzedUnits: UInt64 {
+        self.quality.units
+            - (self.provisional ? 0 : min(self.quality.units, self.quality.openUnits))
     }
 
     /// The variations that could not be compared with the control group.

@@ -4,9 +4,21 @@ internal import Statistics
 
 /// Compares the goal metric of each variation with the control group.
 struct GoalAnalysis {
-    let plan: ExperimentPlan
-    let goal: FlagMetric
-    let data: PhaseData
+    private let plan: ExperimentPlan
+    private let goal: FlagMetric
+    private let data: PhaseData
+    private let cohorts: Range<Int>
+    private let sums: [MetricSums]
+
+    /// Creates the analysis of some cohorts; without a conversion window, of all units.
+    init(plan: ExperimentPlan, goal: FlagMetric, data: PhaseData, cohorts: Range<Int> = 0..<Int.max)
+    {
+        self.plan = plan
+        self.goal = goal
+        self.data = data
+        self.cohorts = cohorts
+        self.sums = data.attribution?.goalSums(in: cohorts) ?? data.summary.sums(of: goal)
+    }
 
     /// The result of each arm.
     ///
@@ -16,12 +28,12 @@ struct GoalAnalysis {
         var results = self.plan.variations.indices.map { arm in
             var result = ArmResult(
                 variation: self.plan.variations[arm].variation,
-                units: UInt64(self.data.summary.armUnits[arm]),
+                units: UInt64(self.sums[arm].units),
                 value: samples[arm]?.value,
                 variance: samples[arm]?.variance
             )
             if self.goal.aggregation == .mean {
-                let sums = self.data.summary.sums(of: self.goal)[arm]
+                let sums = self.sums[arm]
                 result.unitsWithoutValue = UInt64(sums.units - sums.unitsWithY)
             }
             if arm > 0, let comparison = comparisons[arm], comparison.isReliable {
@@ -74,7 +86,7 @@ struct GoalAnalysis {
             return (samples, samples.map { Comparison(control: samples[0], treatment: $0) })
         }
         let sums =
-            self.goal.capQuantile.map(self.winsorizedSums) ?? self.data.summary.sums(of: self.goal)
+            self.goal.capQuantile.map(self.winsorizedSums) ?? self.sums
         return (
             sums.map { self.goal.sample(Moments($0)) },
             sums.map { Comparison(self.goal, control: sums[0], treatment: $0) }
@@ -102,7 +114,10 @@ struct GoalAnalysis {
         let reader = MetricReader(self.goal, events: self.plan.events)
         var values: [[(x: Int64, y: Int64)]] = self.plan.variations.map { _ in [] }
         self.data.forEachUnit { _, record in
-            if let arm = record.arm { values[arm].append(reader.value(of: record)) }
+            guard let arm = record.arm, self.cohorts.contains(Int(record.timeline.cohort)) else {
+                return
+            }
+            values[arm].append(reader.value(of: self.data.attribution?.windowed(record) ?? record))
         }
         return values
     }

@@ -64,24 +64,47 @@ package struct Steering: Sendable {
             command.decision = self.decision(.passed, evidence: result.guardrails)
         } else {
             guard let goal = experiment.plan.goal, self.isCheckpointDue else { return nil }
+            if let bandit = experiment.plan.bandit {
+                return self.endOfPeriod(command, goal: goal, floor: bandit.floor)
+            }
             let results = GoalAnalysis(plan: experiment.plan, goal: goal, data: self.data).results()
             command.checkpoint = Experiment.Checkpoint(time: self.now, goal: results)
-            guard let bandit = experiment.plan.bandit else { return command }
-            guard Bandit.isComplete(results), !self.quality.hasBrokenSplit else { return nil }
-            command.decision = self.decision(.periodEnded)
-            command.decision?.weights = Bandit.weights(
-                Bandit.results(experiment, goal: goal, current: results),
-                floor: bandit.floor
-            )
         }
         return command
     }
 
-    private var quality: DataQuality { DataQuality(self.experiment.plan, self.data) }
+    /// The command that ends the period of a bandit; `nil` if the period must go on.
+    private func endOfPeriod(
+        _ empty: SteeringCommand,
+        goal: FlagMetric,
+        floor: Double
+    ) -> SteeringCommand? {
+        let (experiment, old) = (self.experiment, self.experiment.plan.variations)
+        let current = Bandit.currentPeriod(experiment, goal: goal, self.data)
+        let isComplete = Bandit.isComplete(current)
+        guard isComplete || experiment.plan.hasWindow, !self.quality.hasBrokenSplit else {
+            return nil
+        }
+        let arms = Bandit.results(experiment, goal: goal, self.data, now: self.now).arms
+        let weights =
+            arms.contains { $0.chanceToWin == nil } ? old : Bandit.weights(arms, floor: floor)
+        // Outcomes of earlier periods must move the traffic even if no new units come.
+        guard
+            isComplete
+                || zip(weights, old).contains(where: { $0.weight > $1.weight + Bandit.urgentShift })
+        else { return nil }
+        var command = empty
+        command.checkpoint = Experiment.Checkpoint(time: self.now, goal: current)
+        command.decision = self.decision(.periodEnded)
+        command.decision?.weights = weights
+        return command
+    }
+
+    private var quality: DataQuality { DataQuality(self.experiment, self.data, now: self.now) }
 
     private var isCheckpointDue: Bool {
         if let bandit = self.experiment.plan.bandit {
-            return self.experiment.phaseStartedAt.advanced(by: Int64(bandit.periodSeconds) * 1_000)
+            return self.experiment.splitStartedAt.advanced(by: Int64(bandit.periodSeconds) * 1_000)
                 <= self.now
         }
         let last = self.experiment.checkpoints.last?.time ?? self.experiment.startedAt
@@ -110,8 +133,10 @@ package struct Steering: Sendable {
             return self.decision(.predictedBreach, pauses ? .pause : .warn, evidence: predicted)
         }
         // An alert cannot be taken back, so it needs the test that holds at every look.
+        let quality = self.quality
         let isBroken =
-            self.quality.sampleRatio?.sequentialPValue ?? 1 < DataQuality.sampleRatioAlpha
+            quality.sampleRatioPValue != nil
+            && quality.sampleRatio?.sequentialPValue ?? 1 < DataQuality.sampleRatioAlpha
         if isBroken, !earlier.contains(where: { $0.cause == .brokenSplit }) {
             return self.decision(.brokenSplit, .warn)
         }

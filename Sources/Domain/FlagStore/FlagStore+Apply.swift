@@ -87,6 +87,7 @@ extension FlagStore {
             var effects = try self.approvedEffects(of: command, self.current(stamp, authority))
             if !self.openExperimentHomes.isEmpty {
                 effects += self.followPhase(after: effects, self.current(stamp, authority))
+                effects += self.noteDisruptions(after: effects, stamp)
             }
             if let window { effects.append(window) }
             return Judgement(outcome: .done(stamp.revision), effects: effects)

@@ -5,7 +5,8 @@ extension FlagStore {
     /// Replaces a flag by what `changed` makes of it; does nothing when that is `nil`.
     ///
     /// `namesOthers` MUST be true when it may change which flags and segments the flag names,
-    /// `mayBeArchived` when it takes the flag out of the archive.
+    /// `mayBeArchived` when it takes the flag out of the archive. `settlesPhase` is false for a change by the
+    /// flag's own experiment.
     mutating func change(
         _ key: FlagKey,
         in environment: EnvironmentID,
@@ -13,6 +14,7 @@ extension FlagStore {
         reason: String,
         namesOthers: Bool = false,
         mayBeArchived: Bool = false,
+        settlesPhase: Bool = true,
         _ changed: (Flag) throws(Refusal) -> (Flag, HistoryAction)?
     ) throws(Refusal) -> HistoryRow? {
         let time = self.time
@@ -21,7 +23,7 @@ extension FlagStore {
         let row = try self.states[environment]?
             .change(key, stamp, time, reason: reason, mayBeArchived) { (before) throws(Refusal) in
                 guard case (var flag, let action)? = try changed(before) else { return nil }
-                if let experiment {
+                if let experiment, settlesPhase {
                     try flag.settlePhase(of: experiment, since: before, action, at: stamp.revision)
                 }
                 return (flag, action)

@@ -17,6 +17,11 @@ extension Observations: WireStruct {
         message.n_rows = numbers.count
         message.rows = arena.numbers(numbers)
         message.dropped = self.dropped
+        guard self.rows.contains(where: { !$0.record.timeline.isEmpty }) else { return }
+        var timelines: [UInt64] = []
+        for row in self.rows { row.record.timeline.write(to: &timelines) }
+        message.n_timelines = timelines.count
+        message.timelines = arena.numbers(timelines)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Observations>) throws(WireError) {
@@ -28,13 +33,17 @@ extension Observations: WireStruct {
             dropped: raw.dropped
         )
         var numbers = UnsafeBufferPointer(start: raw.rows, count: raw.n_rows).makeIterator()
+        var times = UnsafeBufferPointer(start: raw.timelines, count: raw.n_timelines).makeIterator()
         for unit in UnsafeBufferPointer(start: raw.units, count: raw.n_units) {
-            guard let record = UnitRecord(reading: &numbers) else {
+            guard var record = UnitRecord(reading: &numbers),
+                let timeline = raw.n_timelines == 0 ? UnitTimeline() : UnitTimeline(reading: &times)
+            else {
                 throw WireError(code: .malformed, message: "an observed unit has no valid row")
             }
+            record.timeline = timeline
             self.rows.append(Row(unit: unit, record: record))
         }
-        guard numbers.next() == nil else {
+        guard numbers.next() == nil, times.next() == nil else {
             throw WireError(code: .malformed, message: "observations have more rows than units")
         }
     }
@@ -47,8 +56,7 @@ extension UnitRecord {
         numbers.append(0)
         for (event, total) in self.totals.enumerated() where total.count > 0 {
             numbers[mask] |= 1 << event
-            numbers.append(total.count)
-            numbers.append(UInt64(bitPattern: (total.sum << 1) ^ (total.sum >> 63)))
+            total.write(to: &numbers)
         }
     }
 
@@ -58,9 +66,8 @@ extension UnitRecord {
         else { return nil }
         self.init(arms: UInt16(arms))
         while events != 0 {
-            guard let count = numbers.next(), let zigzag = numbers.next() else { return nil }
-            let sum = Int64(zigzag >> 1) ^ -Int64(zigzag & 1)
-            self.add(EventTotal(count: count, sum: sum), to: events.trailingZeroBitCount)
+            guard let total = EventTotal(reading: &numbers) else { return nil }
+            self.add(total, to: events.trailingZeroBitCount)
             events &= events - 1
         }
     }

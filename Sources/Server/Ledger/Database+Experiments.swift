@@ -4,6 +4,8 @@ internal import GRDB
 
 extension LedgerTables {
     /// `totals` lists the count and the sum of each event of the phase, separated by spaces.
+    ///
+    /// From schema version 4 on, a semicolon and the numbers of the unit's timeline can follow.
     static let experiments = """
         CREATE TABLE experiments (
             id INTEGER PRIMARY KEY,
@@ -64,9 +66,16 @@ extension Database {
                 sql: "INSERT OR REPLACE INTO experiment_units VALUES (?, ?, ?, ?)"
             )
             for row in rows {
-                let totals = row.record.totals.map { "\($0.count) \($0.sum)" }.joined(
+                var totals = row.record.totals.map { "\($0.count) \($0.sum)" }.joined(
                     separator: " "
                 )
+                if !row.record.timeline.isEmpty {
+                    totals +=
+                        ";"
+                        + row.record.timeline.storedNumbers.map(\.description).joined(
+                            separator: " "
+                        )
+                }
                 try statement.execute(arguments: [
                     id.stored, Int64(bitPattern: row.unit), row.record.arms, totals,
                 ])
@@ -125,7 +134,12 @@ extension Database {
 
 extension Observations.Row {
     fileprivate init?(_ row: GRDB.Row) throws {
-        let numbers = try row.text("totals").split(separator: " ")
+        let parts = try row.text("totals").split(
+            separator: ";",
+            maxSplits: 1,
+            omittingEmptySubsequences: false
+        )
+        let numbers = parts[0].split(separator: " ")
         guard let arms = UInt16(exactly: try row.integer("arms")), numbers.count.isMultiple(of: 2)
         else { return nil }
         self.init(unit: UInt64(bitPattern: try row.integer("unit")), record: UnitRecord(arms: arms))
@@ -135,5 +149,12 @@ extension Observations.Row {
             }
             self.record.totals.append(EventTotal(count: count, sum: sum))
         }
+        guard parts.count > 1 else { return }
+        let words = parts[1].split(separator: " ")
+        let stored = words.compactMap { UInt64($0) }
+        guard stored.count == words.count, let timeline = UnitTimeline(storedNumbers: stored) else {
+            return nil
+        }
+        self.record.timeline = timeline
     }
 }

@@ -81,8 +81,19 @@ package struct ObservationIntake {
         to flag: CompiledFlag,
         in view: EnvironmentView
     ) {
-        guard let phase = flag.phase, !self.precedesPhase(unit, of: flag.flag) else { return }
-        guard var observation = Observation(event.name, event.total, of: unit.context, in: phase)
+        guard let phase = flag.phase, !self.precedesPhase(event, unit, of: flag.flag) else {
+            return
+        }
+        // Without a time of its own, an exposure gets the earliest possible one, and an outcome the latest.
+        let time = event.isExposure ? min(self.start(of: unit) ?? self.now, self.now) : self.now
+        guard
+            var observation = Observation(
+                event.name,
+                event.total,
+                at: time,
+                of: unit.context,
+                in: phase
+            )
         else {
             if event.isExposure, !phase.events.isEmpty, !phase.hasUnit(unit.context) {
                 self.buffer.drop(event.count, of: phase, in: self.environment)
@@ -93,7 +104,21 @@ package struct ObservationIntake {
             let (evaluation, assigned) =
                 self.assignments[phase.flag] ?? flag.assign(unit.context, now: self.now, in: view)
             self.assignments[phase.flag] = (evaluation, assigned)
-            guard var arm = assigned else { return }
+            guard var arm = assigned else {
+                let served =
+                    self.isPublic || event.variant.isEmpty ? evaluation.variation : event.variant
+                if let served, flag.mayHaveMoved(evaluation, in: view),
+                    let bypass = Observation(
+                        bypassServing: served,
+                        at: self.now,
+                        of: unit.context,
+                        in: phase
+                    )
+                {
+                    self.buffer.add(bypass, in: self.environment)
+                }
+                return
+            }
             if !event.variant.isEmpty, event.variant != evaluation.variation {
                 guard !self.isPublic, let served = phase.arm(serving: event.variant) else {
                     return self.buffer.drop(event.count, of: phase, in: self.environment)
@@ -109,13 +134,21 @@ package struct ObservationIntake {
     ///
     /// It is ignored in all arms. Comparing variants alone would keep the units whose variant has not
     /// changed, and so favor the control group.
-    private func precedesPhase(_ unit: UnitActivity, of flag: Flag) -> Bool {
-        guard unit.start.milliseconds != 0, let id = flag.phase?.experiment,
-            let stored = self.store.experiment(id, of: self.environment.organization)
+    private func precedesPhase(_ event: UnitEvent, _ unit: UnitActivity, of flag: Flag) -> Bool {
+        guard let start = self.start(of: unit), let id = flag.phase?.experiment,
+            let experiment = self.store.experiment(id, of: self.environment.organization)?
+                .experiment
         else { return false }
-        let earliest =
-            self.isPublic ? self.now.milliseconds &- UsageLimits.deviceLagMillisecondsMax : .min
-        return max(unit.start.milliseconds, earliest)
-            < stored.experiment.phaseStartedAt.milliseconds
+        // A device's exposure is checked against the current weights.
+        return start
+            < (self.isPublic && event.isExposure
+                ? experiment.splitStartedAt : experiment.phaseStartedAt)
+    }
+
+    private func start(of unit: UnitActivity) -> Timestamp? {
+        guard unit.start.milliseconds != 0 else { return nil }
+        return self.isPublic
+            ? max(unit.start, self.now.advanced(by: -UsageLimits.deviceLagMillisecondsMax))
+            : unit.start
     }
 }

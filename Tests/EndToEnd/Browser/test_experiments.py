@@ -35,7 +35,7 @@ def test_an_experiment_from_its_plan_to_a_release(tenant, reader):
     ana.main.get_by_label("Current value").fill("12")
     expect(ana.main.locator("#effect")).to_contain_text("write it like 2%")
     fields = {"hypothesis": AWKWARD, "baseline": "12%", "traffic": "2000", "days": "0", "guardrail": "error_rate", "limit": "5pp"}
-    for name, value in fields.items():
+    for name, value in (fields | {"window": "1s"}).items():
         ana.main.locator(f"[name={name}]").fill(value)
     expect(ana.main.locator("#effect")).to_contain_text("That takes")
     ana.check("experiment-form")
@@ -100,9 +100,9 @@ def test_a_broken_split_warns_and_shows_no_winner(tenant, reader):
 
 
 def test_a_bandit_shows_its_traffic(tenant, reader):
-    ana = reader(tenant.name).open(start(tenant, "banner", bandit={"period_seconds": 1, "floor": 0.05}))
+    ana = reader(tenant.name).open(start(tenant, "banner", bandit={"period_seconds": 1, "floor": 0.05}, window_seconds=1))
     report(tenant, "banner", 300, off=10, on=12, short=40)
-    expect(ana.main.locator("#days td")).to_have_text(["5 %", "5 %", "90 %"])
+    expect(ana.main.locator("#days tbody tr").first.locator("td")).to_have_text(["5 %", "5 %", "90 %"])
     ana.check("experiment-bandit")
 
 

@@ -70,14 +70,14 @@ def test_examples(shop, page):
 
 
 def test_a_winner_from_plan_to_history(shop):
-    sized = f"{START} --baseline 10% --effect 5pp --units-per-day 300"
+    sized = f"{START} --baseline 10% --effect 5pp --units-per-day 300 --window 1s"
     assert re.search("higher is better.*from 10 % to 15 %.*POWER.*dry run", shop.text(f"{sized} --dry-run"))
     assert "is a decrease" in shop.run(f"{START} --baseline 10% --effect=-5pp", status=2).stderr
     shop.run("experiment show shop", status=1)
     started = shop.json(sized)
     assert started["plan"]["planned_units"] == started["sizing"]["units"]
     shop.observe("conversion", off=(500, 50), on=(500, 150))
-    assert '"on" is better. You can decide now.' in shop.text("experiment show shop --statistics")
+    wait_until(lambda: '"on" is better. You can decide now.' in shop.text("experiment show shop --statistics"), 60)
     assert '"on" es mejor' in shop.text("experiment show shop --language es")
     assert "do not support" in shop.run("experiment stop shop --winner off --dry-run").stderr
     shop.run("experiment stop shop --winner ''", status=2)
@@ -86,6 +86,29 @@ def test_a_winner_from_plan_to_history(shop):
     assert shop.json(f"experiment show shop --id {started['revision']}")["winner"] == "on"
     assert re.search("flag shop: goal conversion.*flag shop: winner on", shop.text("audit"))
     assert f"experiment - -> {started['revision']}" in shop.text("flag history shop")
+
+
+def test_earlier_outcomes_are_excluded_and_an_open_window_decides_nothing(shop):
+    assert "from 1 second to 366 days" in shop.run(f"{START} --window 0s", status=2).stderr
+    assert "counts for 7d" in shop.text(START)
+    earlier = [user(f"off-{index}", "shop", events=["conversion"]) | {"exposures": []} for index in range(200)]
+    send(shop.client(), shop.environment, earlier)
+    wait_until(lambda: shop.json("experiment show shop")["result"]["quality"]["unexposed_units"] == 200, 60)
+    shop.observe("conversion", off=(500, 50), on=(500, 150))
+    result = shop.json("experiment show shop")["result"]
+    assert [arm["value"] for arm in result["goal"]] == [0.1, 0.3] and result["recommendation"] == "promising"
+    assert re.search(r"complete\? \[not yet\].*before the exposure: 200", shop.text("experiment show shop"))
+
+
+def test_units_that_an_override_moves_are_told(shop):
+    shop.run(START)
+    shop.observe("conversion", off=(100, 10), on=(100, 10))
+    shop.run("flag override set shop on --for plan=PREMIUM")
+    assert re.search(r"separate\? \[unknown\].*flag shop \(overrides\)", shop.text("experiment show shop"))
+    again = [user(f"{name}-{index}", "shop", "on", plan="PREMIUM") for name in ("off", "on") for index in range(100)]
+    send(shop.client(), shop.environment, again)
+    wait_until(lambda: shop.json("experiment show shop")["result"]["quality"].get("moved_units") == 100, 60)
+    assert re.search(r"Do not trust.*separate\? \[no\]", shop.text("experiment show shop"))
 
 
 def test_a_broken_split_has_no_winner(shop):

@@ -141,11 +141,10 @@ def test_a_resumed_release_grows_with_the_evidence(cluster):
 
 def test_a_bandit_moves_traffic_to_what_converts(cluster):
     flag = Flag(cluster)
-    answer = flag.start(goal={"event": "conversion"}, bandit={"period_seconds": 1, "floor": 0.1})
+    answer = flag.start(goal={"event": "conversion"}, bandit={"period_seconds": 1, "floor": 0.1}, window_seconds=1)
     assert (answer["action"], answer["kind"]) == ("start", "experiment")
     flag.serve("conversion")
-    eventually(flag.decisions)
-    assert [arm["share"] for arm in flag.experiment()["result"]["quality"]["arms"]] == [0.1, 0.9]
+    eventually(lambda: [arm["share"] for arm in flag.experiment()["result"]["quality"]["arms"]] == [0.1, 0.9])
 
 
 def test_prometheus_passes_warns_and_holds(cluster):

@@ -57,10 +57,11 @@ def test_the_example_counts_once_when_it_is_repeated(experiment):
     assert experiment.totals() == {"units": 1, "sum": 12.5}
 
 
-def test_a_full_batch_joins_earlier_outcomes(experiment):
+def test_a_full_batch_joins_outcomes_that_arrived_earlier(experiment):
     experiment.start()
+    start = experiment.operator.get(f"{experiment.environment}/experiments").json()["experiments"][0]["started_at"]
     for units in [[user(f"u{n}", events=[("order_value", 2)]) for n in range(1, 5001)], [user(f"u{n}", FLAG) for n in range(5000)]]:
-        assert experiment.server.post(experiment.observations, json={"units": units}, timeout=60).json() == {"dropped": 0}
+        assert experiment.server.post(experiment.observations, json={"start": start, "units": units}, timeout=60).json() == {"dropped": 0}
     assert experiment.totals() == {"units": 5000, "sum": 9998, "unexposed_units": 1}
 
 
@@ -102,12 +103,12 @@ def test_only_signed_metrics_reach_a_hidden_flag(experiment):
     token["context_key"] = key.public_key().public_bytes_raw().hex()
     signed = Client(experiment.operator.change("POST", f"{experiment.path}/tokens", token)["secret"])
     signature = key.sign(f"{experiment.name}/production\nana\n\n\n\n".encode()).hex()
+    send(experiment.server, experiment.environment, [user("ana", FLAG)])
     for page in [experiment.page, signed]:
         page.change("POST", experiment.usage, {"context": ANA, "signature": signature, "events": [ORDER, ORDER | {"flag": FLAG}]})
     ben = {"units": [user("ben", FLAG)]}
     experiment.page.change("POST", experiment.observations, ben)
     assert signed.post(experiment.observations, json=ben).status_code == 403
-    send(experiment.server, experiment.environment, [user("ana", FLAG)])
     assert experiment.totals() == {"units": 1, "sum": 12.5}
 
 

@@ -38,6 +38,9 @@ import Testing
                 total,
                 to: .random(in: 0..<ExperimentLimits.eventsMax, using: &random)
             )
+            let time = Timestamp(milliseconds: .random(in: 0..<1 << 48, using: &random))
+            report.rows[0].record.timeline.expose(to: report.rows[0].record.arms, at: time)
+            report.rows[0].record.timeline.add(total, kind: 1, at: time)
             sent[unit, default: UnitRecord()].merge(report.rows[0].record)
             outbox.add([report])
         }
@@ -72,7 +75,13 @@ import Testing
         var (arms, events) = (self.report(0..<1), self.report(0..<1))
         arms.rows[0].record.arms = 1 << ExperimentLimits.armsMax
         events.rows[0].record.add(EventTotal(count: 1), to: ExperimentLimits.eventsMax)
-        for report in [arms, events] {
+        var kinds = self.report(0..<1)
+        kinds.rows[0].record.timeline.add(
+            EventTotal(),
+            kind: UnitTimeline.bypass(serving: nil) + 1,
+            at: self.now
+        )
+        for report in [arms, events, kinds] {
             #expect(throws: WireError.self) { try self.decoded(report) }
         }
     }

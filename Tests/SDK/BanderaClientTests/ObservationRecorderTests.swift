@@ -12,13 +12,15 @@ extension Flag {
         self.phase = ExperimentPhase(
             id: Revision(7),
             experiment: Revision(7),
-            events: ["evaluation", "error", "order"]
+            events: ["evaluation", "error", "order"],
+            windowSeconds: 60
         )
     }
 }
 
 @Suite struct ObservationRecorderTests {
     private let recorder = ObservationRecorder()
+    private let now = Timestamp(milliseconds: 1_000)
 
     private func rules(_ change: (inout Flag) throws -> Void) rethrows -> Ruleset {
         var flag = makeFlag("search", revision: 1)
@@ -34,7 +36,7 @@ extension Flag {
         let evaluation = self.recorder.evaluate(
             "search",
             context,
-            now: Timestamp(milliseconds: 0),
+            now: self.now,
             in: rules
         )
         return (evaluation.variation, self.recorder.drain().first?.rows.first)
@@ -51,7 +53,13 @@ extension Flag {
             let released = self.expose(user, in: release)
             let isInside = released.variation == "on"
             #expect(released.row?.record.arm == (isInside ? 1 : 0))
-            self.recorder.track(metric: "order", EventTotal(count: 1), user, in: experiment)
+            self.recorder.track(
+                metric: "order",
+                EventTotal(count: 1),
+                user,
+                now: self.now,
+                in: experiment
+            )
             let (variation, row) = self.expose(user, in: experiment)
             #expect((row != nil) == isInside)
             #expect(row == nil || row?.record.arm == (variation == "on" ? 1 : 0))
@@ -67,11 +75,51 @@ extension Flag {
             { $0.targeting.prerequisites = [Prerequisite(flag: "base", variations: ["off"])] },
         ]
         let ana = EvaluationContext("ana")
-        for change in changes { #expect(self.expose(ana, in: self.rules(change)).row == nil) }
+        for change in changes {
+            #expect(self.expose(ana, in: self.rules(change)).row?.record.arm == nil)
+        }
         let met = self.rules {
             $0.targeting.prerequisites = [Prerequisite(flag: "base", variations: ["on"])]
         }
         #expect(self.expose(ana, in: met).row != nil)
+    }
+
+    @Test func outcomesKeepTheirTimesOnlyInAPhaseWithAWindow() {
+        let ana = EvaluationContext("ana")
+        let rules = self.rules { _ in }
+        for time in 0..<100 as Range<Int64> {
+            for name in ["order", "error"] {
+                self.recorder.track(
+                    metric: name,
+                    EventTotal(count: 1),
+                    ana,
+                    now: Timestamp(milliseconds: time),
+                    in: rules
+                )
+            }
+        }
+        let timeline = self.expose(ana, in: rules).row?.record.timeline ?? UnitTimeline()
+        #expect(
+            timeline.exposedAt == self.now
+                && timeline.entries.count == ExperimentLimits.pendingTimesPerUnitMax
+        )
+        #expect(timeline.entries.reduce(0) { $0 + $1.total.count } == 100)
+        #expect(
+            self.expose(ana, in: self.rules { $0.phase?.windowSeconds = 0 }).row?.record.timeline
+                .isEmpty == true
+        )
+    }
+
+    @Test func aBypassIsReportedIfItCanHaveMovedTheUnit() {
+        func kinds(_ change: (inout Flag) -> Void) -> [Int]? {
+            self.expose(EvaluationContext("ana"), in: self.rules(change)).row?.record.timeline
+                .entries.map(\.kind)
+        }
+        let off = [UnitTimeline.bypass(serving: 0)]
+        #expect(kinds { $0.enabled = false } == off)
+        #expect(kinds { ($0.audience.companies, $0.revision) = (["globex"], Revision(8)) } == off)
+        #expect(kinds { $0.audience.companies = ["globex"] } == nil)
+        #expect(kinds { ($0.enabled, $0.release) = (false, Revision(7)) } == nil)
     }
 
     @Test func aWholeNumberIsTheSameUnitAsItsDigits() {
@@ -89,6 +137,7 @@ extension Flag {
             metric: "order",
             EventTotal(count: 1),
             EvaluationContext("ana"),
+            now: self.now,
             in: rules
         )
         #expect(self.recorder.drain().isEmpty)

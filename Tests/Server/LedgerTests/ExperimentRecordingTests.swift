@@ -58,7 +58,10 @@ extension Wanderer {
                     kind: .startExperiment(
                         environment,
                         key,
-                        ExperimentPlan(goal: .latency, guardrails: guardrails)
+                        ExperimentPlan(
+                            goal: self.pick(2) == 0 ? .latency : .feedback,
+                            guardrails: guardrails
+                        )
                     )
                 )
             )

@@ -52,8 +52,8 @@ extension ExperimentWording {
                 )
             )
         }
-        if result.measuredUnits < result.quality.units {
-            let (some, all) = (self.count(result.measuredUnits), self.count(result.quality.units))
+        if result.measuredUnits < result.analyzedUnits {
+            let (some, all) = (self.count(result.measuredUnits), self.count(result.analyzedUnits))
             sentences.append(
                 self.say(
                     "Only units with a value count: \(some) of \(all).",

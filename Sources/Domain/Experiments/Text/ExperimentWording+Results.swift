@@ -93,6 +93,9 @@ extension ExperimentWording {
                     " Verifica que la aplicación lo registre con el mismo \(unit)."
                 )
         case .brokenSplit: return self.brokenSplit(result.quality)
+        case .multipleExposures where result.quality.movedUnits > result.quality.multipleExposures:
+            return self.overlap(result.quality)
+                + self.say(" Start the experiment again.", " Inicia el experimento de nuevo.")
         case .multipleExposures:
             return self.overlap(result.quality)
                 + self.say(
@@ -111,13 +114,17 @@ extension ExperimentWording {
                 separator: " "
             )
         }
-        if experiment.plan.bandit != nil { return self.bandit(experiment.plan, result) }
-        var sentences = [self.comparison(result, goal)] + self.missingData(result, goal)
+        let late = self.lateOutcomes(experiment)
+        if experiment.plan.bandit != nil {
+            return ([self.bandit(experiment.plan, result)] + late).joined(separator: " ")
+        }
+        var sentences = [self.comparison(result, goal)] + self.missingData(result, goal) + late
         let allAreWorse = result.goal.dropFirst().allSatisfy { $0.finding == .worse }
         if result.recommendation == .promising, !open.isEmpty {
             sentences += open.map(self.sentence)
-        } else if result.recommendation == .promising
-            || result.recommendation == .keepMeasuring && allAreWorse
+        } else if experiment.plan.daysMin > 0,
+            result.recommendation == .promising
+                || result.recommendation == .keepMeasuring && allAreWorse
         {
             let days = self.days(experiment.plan.daysMin)
             sentences.append(

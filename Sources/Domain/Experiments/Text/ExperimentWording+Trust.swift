@@ -1,4 +1,5 @@
 package import Flags
+internal import Statistics
 
 /// One question about whether a result can be trusted.
 package struct TrustCheck: Hashable, Sendable {
@@ -40,14 +41,6 @@ extension ExperimentWording {
             answer: quality.sampleRatioPValue == nil
                 ? .unknown : quality.hasBrokenSplit ? .no : .yes
         )
-        let overlap = TrustCheck(
-            question: self.say(
-                "Did the groups stay separate?",
-                "¿Se mantuvieron separados los grupos?"
-            ),
-            detail: self.overlap(quality),
-            answer: quality.hasManyMultipleExposures ? .no : quality.units == 0 ? .unknown : .yes
-        )
         let accepted = TrustCheck(
             question: self.say(
                 "Were all events accepted?",
@@ -59,8 +52,10 @@ extension ExperimentWording {
             ) + (quality.droppedEvents > 0 ? " " + self.dropCauses(experiment.plan) : ""),
             answer: quality.droppedEvents > 0 ? .no : .yes
         )
-        let checks =
-            quality.arms.count { $0.share > 0 } > 1 ? [split, overlap, accepted] : [accepted]
+        var checks =
+            quality.arms.count { $0.share > 0 } > 1
+            ? [split, self.separation(experiment, quality), accepted] : [accepted]
+        if let outcomes = self.outcomes(experiment) { checks.append(outcomes) }
         guard !experiment.isRelease, experiment.plan.bandit == nil else { return checks }
         let looks = TrustCheck(
             question: self.say(
@@ -70,7 +65,7 @@ extension ExperimentWording {
             detail: self.say(
                 "The ranges are widened, so that frequent looks do not create a winner.",
                 "Los rangos son más amplios, para que mirar seguido no produzca una ganadora."
-            ),
+            ) + self.tuning(experiment.plan),
             answer: .yes
         )
         return checks + [self.length(experiment, now: now), looks]
@@ -91,7 +86,16 @@ extension ExperimentWording {
         self.say(
             "Units excluded because they got several variations: ",
             "Unidades excluidas por recibir varias variaciones: "
-        ) + self.count(quality.multipleExposures) + "."
+        ) + self.count(quality.multipleExposures) + "." + self.moves(quality)
+    }
+
+    private func tuning(_ plan: ExperimentPlan) -> String {
+        guard plan.plannedUnits == 0 else { return "" }
+        let units = self.units(Int(SequentialTest.defaultTuning))
+        return self.say(
+            " No size was planned, so they are tuned for \(units). At a very different size, a planned size gives narrower ranges.",
+            " No se planificó un tamaño, así que están ajustados para \(units). Con un tamaño muy distinto, planificarlo da rangos más estrechos."
+        )
     }
 
     private func sizes(_ quality: DataQuality) -> String {

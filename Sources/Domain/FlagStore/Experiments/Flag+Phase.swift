@@ -2,7 +2,7 @@ package import Flags
 
 extension Flag {
     /// What decides which arm a unit is in, and what it gets there.
-    private static let assignment: FieldSet<Field> = [
+    static let assignment: FieldSet<Field> = [
         .rollout, .weights, .variations, .onVariation, .offVariation, .prerequisites,
     ]
 
@@ -61,7 +61,12 @@ extension Flag {
 extension Experiment {
     /// What SDKs are told about it.
     var currentPhase: ExperimentPhase {
-        ExperimentPhase(id: self.phase, experiment: self.id, events: self.plan.events)
+        ExperimentPhase(
+            id: self.phase,
+            experiment: self.id,
+            events: self.plan.events,
+            windowSeconds: self.plan.windowSeconds
+        )
     }
 
     /// Takes the arms of a new phase from the flag.

@@ -109,12 +109,19 @@ extension FlagStore {
     }
 
     func newExperiment(
-        _ plan: ExperimentPlan,
+        _ requested: ExperimentPlan,
         of key: FlagKey,
         in environment: EnvironmentID,
         _ stamp: CommandStamp
     ) -> Experiment {
-        Experiment(
+        var plan = requested
+        // A release that guards only errors and latency needs no times.
+        if self.cluster.format >= FormatLevel.events, !plan.hasWindow,
+            plan.goal != nil || !plan.timedEvents.isEmpty
+        {
+            plan.windowSeconds = ExperimentLimits.defaultWindowSeconds
+        }
+        return Experiment(
             id: stamp.revision,
             environment: environment,
             flag: key,

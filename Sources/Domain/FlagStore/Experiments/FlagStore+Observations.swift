@@ -36,7 +36,7 @@ extension FlagStore {
                 self.limits.unitsMax - total,
                 self.limits.unitsPerOrganizationMax - used[organization, default: 0]
             )
-            effects.append(.experiment(stored.add(report, unitsMax: before + room)))
+            effects.append(.experiment(stored.add(report, now: self.time, unitsMax: before + room)))
             used[organization, default: 0] += stored.data.unitCount - before
             total += stored.data.unitCount - before
             self.tenants[organization]?.experiments.set(stored, for: stored.experiment.id)
@@ -61,11 +61,20 @@ extension FlagStore {
 }
 
 extension StoredExperiment {
-    fileprivate mutating func add(_ report: Observations, unitsMax: Int) -> ExperimentEffect {
+    /// Adds a report that arrives at `now`.
+    @discardableResult
+    package mutating func add(
+        _ report: Observations,
+        now: Timestamp,
+        unitsMax: Int = .max
+    ) -> ExperimentEffect {
         let isLate = !self.experiment.isRunning || report.phase != self.experiment.phase
         var rows: [Observations.Row] = []
         self.data.droppedEvents &+= report.dropped
-        for row in report.rows {
+        for var row in report.rows {
+            row.record =
+                self.data.attribution?.dated(row.record, now: now, in: self.experiment)
+                ?? UnitRecord(arms: row.record.arms, totals: row.record.totals)
             if isLate {
                 self.data.lateEvents &+= row.record.eventCount
             } else if let record = self.data.add(row, hasRoom: self.data.unitCount < unitsMax) {

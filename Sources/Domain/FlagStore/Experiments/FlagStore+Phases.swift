@@ -14,8 +14,11 @@ extension FlagStore {
 
     /// Stores a new experiment.
     mutating func begin(_ experiment: Experiment, _ stamp: CommandStamp) -> [Effect] {
-        self.keep(StoredExperiment(experiment), stamp) + [
-            self.history(of: experiment, .create, "plan", experiment.plan.document, stamp)
+        var plan = experiment.plan
+        // Earlier command lines cannot describe a row with a window.
+        if plan.windowSeconds == ExperimentLimits.defaultWindowSeconds { plan.windowSeconds = 0 }
+        return self.keep(StoredExperiment(experiment), stamp) + [
+            self.history(of: experiment, .create, "plan", plan.document, stamp)
         ]
     }
 

@@ -42,6 +42,9 @@ extension FlagStore {
             effects.append(
                 self.history(of: experiment, .update, "decision", decision.document, stamp)
             )
+            if decision.cause == .periodEnded, experiment.plan.hasPeriodCohorts {
+                stored.experiment.plan.variations = decision.weights
+            }
             stored.experiment.decisions = (experiment.decisions + [decision]).suffix(
                 ExperimentLimits.decisionsMax
             )
@@ -106,11 +109,12 @@ extension FlagStore {
             experiment.flag,
             in: experiment.environment,
             stamp,
-            reason: stamp.reason
+            reason: stamp.reason,
+            settlesPhase: false
         ) { previous in
             var flag = previous
             flag.targeting.weights = weights
-            flag.phase?.id = stamp.revision
+            if !experiment.plan.hasPeriodCohorts { flag.phase?.id = stamp.revision }
             return (flag, .update)
         }
         return row.map { [.flag($0)] } ?? []

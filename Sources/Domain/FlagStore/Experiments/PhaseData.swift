@@ -3,9 +3,11 @@ internal import HashTreeCollections
 
 /// Everything that was observed in the current phase of an experiment.
 ///
-/// Below the limit of units, the result does not depend on the order or the grouping of reports.
+/// Below the limits of units and of their times, the result does not depend on the order or the grouping of reports.
 package struct PhaseData: Hashable, Sendable {
     package private(set) var summary: PhaseSummary
+    /// `nil` if the plan has no conversion window, and all outcomes count.
+    package private(set) var attribution: Attribution?
     /// Events that arrived after their phase had ended.
     package var lateEvents: UInt64 = 0
     /// Events beyond a limit, and invalid exposures.
@@ -16,6 +18,7 @@ package struct PhaseData: Hashable, Sendable {
     /// Creates a phase without observations.
     package init(_ plan: ExperimentPlan) {
         self.summary = PhaseSummary(plan)
+        self.attribution = Attribution(plan)
         self.eventCount = plan.events.count
     }
 
@@ -40,18 +43,28 @@ package struct PhaseData: Hashable, Sendable {
     @discardableResult
     package mutating func add(_ row: Observations.Row, hasRoom: Bool = true) -> UnitRecord? {
         let before = self.units[row.unit]
-        guard row.record.arms >> self.summary.armUnits.count == 0,
+        // Most bypasses are those of units that never took part.
+        if before == nil, self.attribution != nil, row.record.isBypass { return nil }
+        guard (row.record.arms | row.record.timeline.firstArms) >> self.summary.armUnits.count == 0,
             row.record.totals.count <= self.eventCount,
             before != nil || hasRoom && self.units.count < ExperimentLimits.unitsMax
         else {
             self.droppedEvents &+= row.record.eventCount
             return nil
         }
-        if let before { self.summary.add(before, sign: -1) }
+        if let before { self.count(before, sign: -1) }
         var record = before ?? UnitRecord()
         record.merge(row.record)
-        self.summary.add(record)
+        if let window = self.attribution?.window {
+            record.timeline.compact(to: ExperimentLimits.timesPerUnitMax, window: window)
+        }
+        self.count(record, sign: 1)
         self.units[row.unit] = record
         return record
+    }
+
+    private mutating func count(_ record: UnitRecord, sign: Int) {
+        let counted = self.attribution?.add(record, sign: sign) ?? record
+        self.summary.add(counted, sign: sign)
     }
 }

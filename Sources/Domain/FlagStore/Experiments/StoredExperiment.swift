@@ -45,8 +45,28 @@ extension StateDigest {
                 digest.feed(total.count)
                 digest.feed(UInt64(bitPattern: total.sum))
             }
+            for number in record.timeline.storedNumbers { digest.feed(number) }
             sum &+= digest.value
         }
         self.feed(sum)
+    }
+}
+
+extension UnitTimeline {
+    /// The cohort and the form on the wire; nothing if the timeline is empty.
+    package var storedNumbers: [UInt64] {
+        guard !self.isEmpty else { return [] }
+        var numbers = [UInt64(self.cohort)]
+        self.write(to: &numbers)
+        return numbers
+    }
+
+    /// Reads `storedNumbers` of a timeline that is not empty.
+    package init?(storedNumbers: [UInt64]) {
+        var numbers = storedNumbers.makeIterator()
+        guard let cohort = numbers.next().flatMap(UInt32.init(exactly:)) else { return nil }
+        self.init(reading: &numbers)
+        guard numbers.next() == nil else { return nil }
+        self.cohort = cohort
     }
 }

@@ -57,7 +57,11 @@ extension Command {
         case .startRelease(_, _, let plan):
             plan.guardrails.isEmpty ? FormatLevel.first : FormatLevel.epochs
         case .tenancy(let command):
-            if case .steer(let steering) = command.kind { steering.format } else { command.format }
+            switch command.kind {
+            case .steer(let steering): steering.format
+            case .startExperiment(_, _, let plan) where plan.hasWindow: FormatLevel.events
+            default: command.format
+            }
         default: FormatLevel.first
         }
     }

@@ -93,18 +93,20 @@ public struct Ruleset: Sendable {
     }
 
     /// Evaluates a flag, and sets `exposure` if that exposes the context to an arm of a phase.
+    ///
+    /// The exposure has no arm if the evaluation bypassed the randomization, and may have moved the unit.
     package func evaluate(
         _ key: FlagKey,
         _ context: borrowing EvaluationContext,
         now: Timestamp,
-        exposure: inout (phase: CompiledPhase, arm: Int)?
+        exposure: inout (phase: CompiledPhase, arm: Int?)?
     ) -> Evaluation {
         guard let flag = self.compiled[key.rawValue] else {
             return Evaluation(error: .flagNotFound)
         }
         guard let phase = flag.phase else { return flag.evaluate(context, now: now, in: self) }
         let (evaluation, arm) = flag.assign(context, now: now, in: self)
-        if let arm { exposure = (phase, arm) }
+        if arm != nil || flag.mayHaveMoved(evaluation, in: self) { exposure = (phase, arm) }
         return evaluation
     }
 

@@ -4,8 +4,12 @@ package final class CompiledPhase: Sendable {
     package let id: Revision
     /// The events that are reported, in the order of `UnitRecord.totals`.
     package let events: [String]
+    /// Whether the times of exposures and outcomes are reported.
+    package let isTimed: Bool
+    /// Bit `n` is set if the time of event `n` is reported.
+    package let timedEvents: UInt32
 
-    private let isRelease: Bool
+    fileprivate let isRelease: Bool
     private let bucketing: Bucketing
     private let rollout: RolloutPercentage
     private let variations: [String]
@@ -17,6 +21,11 @@ package final class CompiledPhase: Sendable {
         self.flag = flag.key
         self.id = phase.id
         self.events = Array(phase.events.prefix(ExperimentLimits.eventsMax))
+        self.isTimed = phase.windowSeconds > 0
+        self.timedEvents = self.events.enumerated().reduce(0) { mask, event in
+            phase.windowSeconds == 0 || BuiltInEvent.alwaysCounts(event.element)
+                ? mask : mask | 1 << event.offset
+        }
         self.isRelease = flag.release == phase.experiment
         self.bucketing = Bucketing(salt: flag.salt, bucketBy: flag.bucketBy)
         self.rollout = flag.rollout
@@ -74,5 +83,24 @@ extension CompiledFlag {
             return (evaluation, nil)
         }
         return (evaluation, self.phase?.arm(of: context, given: variation))
+    }
+
+    /// Whether an evaluation without an arm can be that of a unit that had one earlier.
+    ///
+    /// Units outside an unchanged audience, group or holdout never had one, and can be most of the traffic.
+    package func mayHaveMoved(
+        _ evaluation: Evaluation,
+        in scope: borrowing some EvaluationScope
+    ) -> Bool {
+        guard let phase = self.phase, phase.isTimed, !phase.isRelease else { return false }
+        if self.flag.revision > phase.id { return true }
+        guard evaluation.reason == .prerequisiteFailed else {
+            return evaluation.reason == .targetingMatch || evaluation.reason == .disabled
+        }
+        for prerequisite in self.flag.targeting.prerequisites
+        where scope.compiledFlag(prerequisite.flag)?.flag.revision ?? .zero > phase.id {
+            return true
+        }
+        return false
     }
 }

@@ -4,11 +4,54 @@ extension Experiment {
 
     /// Whether it measures the guarded release with the same id.
     package var isRelease: Bool { self.releaseSteps > 0 }
+
+    /// The time since which its weights apply.
+    package var splitStartedAt: Timestamp {
+        self.plan.hasPeriodCohorts
+            ? self.checkpoints.last?.time ?? self.startedAt : self.phaseStartedAt
+    }
+
+    /// The whole seconds from its start to `time`.
+    package func seconds(until time: Timestamp) -> UInt32 {
+        UInt32(clamping: time.milliseconds(since: self.startedAt) / 1_000)
+    }
+
+    /// The cohort of the units that are first exposed at `time`, in seconds since the start.
+    ///
+    /// In a bandit, it is the start of their period. Otherwise it is the last second of a span that grows with
+    /// the experiment's age, up to 1/32 of it: a year has fewer than 700 cohorts.
+    package func cohort(at time: Timestamp) -> UInt32 {
+        guard self.plan.bandit == nil else {
+            return self.checkpoints.last { $0.time <= time }.map { self.seconds(until: $0.time) }
+                ?? 0
+        }
+        let second = self.seconds(until: time)
+        return second | UInt32.max >> (second.leadingZeroBitCount + 6)
+    }
 }
 
 extension ExperimentPlan {
     /// The accepted probability of a false alarm.
     package var significanceLevel: Double { self.alpha ?? 0.05 }
+
+    /// Whether outcomes count from a unit's first exposure, and the goal only within a conversion window.
+    package var hasWindow: Bool { self.windowSeconds > 0 }
+
+    /// The length of the conversion window.
+    package var windowMilliseconds: Int64 { Int64(self.windowSeconds) * 1_000 }
+
+    /// Whether it is a bandit that keeps its units across periods, so that outcomes find the period of their exposure.
+    package var hasPeriodCohorts: Bool { self.hasWindow && self.bandit != nil }
+
+    /// The events that count only from a unit's first exposure.
+    ///
+    /// A covariate describes the time before it.
+    package var timedEvents: [String] {
+        let metrics = self.metrics
+        return metrics.flatMap(\.timedEvents).filter { event in
+            !metrics.contains { $0.covariate == event }
+        }
+    }
 
     /// The goal and the metrics of the guardrails.
     package var metrics: [FlagMetric] {

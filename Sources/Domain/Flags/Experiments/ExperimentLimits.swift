@@ -10,6 +10,16 @@ package enum ExperimentLimits {
     package static let checkpointsMax = 90
     /// Decisions that an experiment keeps.
     package static let decisionsMax = 50
+    /// Disruptions that an experiment keeps.
+    package static let disruptionsMax = 10
+    /// The conversion window of a plan that sets none.
+    package static let defaultWindowSeconds: UInt32 = 7 * 86_400
+    /// The longest conversion window.
+    package static let windowSecondsMax: UInt32 = 366 * 86_400
+    /// Times of outcomes that the replicated state keeps for a unit; see `UnitTimeline.compact(to:window:)`.
+    package static let timesPerUnitMax = 8
+    /// The same in SDKs and nodes, which may not have the unit's first exposure.
+    package static let pendingTimesPerUnitMax = 32
     /// The magnitude of one event's value, and of the sum of one unit.
     package static let valueMax = 1e12
     /// Units of one phase.

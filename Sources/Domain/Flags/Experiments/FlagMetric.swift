@@ -37,6 +37,14 @@ extension FlagMetric {
     /// Whether its denominator counts events, and not units.
     package var isRatio: Bool { self.aggregation == .mean || self.aggregation == .rate }
 
+    /// The events that count only from a unit's first exposure.
+    ///
+    /// Both sides of a rate must cover the same time.
+    package var timedEvents: [String] {
+        let events = [self.event, self.per].filter { !$0.isEmpty }
+        return events.contains(where: BuiltInEvent.alwaysCounts) ? [] : events
+    }
+
     /// Whether it reads the values of events, and not only their number.
     package var usesValues: Bool { self.aggregation == .sum || self.aggregation == .mean }
 }
@@ -46,6 +54,13 @@ extension FlagMetric {
 /// Events with other names count for all flags.
 package enum BuiltInEvent: String, Hashable, Sendable, CaseIterable {
     case evaluation, view, click, error, conversion, latency, feedback
+
+    /// Whether an event arises from using the flag, and so counts whenever it is reported.
+    ///
+    /// A delayed exposure or a wrong clock must not hide an error from a guardrail.
+    package static func alwaysCounts(_ name: String) -> Bool {
+        [.evaluation, .error, .latency].contains(Self(rawValue: name))
+    }
 }
 
 extension Guardrail {

@@ -17,18 +17,40 @@ package struct EventTotal: Hashable, Sendable {
         guard value.magnitude <= ExperimentLimits.valueMax else { return nil }
         self.init(count: 1, sum: Int64((value * Double(Self.scale)).rounded()))
     }
+
+    /// Adds a total `sign` times; -1 removes it.
+    ///
+    /// Sums wrap, because saturation would depend on the order.
+    package mutating func add(_ other: EventTotal, sign: Int64 = 1) {
+        self.count &+= other.count &* UInt64(bitPattern: sign)
+        self.sum &+= other.sum &* sign
+    }
+
+    /// Appends the count and the zigzag-encoded sum.
+    package func write(to numbers: inout [UInt64]) {
+        numbers.append(self.count)
+        numbers.append(UInt64(bitPattern: (self.sum << 1) ^ (self.sum >> 63)))
+    }
+
+    /// Reads the next total; `nil` if the numbers end.
+    package init?(reading numbers: inout some IteratorProtocol<UInt64>) {
+        guard let count = numbers.next(), let zigzag = numbers.next() else { return nil }
+        self.init(count: count, sum: Int64(zigzag >> 1) ^ -Int64(zigzag & 1))
+    }
 }
 
 /// The exposures and outcomes of one unit.
 package struct UnitRecord: Hashable, Sendable {
-    /// Bit `n` is set if the unit was exposed to arm `n`.
-    ///
-    /// Arm 0 is the control group.
-    package var arms: UInt16
     /// In the order of `ExperimentPhase.events`.
     ///
     /// Totals at the end that are zero may be missing.
     package var totals: [EventTotal]
+    /// Empty without a conversion window, and in the reports of SDKs that send no times.
+    package var timeline = UnitTimeline()
+    /// Bit `n` is set if the unit was exposed to arm `n`.
+    ///
+    /// Arm 0 is the control group. Declared last, it fills the padding of the timeline.
+    package var arms: UInt16
 
     package init(arms: UInt16 = 0, totals: [EventTotal] = []) {
         self.arms = arms
@@ -38,6 +60,9 @@ package struct UnitRecord: Hashable, Sendable {
     /// The only arm that the unit was exposed to.
     package var arm: Int? { self.arms.nonzeroBitCount == 1 ? self.arms.trailingZeroBitCount : nil }
 
+    /// Whether it only says that evaluations bypassed the randomization.
+    package var isBypass: Bool { self.arms == 0 && self.totals.isEmpty && !self.timeline.isEmpty }
+
     /// The number of events of all kinds.
     package var eventCount: UInt64 { self.totals.reduce(0) { $0 &+ $1.count } }
 
@@ -46,14 +71,11 @@ package struct UnitRecord: Hashable, Sendable {
         event < self.totals.count ? self.totals[event] : EventTotal()
     }
 
-    /// Adds to the total of an event.
-    ///
-    /// Sums wrap, because saturation would depend on the order.
-    package mutating func add(_ total: EventTotal, to event: Int) {
+    /// Adds to the total of an event `sign` times; -1 subtracts.
+    package mutating func add(_ total: EventTotal, to event: Int, sign: Int64 = 1) {
         guard total.count > 0 else { return }
         while self.totals.count <= event { self.totals.append(EventTotal()) }
-        self.totals[event].count &+= total.count
-        self.totals[event].sum &+= total.sum
+        self.totals[event].add(total, sign: sign)
     }
 
     /// Adds another report about the same unit.
@@ -61,6 +83,7 @@ package struct UnitRecord: Hashable, Sendable {
     /// Commutative and associative.
     package mutating func merge(_ other: UnitRecord) {
         self.arms |= other.arms
+        self.timeline.merge(other.timeline)
         for (event, total) in other.totals.enumerated() { self.add(total, to: event) }
     }
 }

@@ -963,6 +963,11 @@ public struct ExperimentPlan: Hashable, Sendable {
     public var falseDiscoveryRate: Bool
     /// Makes the experiment a bandit.
     public var bandit: BanditPlan?
+    /// The conversion window: the goal counts for so long after a unit's first exposure.
+    ///
+    /// 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all
+    /// outcomes.
+    public var windowSeconds: UInt32
 
     /// Creates a value without validating it.
     public init(
@@ -978,7 +983,8 @@ public struct ExperimentPlan: Hashable, Sendable {
         daysMin: UInt32 = 0,
         alpha: Double? = nil,
         falseDiscoveryRate: Bool = false,
-        bandit: BanditPlan? = nil
+        bandit: BanditPlan? = nil,
+        windowSeconds: UInt32 = 0
     ) {
         self.hypothesis = hypothesis
         self.variations = variations
@@ -993,6 +999,7 @@ public struct ExperimentPlan: Hashable, Sendable {
         self.alpha = alpha
         self.falseDiscoveryRate = falseDiscoveryRate
         self.bandit = bandit
+        self.windowSeconds = windowSeconds
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1003,13 +1010,14 @@ public struct ExperimentPlan: Hashable, Sendable {
             && lhs.holdout.isSame(as: rhs.holdout) && lhs.plannedUnits == rhs.plannedUnits
             && lhs.daysMin == rhs.daysMin && lhs.alpha == rhs.alpha
             && lhs.falseDiscoveryRate == rhs.falseDiscoveryRate && lhs.bandit == rhs.bandit
+            && lhs.windowSeconds == rhs.windowSeconds
     }
 }
 
 extension ExperimentPlan: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 13 + self.hypothesis.packedBytesMax + self.variations.packedBytesMax
+        fieldBytesMax * 14 + self.hypothesis.packedBytesMax + self.variations.packedBytesMax
             + self.unit.packedBytesMax + self.goal.packedBytesMax + self.guardrails.packedBytesMax
             + self.group.packedBytesMax + self.holdout.packedBytesMax + self.bandit.packedBytesMax
     }
@@ -1018,11 +1026,12 @@ extension ExperimentPlan: Packed {
 extension ExperimentPlan: Documented {
     private static let names = [
         "hypothesis", "variations", "unit", "share", "goal", "guardrails", "group", "holdout",
-        "planned_units", "days_min", "alpha", "false_discovery_rate", "bandit",
+        "planned_units", "days_min", "alpha", "false_discovery_rate", "bandit", "window_seconds",
     ]
 
     /// An object of `hypothesis`, `variations`, `unit`, `share`, `goal`, `guardrails`, `group`,
-    /// `holdout`, `planned_units`, `days_min`, `alpha`, `false_discovery_rate`, `bandit`.
+    /// `holdout`, `planned_units`, `days_min`, `alpha`, `false_discovery_rate`, `bandit`,
+    /// `window_seconds`.
     public var document: Value {
         .document([
             "hypothesis": .text(self.hypothesis), "variations": .documents(self.variations),
@@ -1033,6 +1042,7 @@ extension ExperimentPlan: Documented {
             "alpha": self.alpha.map { .number($0) } ?? .null,
             "false_discovery_rate": .ifTrue(self.falseDiscoveryRate),
             "bandit": self.bandit.map(\.document) ?? .null,
+            "window_seconds": .wholeIfAny(self.windowSeconds),
         ])
     }
 
@@ -1056,7 +1066,8 @@ extension ExperimentPlan: Documented {
             daysMin: try reader.whole("days_min", default: 0),
             alpha: try reader.numberIfAny("alpha"),
             falseDiscoveryRate: try reader.bool("false_discovery_rate", default: false),
-            bandit: try reader.itemIfAny("bandit")
+            bandit: try reader.itemIfAny("bandit"),
+            windowSeconds: try reader.whole("window_seconds", default: 0)
         )
     }
 }

@@ -1874,8 +1874,10 @@ extension SegmentDefinition: Packed {
     }
 }
 
-/// A period in which the assignment of units does not change: an experiment, a step of a
-/// guarded release, or a period of a bandit.
+/// A period in which units are measured together: an experiment, or a step of a guarded
+/// release.
+///
+/// In a bandit without a conversion window, each period is a phase.
 public struct ExperimentPhase: Hashable, Sendable {
     /// The revision that started the phase.
     public var id: Revision
@@ -1887,33 +1889,39 @@ public struct ExperimentPhase: Hashable, Sendable {
     ///
     /// The first is `evaluation`.
     public var events: [String]
+    /// The conversion window.
+    ///
+    /// 0 = the times of events are not reported.
+    public var windowSeconds: UInt32
 
     /// Creates a value without validating it.
-    public init(id: Revision, experiment: Revision, events: [String]) {
+    public init(id: Revision, experiment: Revision, events: [String], windowSeconds: UInt32 = 0) {
         self.id = id
         self.experiment = experiment
         self.events = events
+        self.windowSeconds = windowSeconds
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.experiment == rhs.experiment && lhs.events.isSame(as: rhs.events)
+            && lhs.windowSeconds == rhs.windowSeconds
     }
 }
 
 extension ExperimentPhase: Packed {
     /// At least as many bytes as it takes on the wire.
-    package var packedBytesMax: Int { fieldBytesMax * 3 + self.events.packedBytesMax }
+    package var packedBytesMax: Int { fieldBytesMax * 4 + self.events.packedBytesMax }
 }
 
 extension ExperimentPhase: Documented {
-    private static let names = ["id", "experiment", "events"]
+    private static let names = ["id", "experiment", "events", "window_seconds"]
 
-    /// An object of `id`, `experiment`, `events`.
+    /// An object of `id`, `experiment`, `events`, `window_seconds`.
     public var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "experiment": .whole(self.experiment.rawValue),
-            "events": .texts(self.events),
+            "events": .texts(self.events), "window_seconds": .wholeIfAny(self.windowSeconds),
         ])
     }
 
@@ -1927,7 +1935,8 @@ extension ExperimentPhase: Documented {
         self.init(
             id: try Revision(reader.whole("id")),
             experiment: try Revision(reader.whole("experiment")),
-            events: try reader.texts("events")
+            events: try reader.texts("events"),
+            windowSeconds: try reader.whole("window_seconds", default: 0)
         )
     }
 }

@@ -387,6 +387,24 @@ package struct DataQuality: Hashable, Sendable {
     package var lateEvents: UInt64
     /// Events beyond a limit, and exposures without the unit or with an invalid variant.
     package var droppedEvents: UInt64
+    /// Outcomes from before their unit's first exposure.
+    ///
+    /// They are excluded.
+    package var outcomesBeforeExposure: UInt64
+    /// Outcomes of the goal after their unit's conversion window.
+    ///
+    /// They are excluded.
+    package var outcomesAfterWindow: UInt64
+    /// Units that got another variation during their window, such as by an override or a pause.
+    ///
+    /// They stay in their arm.
+    package var movedUnits: UInt64
+    /// In a bandit: units that got another variation, such as by new weights.
+    ///
+    /// They stay in their first arm.
+    package var reassignedUnits: UInt64
+    /// Units whose conversion window has not ended.
+    package var openUnits: UInt64
 
     package init(
         arms: [ArmSize],
@@ -395,7 +413,12 @@ package struct DataQuality: Hashable, Sendable {
         repeatedExposures: UInt64,
         unexposedUnits: UInt64,
         lateEvents: UInt64,
-        droppedEvents: UInt64
+        droppedEvents: UInt64,
+        outcomesBeforeExposure: UInt64 = 0,
+        outcomesAfterWindow: UInt64 = 0,
+        movedUnits: UInt64 = 0,
+        reassignedUnits: UInt64 = 0,
+        openUnits: UInt64 = 0
     ) {
         self.arms = arms
         self.sampleRatioPValue = sampleRatioPValue
@@ -404,22 +427,29 @@ package struct DataQuality: Hashable, Sendable {
         self.unexposedUnits = unexposedUnits
         self.lateEvents = lateEvents
         self.droppedEvents = droppedEvents
+        self.outcomesBeforeExposure = outcomesBeforeExposure
+        self.outcomesAfterWindow = outcomesAfterWindow
+        self.movedUnits = movedUnits
+        self.reassignedUnits = reassignedUnits
+        self.openUnits = openUnits
     }
 }
 
 extension DataQuality: Packed {
     /// At least as many bytes as it takes on the wire.
-    package var packedBytesMax: Int { fieldBytesMax * 7 + self.arms.packedBytesMax }
+    package var packedBytesMax: Int { fieldBytesMax * 12 + self.arms.packedBytesMax }
 }
 
 extension DataQuality: Documented {
     private static let names = [
         "arms", "sample_ratio_p_value", "multiple_exposures", "repeated_exposures",
-        "unexposed_units", "late_events", "dropped_events",
+        "unexposed_units", "late_events", "dropped_events", "outcomes_before_exposure",
+        "outcomes_after_window", "moved_units", "reassigned_units", "open_units",
     ]
 
     /// An object of `arms`, `sample_ratio_p_value`, `multiple_exposures`, `repeated_exposures`,
-    /// `unexposed_units`, `late_events`, `dropped_events`.
+    /// `unexposed_units`, `late_events`, `dropped_events`, `outcomes_before_exposure`,
+    /// `outcomes_after_window`, `moved_units`, `reassigned_units`, `open_units`.
     package var document: Value {
         .document([
             "arms": .array(self.arms.map(\.document)),
@@ -428,6 +458,11 @@ extension DataQuality: Documented {
             "repeated_exposures": .whole(self.repeatedExposures),
             "unexposed_units": .whole(self.unexposedUnits), "late_events": .whole(self.lateEvents),
             "dropped_events": .whole(self.droppedEvents),
+            "outcomes_before_exposure": .wholeIfAny(self.outcomesBeforeExposure),
+            "outcomes_after_window": .wholeIfAny(self.outcomesAfterWindow),
+            "moved_units": .wholeIfAny(self.movedUnits),
+            "reassigned_units": .wholeIfAny(self.reassignedUnits),
+            "open_units": .wholeIfAny(self.openUnits),
         ])
     }
 
@@ -445,7 +480,12 @@ extension DataQuality: Documented {
             repeatedExposures: try reader.whole("repeated_exposures"),
             unexposedUnits: try reader.whole("unexposed_units"),
             lateEvents: try reader.whole("late_events"),
-            droppedEvents: try reader.whole("dropped_events")
+            droppedEvents: try reader.whole("dropped_events"),
+            outcomesBeforeExposure: try reader.whole("outcomes_before_exposure", default: 0),
+            outcomesAfterWindow: try reader.whole("outcomes_after_window", default: 0),
+            movedUnits: try reader.whole("moved_units", default: 0),
+            reassignedUnits: try reader.whole("reassigned_units", default: 0),
+            openUnits: try reader.whole("open_units", default: 0)
         )
     }
 }
@@ -464,46 +504,63 @@ package struct ExperimentResult: Hashable, Sendable {
     package var goal: [ArmResult]
     package var guardrails: [GuardrailResult]
     package var quality: DataQuality
+    /// Whether the goal includes units whose conversion window has not ended.
+    ///
+    /// Their outcomes can still change it.
+    package var provisional: Bool
+    /// Whether the outcomes after the conversion window reverse the order of the variations.
+    package var reversedAfterWindow: Bool
 
     package init(
         recommendation: ExperimentResult.Recommendation,
         leader: String = "",
         goal: [ArmResult],
         guardrails: [GuardrailResult],
-        quality: DataQuality
+        quality: DataQuality,
+        provisional: Bool = false,
+        reversedAfterWindow: Bool = false
     ) {
         self.recommendation = recommendation
         self.leader = leader
         self.goal = goal
         self.guardrails = guardrails
         self.quality = quality
+        self.provisional = provisional
+        self.reversedAfterWindow = reversedAfterWindow
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.recommendation == rhs.recommendation && lhs.leader.isSame(as: rhs.leader)
             && lhs.goal == rhs.goal && lhs.guardrails == rhs.guardrails
-            && lhs.quality == rhs.quality
+            && lhs.quality == rhs.quality && lhs.provisional == rhs.provisional
+            && lhs.reversedAfterWindow == rhs.reversedAfterWindow
     }
 }
 
 extension ExperimentResult: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 5 + self.leader.packedBytesMax + self.goal.packedBytesMax
+        fieldBytesMax * 7 + self.leader.packedBytesMax + self.goal.packedBytesMax
             + self.guardrails.packedBytesMax + self.quality.packedBytesMax
     }
 }
 
 extension ExperimentResult: Documented {
-    private static let names = ["recommendation", "leader", "goal", "guardrails", "quality"]
+    private static let names = [
+        "recommendation", "leader", "goal", "guardrails", "quality", "provisional",
+        "reversed_after_window",
+    ]
 
-    /// An object of `recommendation`, `leader`, `goal`, `guardrails`, `quality`.
+    /// An object of `recommendation`, `leader`, `goal`, `guardrails`, `quality`, `provisional`,
+    /// `reversed_after_window`.
     package var document: Value {
         .document([
             "recommendation": .string(self.recommendation.rawValue), "leader": .text(self.leader),
             "goal": .array(self.goal.map(\.document)),
             "guardrails": .array(self.guardrails.map(\.document)), "quality": self.quality.document,
+            "provisional": .ifTrue(self.provisional),
+            "reversed_after_window": .ifTrue(self.reversedAfterWindow),
         ])
     }
 
@@ -519,7 +576,9 @@ extension ExperimentResult: Documented {
             leader: try reader.text("leader", default: ""),
             goal: try reader.items("goal"),
             guardrails: try reader.items("guardrails"),
-            quality: try reader.item("quality")
+            quality: try reader.item("quality"),
+            provisional: try reader.bool("provisional", default: false),
+            reversedAfterWindow: try reader.bool("reversed_after_window", default: false)
         )
     }
 }
@@ -755,6 +814,74 @@ extension Experiment.Allocation: Documented {
     }
 }
 
+extension Experiment {
+    /// A change during an experiment that can give its units another variation.
+    package struct Disruption: Hashable, Sendable {
+        package var time: Timestamp
+        /// The flag of the experiment, or one of its prerequisites.
+        ///
+        /// Empty for a segment.
+        package var flag: String
+        /// The fields of the flag that changed.
+        package var fields: [String]
+        /// A segment that one of these flags uses.
+        package var segment: String
+
+        package init(
+            time: Timestamp,
+            flag: String = "",
+            fields: [String] = [],
+            segment: String = ""
+        ) {
+            self.time = time
+            self.flag = flag
+            self.fields = fields
+            self.segment = segment
+        }
+
+        /// Compares strings by their bytes, without Unicode normalization.
+        package static func == (lhs: Self, rhs: Self) -> Bool {
+            lhs.time == rhs.time && lhs.flag.isSame(as: rhs.flag)
+                && lhs.fields.isSame(as: rhs.fields) && lhs.segment.isSame(as: rhs.segment)
+        }
+    }
+}
+
+extension Experiment.Disruption: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 4 + self.flag.packedBytesMax + self.fields.packedBytesMax
+            + self.segment.packedBytesMax
+    }
+}
+
+extension Experiment.Disruption: Documented {
+    private static let names = ["time", "flag", "fields", "segment"]
+
+    /// An object of `time`, `flag`, `fields`, `segment`.
+    package var document: Value {
+        .document([
+            "time": .moment(self.time), "flag": .text(self.flag), "fields": .texts(self.fields),
+            "segment": .text(self.segment),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a disruption", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            time: try reader.moment("time"),
+            flag: try reader.text("flag", default: ""),
+            fields: try reader.texts("fields"),
+            segment: try reader.text("segment", default: "")
+        )
+    }
+}
+
 /// An experiment, or the measurement of a guarded release.
 package struct Experiment: Hashable, Sendable {
     /// The revision that started it.
@@ -792,6 +919,8 @@ package struct Experiment: Hashable, Sendable {
     ///
     /// It is stored once the experiment has stopped.
     package var result: ExperimentResult?
+    /// The latest ones, oldest first.
+    package var disruptions: [Experiment.Disruption]
 
     package init(
         id: Revision,
@@ -811,7 +940,8 @@ package struct Experiment: Hashable, Sendable {
         winner: String = "",
         decisions: [SteeringDecision] = [],
         checkpoints: [Experiment.Checkpoint] = [],
-        result: ExperimentResult? = nil
+        result: ExperimentResult? = nil,
+        disruptions: [Experiment.Disruption] = []
     ) {
         self.id = id
         self.environment = environment
@@ -831,6 +961,7 @@ package struct Experiment: Hashable, Sendable {
         self.decisions = decisions
         self.checkpoints = checkpoints
         self.result = result
+        self.disruptions = disruptions
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -843,18 +974,19 @@ package struct Experiment: Hashable, Sendable {
             && lhs.previous == rhs.previous && lhs.stoppedAt == rhs.stoppedAt
             && lhs.stoppedBy.isSame(as: rhs.stoppedBy) && lhs.winner.isSame(as: rhs.winner)
             && lhs.decisions == rhs.decisions && lhs.checkpoints == rhs.checkpoints
-            && lhs.result == rhs.result
+            && lhs.result == rhs.result && lhs.disruptions == rhs.disruptions
     }
 }
 
 extension Experiment: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 18 + self.environment.packedBytesMax + self.flag.packedBytesMax
+        fieldBytesMax * 19 + self.environment.packedBytesMax + self.flag.packedBytesMax
             + self.plan.packedBytesMax + self.startedBy.packedBytesMax + self.slot.packedBytesMax
             + self.previous.packedBytesMax + self.stoppedBy.packedBytesMax
             + self.winner.packedBytesMax + self.decisions.packedBytesMax
             + self.checkpoints.packedBytesMax + self.result.packedBytesMax
+            + self.disruptions.packedBytesMax
     }
 }
 
@@ -862,12 +994,13 @@ extension Experiment: Documented {
     private static let names = [
         "id", "environment", "flag", "plan", "phase", "phase_started_at", "started_at",
         "started_by", "revision", "release_steps", "slot", "previous", "stopped_at", "stopped_by",
-        "winner", "decisions", "checkpoints", "result",
+        "winner", "decisions", "checkpoints", "result", "disruptions",
     ]
 
     /// An object of `id`, `environment`, `flag`, `plan`, `phase`, `phase_started_at`,
     /// `started_at`, `started_by`, `revision`, `release_steps`, `slot`, `previous`,
-    /// `stopped_at`, `stopped_by`, `winner`, `decisions`, `checkpoints`, `result`.
+    /// `stopped_at`, `stopped_by`, `winner`, `decisions`, `checkpoints`, `result`,
+    /// `disruptions`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -881,6 +1014,7 @@ extension Experiment: Documented {
             "winner": .text(self.winner), "decisions": .documents(self.decisions),
             "checkpoints": .documents(self.checkpoints),
             "result": self.result.map(\.document) ?? .null,
+            "disruptions": .documents(self.disruptions),
         ])
     }
 
@@ -909,7 +1043,8 @@ extension Experiment: Documented {
             winner: try reader.text("winner", default: ""),
             decisions: try reader.items("decisions"),
             checkpoints: try reader.items("checkpoints"),
-            result: try reader.itemIfAny("result")
+            result: try reader.itemIfAny("result"),
+            disruptions: try reader.items("disruptions")
         )
     }
 }

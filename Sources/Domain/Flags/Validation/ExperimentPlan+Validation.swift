@@ -28,9 +28,19 @@ extension ExperimentPlan {
             max: ExperimentLimits.unitsMax
         )
         try TextRules.checkCount(Int(plan.daysMin), .days, max: 366)
+        try require(plan.windowSeconds <= ExperimentLimits.windowSecondsMax, .windowOutOfRange)
         try require(plan.group.isEmpty || plan.group != plan.holdout, .groupIsHoldout)
         if let bandit = plan.bandit { try plan.check(bandit) }
         return plan
+    }
+
+    /// Sets the conversion window to a duration that a person gave.
+    package mutating func setWindow(milliseconds: Int64) throws(FlagsError) {
+        self.windowSeconds = UInt32(clamping: milliseconds / 1_000)
+        try require(
+            (1...ExperimentLimits.windowSecondsMax).contains(self.windowSeconds),
+            .windowOutOfRange
+        )
     }
 
     private func check(_ bandit: BanditPlan) throws(FlagsError) {

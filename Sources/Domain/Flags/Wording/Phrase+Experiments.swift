@@ -27,6 +27,10 @@ extension Phrase {
         en: "the group and the holdout must be different flags",
         es: "el grupo y el holdout deben ser flags distintos"
     )
+    static let windowOutOfRange = Phrase(
+        en: "the conversion window must be from 1 second to 366 days",
+        es: "la ventana de conversión debe durar entre 1 segundo y 366 días"
+    )
     static let banditPeriodOutOfRange = Phrase(
         en: "the period of a bandit must be from 1 second to 30 days",
         es: "el periodo de un bandit debe durar entre 1 segundo y 30 días"

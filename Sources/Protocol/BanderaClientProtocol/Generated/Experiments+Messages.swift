@@ -183,6 +183,11 @@ extension DataQuality: WireStruct {
         message.unexposed_units = self.unexposedUnits
         message.late_events = self.lateEvents
         message.dropped_events = self.droppedEvents
+        message.outcomes_before_exposure = self.outcomesBeforeExposure
+        message.outcomes_after_window = self.outcomesAfterWindow
+        message.moved_units = self.movedUnits
+        message.reassigned_units = self.reassignedUnits
+        message.open_units = self.openUnits
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__DataQuality>) throws(WireError) {
@@ -196,7 +201,12 @@ extension DataQuality: WireStruct {
             repeatedExposures: raw.repeated_exposures,
             unexposedUnits: raw.unexposed_units,
             lateEvents: raw.late_events,
-            droppedEvents: raw.dropped_events
+            droppedEvents: raw.dropped_events,
+            outcomesBeforeExposure: raw.outcomes_before_exposure,
+            outcomesAfterWindow: raw.outcomes_after_window,
+            movedUnits: raw.moved_units,
+            reassignedUnits: raw.reassigned_units,
+            openUnits: raw.open_units
         )
     }
 }
@@ -214,6 +224,8 @@ extension ExperimentResult: WireStruct {
         message.n_guardrails = self.guardrails.count
         message.guardrails = arena.messages(self.guardrails)
         message.quality = self.quality.build(in: arena)
+        message.provisional = self.provisional ? 1 : 0
+        message.reversed_after_window = self.reversedAfterWindow ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentResult>) throws(WireError) {
@@ -228,7 +240,9 @@ extension ExperimentResult: WireStruct {
                 max: ListMax.guardrailResult,
                 "guardrails"
             ),
-            quality: try readMessage(raw.quality, "quality")
+            quality: try readMessage(raw.quality, "quality"),
+            provisional: raw.provisional != 0,
+            reversedAfterWindow: raw.reversed_after_window != 0
         )
     }
 }
@@ -357,6 +371,30 @@ extension Experiment.Allocation: WireStruct {
     }
 }
 
+extension Experiment.Disruption: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__Disruption>?) {
+        bandera__flags__v1__disruption__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__Disruption, in arena: Arena) {
+        message.time_ms = self.time.milliseconds
+        message.flag = arena.bytes(self.flag)
+        message.n_fields = self.fields.count
+        message.fields = arena.strings(self.fields)
+        message.segment = arena.bytes(self.segment)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__Disruption>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            time: Timestamp(milliseconds: raw.time_ms),
+            flag: try raw.flag.identifier("flag"),
+            fields: try readIdentifiers(raw.n_fields, raw.fields, max: 64, "fields"),
+            segment: try raw.segment.identifier("segment")
+        )
+    }
+}
+
 extension Experiment: WireStruct {
     static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__Experiment>?) {
         bandera__flags__v1__experiment__init(message)
@@ -385,6 +423,8 @@ extension Experiment: WireStruct {
         message.n_checkpoints = self.checkpoints.count
         message.checkpoints = arena.messages(self.checkpoints)
         message.result = self.result?.build(in: arena)
+        message.n_disruptions = self.disruptions.count
+        message.disruptions = arena.messages(self.disruptions)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Experiment>) throws(WireError) {
@@ -418,7 +458,13 @@ extension Experiment: WireStruct {
                 max: ListMax.checkpoint,
                 "checkpoints"
             ),
-            result: try readMessageIfAny(raw.result)
+            result: try readMessageIfAny(raw.result),
+            disruptions: try readMessages(
+                raw.n_disruptions,
+                raw.disruptions,
+                max: ListMax.disruption,
+                "disruptions"
+            )
         )
     }
 }

@@ -973,6 +973,7 @@ extension ExperimentPlan: WireStruct {
         }
         message.false_discovery_rate = self.falseDiscoveryRate ? 1 : 0
         message.bandit = self.bandit?.build(in: arena)
+        message.window_seconds = self.windowSeconds
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentPlan>) throws(WireError) {
@@ -1002,7 +1003,8 @@ extension ExperimentPlan: WireStruct {
             alpha: raw.set_alpha_case == BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA_ALPHA
                 ? try finite(raw.alpha, "alpha") : nil,
             falseDiscoveryRate: raw.false_discovery_rate != 0,
-            bandit: try readMessageIfAny(raw.bandit)
+            bandit: try readMessageIfAny(raw.bandit),
+            windowSeconds: raw.window_seconds
         )
     }
 }
@@ -1017,6 +1019,7 @@ extension ExperimentPhase: WireStruct {
         message.experiment = self.experiment.rawValue
         message.n_events = self.events.count
         message.events = arena.strings(self.events)
+        message.window_seconds = self.windowSeconds
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentPhase>) throws(WireError) {
@@ -1024,7 +1027,8 @@ extension ExperimentPhase: WireStruct {
         self.init(
             id: Revision(raw.id),
             experiment: Revision(raw.experiment),
-            events: try readIdentifiers(raw.n_events, raw.events, max: 256, "events")
+            events: try readIdentifiers(raw.n_events, raw.events, max: 256, "events"),
+            windowSeconds: raw.window_seconds
         )
     }
 }

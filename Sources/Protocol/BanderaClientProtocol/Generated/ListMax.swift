@@ -50,6 +50,7 @@ enum ListMax {
     static let armSize = 256
     static let checkpoint = 1_024
     static let steeringDecision = 1_024
+    static let disruption = 1_024
     static let experiment = 16_384
     static let writePreview = 4_096
     static let flagValue = 20_000

@@ -88,7 +88,13 @@ extension BanderaClient: FlagEvaluating {
         guard let total = EventTotal(value: event.value ?? 0) else { return recorder.drop() }
         switch source {
         case .rules(let rules):
-            recorder.observations.track(metric: event.name, total, event.context, in: rules)
+            recorder.observations.track(
+                metric: event.name,
+                total,
+                event.context,
+                now: self.published.time.now,
+                in: rules
+            )
         case .values(let values):
             recorder.record(UnitEvent(event.name, total), for: values, self.published.time)
         }
@@ -119,7 +125,13 @@ extension BanderaClient: FlagEvaluating {
                 recorder.record(outcome, for: values, self.published.time)
             }
         } else if let counts = recorder.happened(event, key, variation, context) {
-            recorder.observations.track(counts, key, context, in: publication.ruleset)
+            recorder.observations.track(
+                counts,
+                key,
+                context,
+                now: self.published.time.now,
+                in: publication.ruleset
+            )
         }
     }
 

@@ -23,12 +23,17 @@ package final class ObservationRecorder: Sendable {
         now: Timestamp,
         in rules: borrowing Ruleset
     ) -> Evaluation {
-        var exposure: (phase: CompiledPhase, arm: Int)?
+        var exposure: (phase: CompiledPhase, arm: Int?)?
         let evaluation = rules.evaluate(key, context, now: now, exposure: &exposure)
-        if let exposure, var observation = Observation(evaluationOf: context, in: exposure.phase) {
-            observation.expose(to: exposure.arm)
-            self.add(observation, in: rules.environment)
+        guard let (phase, arm) = exposure else { return evaluation }
+        var observation: Observation?
+        if let arm {
+            observation = Observation(evaluationOf: context, at: now, in: phase)
+            observation?.expose(to: arm)
+        } else if let variation = evaluation.variation {
+            observation = Observation(bypassServing: variation, at: now, of: context, in: phase)
         }
+        self.add(observation, in: rules.environment)
         return evaluation
     }
 
@@ -37,11 +42,15 @@ package final class ObservationRecorder: Sendable {
         _ counts: UsageCounts,
         _ key: FlagKey,
         _ context: borrowing EvaluationContext,
+        now: @autoclosure () -> Timestamp,
         in rules: Ruleset
     ) {
         guard let phase = rules.phases[key] else { return }
         for (name, total) in counts.eventTotals {
-            self.add(Observation(name, total, of: context, in: phase), in: rules.environment)
+            self.add(
+                Observation(name, total, at: now(), of: context, in: phase),
+                in: rules.environment
+            )
         }
     }
 
@@ -50,10 +59,14 @@ package final class ObservationRecorder: Sendable {
         metric name: String,
         _ total: EventTotal,
         _ context: borrowing EvaluationContext,
+        now: @autoclosure () -> Timestamp,
         in rules: Ruleset
     ) {
         for phase in rules.phases.values {
-            self.add(Observation(name, total, of: context, in: phase), in: rules.environment)
+            self.add(
+                Observation(name, total, at: now(), of: context, in: phase),
+                in: rules.environment
+            )
         }
     }
 

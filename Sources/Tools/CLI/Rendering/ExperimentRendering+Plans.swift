@@ -13,6 +13,12 @@ extension ExperimentRendering {
                 "The power and the length are unknown; 'bandera experiment plan' calculates them."
             )
         }
+        if let goal = answer.plan.goal {
+            let seconds =
+                answer.plan.hasWindow
+                ? answer.plan.windowSeconds : ExperimentLimits.defaultWindowSeconds
+            sections.append(self.paragraph(self.wording.window(seconds: seconds, of: goal)))
+        }
         sections.append(WriteRendering.document(answer.change).text)
         return Document(text: sections.joined(separator: "\n\n"), json: answer)
     }
@@ -43,7 +49,8 @@ extension ExperimentRendering {
                 "nuevos pesos cada \(period), al menos \(floor) cada uno"
             )
         }
-        let parts = [
+        let window = plan.goal == nil ? nil : HoldText.text(milliseconds: plan.windowMilliseconds)
+        let parts: [(String, String)] = [
             (self.say("Hypothesis", "Hipótesis"), plan.hypothesis),
             (
                 self.say("Variations, the control first", "Variaciones, el control primero"),
@@ -63,6 +70,7 @@ extension ExperimentRendering {
                 self.say("Minimum days", "Mínimo de días"),
                 plan.daysMin > 0 ? String(plan.daysMin) : ""
             ),
+            (self.say("Conversion window", "Ventana de conversión"), window ?? ""),
             (self.say("Alpha", "Alfa"), plan.alpha.map { self.wording.value($0, of: nil) } ?? ""),
             (
                 self.say("Correction", "Corrección"),

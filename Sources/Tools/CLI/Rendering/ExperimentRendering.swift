@@ -144,9 +144,9 @@ struct ExperimentRendering {
             self.say("Started: ", "Inicio: ")
                 + "\(experiment.startedAt.rfc3339) \(experiment.startedBy)"
         ]
-        if experiment.phase != experiment.id {
+        if experiment.splitStartedAt != experiment.startedAt {
             lines.append(
-                self.say("Split since: ", "Reparto desde: ") + experiment.phaseStartedAt.rfc3339
+                self.say("Split since: ", "Reparto desde: ") + experiment.splitStartedAt.rfc3339
             )
         }
         if let end = experiment.stoppedAt {

@@ -34,6 +34,11 @@ struct ExperimentPlanView: PanelView {
                     self.say("Minimum days", "Días mínimos"),
                     plan.daysMin > 0 ? self.format.whole(plan.daysMin) : nil
                 ),
+                (
+                    self.say("Conversion window", "Ventana de conversión"),
+                    plan.hasWindow
+                        ? self.format.duration(milliseconds: plan.windowMilliseconds) : nil
+                ),
                 (self.say("Exclusive group", "Grupo exclusivo"), plan.group),
                 ("Holdout", plan.holdout),
                 (

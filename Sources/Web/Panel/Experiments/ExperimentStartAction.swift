@@ -37,7 +37,7 @@ struct ExperimentStartAction: PanelAction {
             periodSeconds: UInt32(clamping: try self.milliseconds(form["period"]) / 1_000),
             floor: try self.fraction(form["floor"]) ?? 0
         )
-        return ExperimentPlan(
+        var plan = ExperimentPlan(
             hypothesis: form["hypothesis"],
             variations: try self.arms(form),
             unit: form["unit"],
@@ -51,6 +51,10 @@ struct ExperimentStartAction: PanelAction {
             falseDiscoveryRate: form["correction"] == "fdr",
             bandit: form["period"].isEmpty ? nil : bandit
         )
+        if !form["window"].isEmpty {
+            try plan.setWindow(milliseconds: try self.milliseconds(form["window"]))
+        }
+        return plan
     }
 
     /// The control group, and then the other variations that have a weight.

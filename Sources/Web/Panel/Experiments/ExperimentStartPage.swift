@@ -77,7 +77,8 @@ struct ExperimentStartPage: PanelPage {
         \(HTML.field(self.say("Change to detect, %", "Cambio por detectar, %"), "effect", "10", "inputmode=\"decimal\"", hint: self.say("10 means from 12 % to 13.2 %", "10 significa de 12 % a 13.2 %")))
         \(HTML.field(self.say("Standard deviation", "Desviación estándar"), "deviation", hint: self.say("Not needed for a conversion", "No hace falta para una conversión")))</div><div class="row">
         \(HTML.field(self.say("New units per day", "Unidades nuevas por día"), "traffic", "", "type=\"number\" min=\"1\"", hint: self.say("That could take part, at a share of 100 %", "Que podrían participar, con el 100 %")))
-        \(HTML.field(self.say("Minimum days", "Días mínimos"), "days", "7", "type=\"number\" min=\"0\"", hint: self.say("7 covers every weekday", "7 cubre toda la semana")))</div></fieldset>
+        \(HTML.field(self.say("Minimum days", "Días mínimos"), "days", "7", "type=\"number\" min=\"0\"", hint: self.say("7 covers every weekday", "7 cubre toda la semana")))
+        \(HTML.field(self.say("Conversion window", "Ventana de conversión"), "window", "", "placeholder=\"7d\"", hint: self.say("From the first exposure; a decision waits for it", "Desde la primera exposición; la decisión la espera")))</div></fieldset>
         """
     }
 

@@ -100,6 +100,22 @@ struct StatisticsView: PanelView {
                     "Unidades con resultados y sin exposición"
                 ), quality.unexposedUnits
             ),
+            (
+                self.say("Units moved to another variation", "Unidades movidas a otra variación"),
+                quality.movedUnits &+ quality.reassignedUnits
+            ),
+            (
+                self.say(
+                    "Outcomes before the exposure, excluded",
+                    "Resultados antes de la exposición, excluidos"
+                ), quality.outcomesBeforeExposure
+            ),
+            (
+                self.say(
+                    "Outcomes after the window, excluded",
+                    "Resultados después de la ventana, excluidos"
+                ), quality.outcomesAfterWindow
+            ),
             (self.say("Late events, excluded", "Eventos tardíos, excluidos"), quality.lateEvents),
             (
                 self.say("Events dropped at a limit", "Eventos descartados por un límite"),

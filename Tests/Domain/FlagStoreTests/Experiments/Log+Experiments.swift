@@ -11,6 +11,14 @@ extension Log {
         return log
     }
 
+    /// The same at the format level of release 05cfee8, whose experiments have no conversion window.
+    static func withCheckoutAtSecondLevel() -> Log {
+        var log = Log.prepared()
+        log.apply(Command.formatRaises[0])
+        log.create("checkout")
+        return log
+    }
+
     /// The newest experiment.
     var stored: StoredExperiment? { self.store.experiments(in: Self.production).first }
 

@@ -7,7 +7,7 @@ import Testing
     @Test(arguments: 1...20 as ClosedRange<UInt64>)
     func reportsMergeInAnyOrderAndGrouping(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
-        var start = Log.withCheckout()
+        var start = Log.withCheckoutAtSecondLevel()
         start.startExperiment {
             $0.goal = FlagMetric(event: "order", aggregation: .sum, covariate: "before", cap: 50)
             $0.guardrails = [Guardrail(metric: .errorRate), Guardrail(metric: .latency)]

@@ -22,8 +22,8 @@ struct ExperimentCommand: AsyncParsableCommand {
                 You can look as often as you like: the ranges are valid at every look.
 
                 JSON fields: id, flag, plan, started_at, stopped_at, winner, decisions, \
-                checkpoints, result (recommendation, leader, goal, guardrails, quality), headline, \
-                reason. In scripts, act on result.recommendation.
+                checkpoints, disruptions, result (recommendation, leader, provisional, goal, \
+                guardrails, quality), headline, reason. In scripts, act on result.recommendation.
                 """
         )
 

@@ -68,6 +68,14 @@ struct ExperimentOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Recommend no decision before so many days.", valueName: "days"))
     var daysMin: UInt32?
 
+    @Option(
+        help: ArgumentHelp(
+            "The conversion window: count the goal for so long after a unit's first exposure (default: 7d).",
+            valueName: "duration"
+        )
+    )
+    var window: String?
+
     @Option(help: Self.alphaHelp)
     var alpha: String?
 
@@ -112,6 +120,11 @@ struct ExperimentOptions: ParsableArguments {
         plan.daysMin = self.daysMin ?? plan.daysMin
         plan.alpha = try MetricText.fraction(self.alpha, from: "--alpha") ?? plan.alpha
         if self.falseDiscoveryRate { plan.falseDiscoveryRate = true }
+        if let window = self.window {
+            try MetricText.reading("--window") { () throws(FlagsError) in
+                try plan.setWindow(milliseconds: try HoldText.milliseconds(window))
+            }
+        }
         if let period = self.bandit {
             let milliseconds = try MetricText.reading("--bandit") { () throws(FlagsError) in
                 try HoldText.milliseconds(period)

@@ -457,6 +457,51 @@ void   bandera__flags__v1__allocation__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__allocation__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__disruption__init
+                     (Bandera__Flags__V1__Disruption         *message)
+{
+  static const Bandera__Flags__V1__Disruption init_value = BANDERA__FLAGS__V1__DISRUPTION__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__disruption__get_packed_size
+                     (const Bandera__Flags__V1__Disruption *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__disruption__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__disruption__pack
+                     (const Bandera__Flags__V1__Disruption *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__disruption__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__disruption__pack_to_buffer
+                     (const Bandera__Flags__V1__Disruption *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__disruption__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__Disruption *
+       bandera__flags__v1__disruption__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__Disruption *)
+     protobuf_c_message_unpack (&bandera__flags__v1__disruption__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__disruption__free_unpacked
+                     (Bandera__Flags__V1__Disruption *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__disruption__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__experiment__init
                      (Bandera__Flags__V1__Experiment         *message)
 {
@@ -1045,7 +1090,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__arm_size__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__arm_size__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__data_quality__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__data_quality__field_descriptors[12] =
 {
   {
     "arms",
@@ -1131,20 +1176,86 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__data_quality__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "outcomes_before_exposure",
+    80,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__DataQuality, outcomes_before_exposure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "outcomes_after_window",
+    81,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__DataQuality, outcomes_after_window),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "moved_units",
+    82,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__DataQuality, moved_units),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reassigned_units",
+    83,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__DataQuality, reassigned_units),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "open_units",
+    84,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__DataQuality, open_units),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__data_quality__field_indices_by_name[] = {
   0,   /* field[0] = arms */
   6,   /* field[6] = dropped_events */
   5,   /* field[5] = late_events */
+  9,   /* field[9] = moved_units */
   2,   /* field[2] = multiple_exposures */
+  11,   /* field[11] = open_units */
+  8,   /* field[8] = outcomes_after_window */
+  7,   /* field[7] = outcomes_before_exposure */
+  10,   /* field[10] = reassigned_units */
   3,   /* field[3] = repeated_exposures */
   1,   /* field[1] = sample_ratio_p_value */
   4,   /* field[4] = unexposed_units */
 };
-static const ProtobufCIntRange bandera__flags__v1__data_quality__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__data_quality__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 80, 7 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__data_quality__descriptor =
 {
@@ -1154,14 +1265,14 @@ const ProtobufCMessageDescriptor bandera__flags__v1__data_quality__descriptor =
   "Bandera__Flags__V1__DataQuality",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__DataQuality),
-  7,
+  12,
   bandera__flags__v1__data_quality__field_descriptors,
   bandera__flags__v1__data_quality__field_indices_by_name,
-  1,  bandera__flags__v1__data_quality__number_ranges,
+  2,  bandera__flags__v1__data_quality__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__data_quality__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_result__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_result__field_descriptors[7] =
 {
   {
     "recommendation",
@@ -1223,18 +1334,45 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_result__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "provisional",
+    80,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentResult, provisional),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reversed_after_window",
+    81,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentResult, reversed_after_window),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment_result__field_indices_by_name[] = {
   2,   /* field[2] = goal */
   3,   /* field[3] = guardrails */
   1,   /* field[1] = leader */
+  5,   /* field[5] = provisional */
   4,   /* field[4] = quality */
   0,   /* field[0] = recommendation */
+  6,   /* field[6] = reversed_after_window */
 };
-static const ProtobufCIntRange bandera__flags__v1__experiment_result__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__experiment_result__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 80, 5 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment_result__descriptor =
 {
@@ -1244,10 +1382,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_result__descript
   "Bandera__Flags__V1__ExperimentResult",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ExperimentResult),
-  5,
+  7,
   bandera__flags__v1__experiment_result__field_descriptors,
   bandera__flags__v1__experiment_result__field_indices_by_name,
-  1,  bandera__flags__v1__experiment_result__number_ranges,
+  2,  bandera__flags__v1__experiment_result__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__experiment_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1612,7 +1750,84 @@ const ProtobufCMessageDescriptor bandera__flags__v1__allocation__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__allocation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment__field_descriptors[17] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__disruption__field_descriptors[4] =
+{
+  {
+    "time_ms",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Disruption, time_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flag",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Disruption, flag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "fields",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__Disruption, n_fields),
+    offsetof(Bandera__Flags__V1__Disruption, fields),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "segment",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Disruption, segment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__disruption__field_indices_by_name[] = {
+  2,   /* field[2] = fields */
+  1,   /* field[1] = flag */
+  3,   /* field[3] = segment */
+  0,   /* field[0] = time_ms */
+};
+static const ProtobufCIntRange bandera__flags__v1__disruption__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__disruption__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.Disruption",
+  "Disruption",
+  "Bandera__Flags__V1__Disruption",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__Disruption),
+  4,
+  bandera__flags__v1__disruption__field_descriptors,
+  bandera__flags__v1__disruption__field_indices_by_name,
+  1,  bandera__flags__v1__disruption__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__disruption__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment__field_descriptors[18] =
 {
   {
     "id",
@@ -1818,10 +2033,23 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "disruptions",
+    80,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__Experiment, n_disruptions),
+    offsetof(Bandera__Flags__V1__Experiment, disruptions),
+    &bandera__flags__v1__disruption__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment__field_indices_by_name[] = {
   15,   /* field[15] = checkpoints */
   14,   /* field[14] = decisions */
+  17,   /* field[17] = disruptions */
   1,   /* field[1] = flag */
   0,   /* field[0] = id */
   3,   /* field[3] = phase */
@@ -1838,10 +2066,11 @@ static const unsigned bandera__flags__v1__experiment__field_indices_by_name[] = 
   12,   /* field[12] = stopped_by */
   13,   /* field[13] = winner */
 };
-static const ProtobufCIntRange bandera__flags__v1__experiment__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__experiment__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 17 }
+  { 80, 17 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment__descriptor =
 {
@@ -1851,10 +2080,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment__descriptor =
   "Bandera__Flags__V1__Experiment",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Experiment),
-  17,
+  18,
   bandera__flags__v1__experiment__field_descriptors,
   bandera__flags__v1__experiment__field_indices_by_name,
-  1,  bandera__flags__v1__experiment__number_ranges,
+  2,  bandera__flags__v1__experiment__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__experiment__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -6370,7 +6370,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__bandit_plan__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__bandit_plan__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field_descriptors[13] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field_descriptors[14] =
 {
   {
     "hypothesis",
@@ -6528,6 +6528,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "window_seconds",
+    80,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, window_seconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment_plan__field_indices_by_name[] = {
   10,   /* field[10] = alpha */
@@ -6543,11 +6555,13 @@ static const unsigned bandera__flags__v1__experiment_plan__field_indices_by_name
   3,   /* field[3] = share */
   2,   /* field[2] = unit */
   1,   /* field[1] = variations */
+  13,   /* field[13] = window_seconds */
 };
-static const ProtobufCIntRange bandera__flags__v1__experiment_plan__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__experiment_plan__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 13 }
+  { 80, 13 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment_plan__descriptor =
 {
@@ -6557,14 +6571,14 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_plan__descriptor
   "Bandera__Flags__V1__ExperimentPlan",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ExperimentPlan),
-  13,
+  14,
   bandera__flags__v1__experiment_plan__field_descriptors,
   bandera__flags__v1__experiment_plan__field_indices_by_name,
-  1,  bandera__flags__v1__experiment_plan__number_ranges,
+  2,  bandera__flags__v1__experiment_plan__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__experiment_plan__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_phase__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_phase__field_descriptors[4] =
 {
   {
     "id",
@@ -6602,16 +6616,30 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_phase__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "window_seconds",
+    80,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPhase, window_seconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment_phase__field_indices_by_name[] = {
   2,   /* field[2] = events */
   1,   /* field[1] = experiment */
   0,   /* field[0] = id */
+  3,   /* field[3] = window_seconds */
 };
-static const ProtobufCIntRange bandera__flags__v1__experiment_phase__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__experiment_phase__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 80, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment_phase__descriptor =
 {
@@ -6621,10 +6649,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_phase__descripto
   "Bandera__Flags__V1__ExperimentPhase",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ExperimentPhase),
-  3,
+  4,
   bandera__flags__v1__experiment_phase__field_descriptors,
   bandera__flags__v1__experiment_phase__field_indices_by_name,
-  1,  bandera__flags__v1__experiment_phase__number_ranges,
+  2,  bandera__flags__v1__experiment_phase__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__experiment_phase__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -9642,7 +9670,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__usage_batch__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__observations__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__observations__field_descriptors[6] =
 {
   {
     "flag",
@@ -9704,18 +9732,32 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__observations__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "timelines",
+    80,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Bandera__Flags__V1__Observations, n_timelines),
+    offsetof(Bandera__Flags__V1__Observations, timelines),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__observations__field_indices_by_name[] = {
   4,   /* field[4] = dropped */
   0,   /* field[0] = flag */
   1,   /* field[1] = phase */
   3,   /* field[3] = rows */
+  5,   /* field[5] = timelines */
   2,   /* field[2] = units */
 };
-static const ProtobufCIntRange bandera__flags__v1__observations__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__observations__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 80, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor =
 {
@@ -9725,10 +9767,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor =
   "Bandera__Flags__V1__Observations",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Observations),
-  5,
+  6,
   bandera__flags__v1__observations__field_descriptors,
   bandera__flags__v1__observations__field_indices_by_name,
-  1,  bandera__flags__v1__observations__number_ranges,
+  2,  bandera__flags__v1__observations__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__observations__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

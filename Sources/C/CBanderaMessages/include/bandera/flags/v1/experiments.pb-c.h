@@ -26,6 +26,7 @@ typedef struct Bandera__Flags__V1__Checkpoint Bandera__Flags__V1__Checkpoint;
 typedef struct Bandera__Flags__V1__SteeringDecision Bandera__Flags__V1__SteeringDecision;
 typedef struct Bandera__Flags__V1__SteeringCommand Bandera__Flags__V1__SteeringCommand;
 typedef struct Bandera__Flags__V1__Allocation Bandera__Flags__V1__Allocation;
+typedef struct Bandera__Flags__V1__Disruption Bandera__Flags__V1__Disruption;
 typedef struct Bandera__Flags__V1__Experiment Bandera__Flags__V1__Experiment;
 
 
@@ -79,7 +80,8 @@ typedef enum _Bandera__Flags__V1__Recommendation {
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_GUARDRAIL_BREACHED = 5,
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_KEEP_MEASURING = 6,
   /*
-   * The leading variation is better, but the minimum duration is not over or a guardrail has not passed.
+   * The leading variation is better, but the minimum duration is not over, a guardrail has not passed, or later
+   * outcomes can reverse the result.
    */
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_PROMISING = 7,
   /*
@@ -341,6 +343,26 @@ struct  Bandera__Flags__V1__DataQuality
    * Events beyond a limit, and exposures without the unit or with an invalid variant.
    */
   uint64_t dropped_events;
+  /*
+   * Outcomes from before their unit's first exposure. They are excluded.
+   */
+  uint64_t outcomes_before_exposure;
+  /*
+   * Outcomes of the goal after their unit's conversion window. They are excluded.
+   */
+  uint64_t outcomes_after_window;
+  /*
+   * Units that got another variation during their window, such as by an override or a pause. They stay in their arm.
+   */
+  uint64_t moved_units;
+  /*
+   * In a bandit: units that got another variation, such as by new weights. They stay in their first arm.
+   */
+  uint64_t reassigned_units;
+  /*
+   * Units whose conversion window has not ended.
+   */
+  uint64_t open_units;
   Bandera__Flags__V1__DataQuality__TestedCase tested_case;
   union {
     double sample_ratio_p_value;
@@ -348,7 +370,7 @@ struct  Bandera__Flags__V1__DataQuality
 };
 #define BANDERA__FLAGS__V1__DATA_QUALITY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__data_quality__descriptor) \
-    , 0,NULL, 0, 0, 0, 0, 0, BANDERA__FLAGS__V1__DATA_QUALITY__TESTED__NOT_SET, {0} }
+    , 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, BANDERA__FLAGS__V1__DATA_QUALITY__TESTED__NOT_SET, {0} }
 
 
 /*
@@ -370,10 +392,18 @@ struct  Bandera__Flags__V1__ExperimentResult
   size_t n_guardrails;
   Bandera__Flags__V1__GuardrailResult **guardrails;
   Bandera__Flags__V1__DataQuality *quality;
+  /*
+   * Whether the goal includes units whose conversion window has not ended. Their outcomes can still change it.
+   */
+  protobuf_c_boolean provisional;
+  /*
+   * Whether the outcomes after the conversion window reverse the order of the variations.
+   */
+  protobuf_c_boolean reversed_after_window;
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_result__descriptor) \
-    , BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, NULL }
+    , BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, NULL, 0, 0 }
 
 
 /*
@@ -473,6 +503,32 @@ struct  Bandera__Flags__V1__Allocation
     , 0, 0,NULL, {0,NULL}, {0,NULL} }
 
 
+/*
+ * A change during an experiment that can give its units another variation.
+ */
+struct  Bandera__Flags__V1__Disruption
+{
+  ProtobufCMessage base;
+  int64_t time_ms;
+  /*
+   * The flag of the experiment, or one of its prerequisites. Empty for a segment.
+   */
+  ProtobufCBinaryData flag;
+  /*
+   * The fields of the flag that changed.
+   */
+  size_t n_fields;
+  ProtobufCBinaryData *fields;
+  /*
+   * A segment that one of these flags uses.
+   */
+  ProtobufCBinaryData segment;
+};
+#define BANDERA__FLAGS__V1__DISRUPTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__disruption__descriptor) \
+    , 0, {0,NULL}, 0,NULL, {0,NULL} }
+
+
 typedef enum {
   BANDERA__FLAGS__V1__EXPERIMENT__STOPPED__NOT_SET = 0,
   BANDERA__FLAGS__V1__EXPERIMENT__STOPPED_STOPPED_AT_MS = 12
@@ -537,6 +593,11 @@ struct  Bandera__Flags__V1__Experiment
    * Answers always contain it. It is stored once the experiment has stopped.
    */
   Bandera__Flags__V1__ExperimentResult *result;
+  /*
+   * The latest ones, oldest first.
+   */
+  size_t n_disruptions;
+  Bandera__Flags__V1__Disruption **disruptions;
   Bandera__Flags__V1__Experiment__StoppedCase stopped_case;
   union {
     int64_t stopped_at_ms;
@@ -544,7 +605,7 @@ struct  Bandera__Flags__V1__Experiment
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment__descriptor) \
-    , 0, NULL, NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, BANDERA__FLAGS__V1__EXPERIMENT__STOPPED__NOT_SET, {0} }
+    , 0, NULL, NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0,NULL, BANDERA__FLAGS__V1__EXPERIMENT__STOPPED__NOT_SET, {0} }
 
 
 /* Bandera__Flags__V1__Interval methods */
@@ -737,6 +798,25 @@ Bandera__Flags__V1__Allocation *
 void   bandera__flags__v1__allocation__free_unpacked
                      (Bandera__Flags__V1__Allocation *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__Disruption methods */
+void   bandera__flags__v1__disruption__init
+                     (Bandera__Flags__V1__Disruption         *message);
+size_t bandera__flags__v1__disruption__get_packed_size
+                     (const Bandera__Flags__V1__Disruption   *message);
+size_t bandera__flags__v1__disruption__pack
+                     (const Bandera__Flags__V1__Disruption   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__disruption__pack_to_buffer
+                     (const Bandera__Flags__V1__Disruption   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__Disruption *
+       bandera__flags__v1__disruption__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__disruption__free_unpacked
+                     (Bandera__Flags__V1__Disruption *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__Experiment methods */
 void   bandera__flags__v1__experiment__init
                      (Bandera__Flags__V1__Experiment         *message);
@@ -788,6 +868,9 @@ typedef void (*Bandera__Flags__V1__SteeringCommand_Closure)
 typedef void (*Bandera__Flags__V1__Allocation_Closure)
                  (const Bandera__Flags__V1__Allocation *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__Disruption_Closure)
+                 (const Bandera__Flags__V1__Disruption *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__Experiment_Closure)
                  (const Bandera__Flags__V1__Experiment *message,
                   void *closure_data);
@@ -811,6 +894,7 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__checkpoint__descript
 extern const ProtobufCMessageDescriptor bandera__flags__v1__steering_decision__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__steering_command__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__allocation__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__disruption__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__experiment__descriptor;
 
 PROTOBUF_C__END_DECLS

@@ -1439,6 +1439,11 @@ struct  Bandera__Flags__V1__ExperimentPlan
    * Makes the experiment a bandit.
    */
   Bandera__Flags__V1__BanditPlan *bandit;
+  /*
+   * The conversion window: the goal counts for so long after a unit's first exposure. 0 = 7 days. It stays 0 in
+   * experiments that started below format level 3, which count all outcomes.
+   */
+  uint32_t window_seconds;
   Bandera__Flags__V1__ExperimentPlan__SetShareCase set_share_case;
   union {
     uint32_t share;
@@ -1450,12 +1455,12 @@ struct  Bandera__Flags__V1__ExperimentPlan
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT_PLAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_plan__descriptor) \
-    , {0,NULL}, 0,NULL, {0,NULL}, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, NULL, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE__NOT_SET, {0}, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA__NOT_SET, {0} }
+    , {0,NULL}, 0,NULL, {0,NULL}, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, NULL, 0, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE__NOT_SET, {0}, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA__NOT_SET, {0} }
 
 
 /*
- * A period in which the assignment of units does not change: an experiment, a step of a guarded release, or a
- * period of a bandit.
+ * A period in which units are measured together: an experiment, or a step of a guarded release. In a bandit without
+ * a conversion window, each period is a phase.
  */
 struct  Bandera__Flags__V1__ExperimentPhase
 {
@@ -1473,10 +1478,14 @@ struct  Bandera__Flags__V1__ExperimentPhase
    */
   size_t n_events;
   ProtobufCBinaryData *events;
+  /*
+   * The conversion window. 0 = the times of events are not reported.
+   */
+  uint32_t window_seconds;
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT_PHASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_phase__descriptor) \
-    , 0, 0, 0,NULL }
+    , 0, 0, 0,NULL, 0 }
 
 
 typedef enum {
@@ -2584,10 +2593,17 @@ struct  Bandera__Flags__V1__Observations
    * Events that the sender had no room for.
    */
   uint64_t dropped;
+  /*
+   * Empty, or for each unit: a bit mask of the arms of its first exposure, the time of that exposure unless the mask
+   * is 0, the number of timed entries, and for each entry its kind << 48 | its time, its count and its zigzag-encoded
+   * sum. Times are in milliseconds. Written only for phases with a conversion window.
+   */
+  size_t n_timelines;
+  uint64_t *timelines;
 };
 #define BANDERA__FLAGS__V1__OBSERVATIONS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__observations__descriptor) \
-    , NULL, 0, 0,NULL, 0,NULL, 0 }
+    , NULL, 0, 0,NULL, 0,NULL, 0, 0,NULL }
 
 
 typedef enum {
