@@ -13,6 +13,7 @@ extension BanderaSim {
 
         enum Part: String, CaseIterable, ExpressibleByArgument {
             case aa, power, harmless, regressions, tolerances, bandits
+            case lateOutcomes = "late-outcomes"
         }
 
         @Argument(help: "What to simulate.")
@@ -41,6 +42,7 @@ extension BanderaSim {
                 case .regressions: study.regressions()
                 case .tolerances: study.tolerances()
                 case .bandits: study.bandits()
+                case .lateOutcomes: study.lateOutcomes()
                 }
                 broken += study.broken
             }

@@ -83,7 +83,12 @@ struct Traffic {
         return arm
     }
 
-    private mutating func uniform() -> Double { Double(self.random.next() >> 11) * 0x1p-53 }
+    private mutating func uniform() -> Double { self.random.uniform() }
+}
+
+extension SplitMix64 {
+    /// A number from 0 to below 1.
+    mutating func uniform() -> Double { Double(self.next() >> 11) * 0x1p-53 }
 }
 
 extension Experiment {
