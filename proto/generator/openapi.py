@@ -315,25 +315,31 @@ def rows(required: str, **properties: Schema) -> Schema:
     return {"type": "array", "items": row}
 
 
-OUTCOMES = rows("name", name=TEXT, flag=TEXT, value={"type": "number"})
-UNITS = rows("context", context=CONTEXT, exposures=rows("flag", flag=TEXT, variant=TEXT), events=OUTCOMES)
+OUTCOMES = rows("name", name=TEXT, flag=TEXT, value={"type": "number"}, time=MOMENT, metadata=OBJECT)
+EXPOSURES = rows("flag", flag=TEXT, variant=TEXT, time=MOMENT, metadata=OBJECT)
+UNITS = rows("context", context=CONTEXT, exposures=EXPOSURES, events=OUTCOMES)
+BATCH: dict[str, Schema] = {
+    "id": {"type": ["integer", "string"], "minimum": 0, "maxLength": 128},
+    "start": MOMENT,
+    "wait_for_commit": {"type": "boolean"},
+}
 BY_HAND: Paths = {
     f"{IN_PLACE}/observations": {
         "post": written(
             "reportObservations",
-            "Report exposures and outcomes of experiments. A node counts a batch that is repeated with the same id once.",
+            "Report the events of many units. The cluster counts a batch that is repeated with the same id once.",
             PLACE,
             {
                 "type": "object",
                 "additionalProperties": False,
-                "properties": {"id": {"type": "integer", "minimum": 0}, "start": MOMENT, "units": UNITS},
+                "properties": {**BATCH, "units": UNITS},
             },
         )
     },
     f"{IN_PLACE}/usage": {
         "post": written(
             "reportUsage",
-            "Report the usage of one user. A node counts a report that is repeated with the same random id once.",
+            "Report the usage of one user. The cluster counts a report that is repeated with the same id once.",
             PLACE,
             {
                 "type": "object",
@@ -341,8 +347,7 @@ BY_HAND: Paths = {
                 "properties": {
                     "context": CONTEXT,
                     "signature": TEXT,
-                    "id": {"type": "integer", "minimum": 0},
-                    "start": MOMENT,
+                    **BATCH,
                     "flags": {"type": "array", "items": USAGE_ROW},
                     "events": OUTCOMES,
                 },

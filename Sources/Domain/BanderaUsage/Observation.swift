@@ -8,7 +8,7 @@ package struct Observation: Sendable {
     package let unit: UInt64
     /// As in `UnitTimeline.Entry`.
     private let kind: Int
-    let total: EventTotal
+    private(set) var total: EventTotal
     private let time: Timestamp
     /// As in `UnitRecord`.
     private var arms: UInt16 = 0
@@ -68,6 +68,9 @@ package struct Observation: Sendable {
 
     var isBypass: Bool { self.kind >= ExperimentLimits.eventsMax }
 
+    /// Replaces the number and the sum of the events; a bypass has none.
+    package mutating func setTotal(_ total: EventTotal) { if !self.isBypass { self.total = total } }
+
     /// Marks the unit as exposed to an arm.
     package mutating func expose(to arm: Int) { self.arms |= 1 << arm }
 
@@ -83,6 +86,21 @@ package struct Observation: Sendable {
 }
 
 extension UsageCounts {
+    /// The counts of events of one kind.
+    package init(_ event: BuiltInEvent, _ total: EventTotal) {
+        self.init()
+        let sum = UInt64(clamping: total.sum)
+        switch event {
+        case .evaluation: self.evaluations = total.count
+        case .view: self.views = total.count
+        case .click: self.clicks = total.count
+        case .error: self.errors = total.count
+        case .conversion: self.conversions = total.count
+        case .latency: (self.latencies, self.latencyMicroseconds) = (total.count, sum)
+        case .feedback: (self.feedbacks, self.feedbackThousandths) = (total.count, sum)
+        }
+    }
+
     /// The counts that are not zero, as events of experiments.
     package var eventTotals: [(name: String, total: EventTotal)] {
         // Microseconds are thousandths of the milliseconds that latency metrics have.

@@ -58,6 +58,12 @@ package enum UsageLimits {
     ///
     /// Usual units take a third of that.
     package static let observationBytesMax = 128 << 10
+    /// How long the cluster recognizes a batch's id, and an event that arrives again by another route.
+    package static let markMilliseconds: Int64 = 3_600_000
+    /// Marks in one table of an organization; the oldest are removed first.
+    package static let marksMax = 131_072
+    /// Bytes of an event's metadata as JSON.
+    package static let metadataBytesMax = 4_096
     /// How far in the past a device's report is believed to begin; its clock may be slow.
     package static let deviceLagMillisecondsMax: Int64 = 30_000
 }

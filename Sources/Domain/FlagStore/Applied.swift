@@ -178,6 +178,10 @@ package indirect enum Effect: Hashable, Sendable {
     case reads([CallCount], at: Timestamp)
     /// Evaluations and events that were not counted: the sum so far.
     case dropped(UInt64)
+    /// The same for one environment, by cause.
+    case uncounted(UncountedEvents)
+    case marks(StoredMarks)
+    case marksExpired(EventMarks)
     /// How far an organization has used up its writes of the current second.
     case writeWindow(String, WriteWindow)
 }

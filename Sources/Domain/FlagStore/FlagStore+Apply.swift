@@ -132,7 +132,8 @@ extension FlagStore {
             try self.revokeToken(id, of: organization, stamp)
         case .acknowledgeAlert(let organization, let id):
             try self.acknowledge(id, of: organization, stamp)
-        case .recordUsage(let batch): self.record(batch) + self.record(batch.observations)
+        case .recordUsage(let batch):
+            try self.admit(batch) + self.record(batch) + self.record(batch.observations)
         case .putSegment(let environment, let definition):
             try self.put(definition, in: environment, stamp)
         case .removeSegment(let environment, let key):

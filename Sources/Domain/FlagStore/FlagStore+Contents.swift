@@ -48,6 +48,10 @@ extension FlagStore {
         for window in contents.windows {
             self.tenants[window.organization]?.window = window.window
         }
+        for stored in contents.marks {
+            let marks = stored.marks
+            self.tenants[marks.organization]?.marks[marks.table, default: MarkTable()].add(stored)
+        }
         for token in contents.tokens { self.tokens.set(token) }
         for signIn in contents.signIns { self.signIns.insert(signIn) }
     }
@@ -78,6 +82,9 @@ extension FlagStore {
         }
         for scan in contents.codeScans {
             self.setCodeScan(scan, of: scan.repository, in: scan.environment)
+        }
+        for events in contents.uncounted {
+            self.states[events.environment]?.uncounted = events.causes
         }
         for totals in contents.totals {
             self.states[totals.environment]?.totals[totals.flag] = totals
@@ -121,6 +128,12 @@ extension FlagStore {
                 tenant.window.map { .init(organization: tenant.organization.id, window: $0) }
             },
             dropped: self.dropped,
+            marks: tenants.flatMap { tenant in
+                EventMarks.Table.allCases.flatMap { tenant.marks[$0]?.all ?? [] }
+            },
+            uncounted: environments.map {
+                UncountedEvents(environment: $0.id, causes: self.uncountedEvents(in: $0.id))
+            }.filter { !$0.causes.isEmpty },
             sessions: self.sessions.all
         )
     }

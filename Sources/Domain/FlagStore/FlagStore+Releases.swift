@@ -24,7 +24,11 @@ extension FlagStore {
         if started.release.isGuarded {
             try self.checkRoomForExperiment(of: environment.organization)
             experiment = self.newExperiment(
-                ExperimentPlan(share: .all, guardrails: plan.guardrails),
+                ExperimentPlan(
+                    share: .all,
+                    guardrails: plan.guardrails,
+                    serversOnly: plan.serversOnly
+                ),
                 of: key,
                 in: environment,
                 stamp

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import BanderaUsage
 internal import Flags
 internal import HashTreeCollections
@@ -8,12 +9,18 @@ extension FlagStore {
         var effects: [Effect] = []
         var changed: Set<FlagAddress> = []
         var rows: [UsageRow] = []
+        var publicEvaluations: [FlagAddress: UInt64] = [:]
         for counted in batch.rows {
             var row = counted
             row.variation = self.known(row.variation, of: row.flag, in: row.environment)
             let key = FlagAddress(row.environment, row.flag)
             let isKnown = self.changeTotals(key, &changed) { $0.add(row, at: $1) }
             if isKnown { rows.append(row) }
+            if batch.isPublic, row.dimension == .total {
+                publicEvaluations[key] = row.counts.evaluations.addingCapped(
+                    publicEvaluations[key] ?? 0
+                )
+            }
         }
         for counted in batch.sketches {
             var sketch = counted
@@ -35,7 +42,7 @@ extension FlagStore {
         for key in changed.sorted() {
             guard let totals = self.states[key.environment]?.totals[key.flag] else { continue }
             effects.append(.totals(totals))
-            self.noteEvaluations(of: key.flag, in: key.environment)
+            effects += self.noteEvaluations(of: key, public: publicEvaluations[key] ?? 0)
         }
         if !batch.denied.isEmpty { effects.append(.denied(batch.denied, at: self.time)) }
         // Records have no place for them before.
@@ -84,11 +91,16 @@ extension FlagStore {
     }
 
     /// Puts a release on the agenda that has been evaluated as often as it must be.
-    private mutating func noteEvaluations(of key: FlagKey, in environment: EnvironmentID) {
-        guard let id = self.flag(environment, key)?.flag.release,
-            let release = self.release(id, of: environment.organization)
-        else { return }
+    ///
+    /// - Parameter count: the new evaluations of `client_sdk` tokens, which the release may exclude.
+    private mutating func noteEvaluations(of key: FlagAddress, public count: UInt64) -> [Effect] {
+        guard let id = self.flag(key.environment, key.flag)?.flag.release,
+            var release = self.release(id, of: key.environment.organization)
+        else { return [] }
+        let excludes = release.plan.serversOnly && count > 0
+        if excludes { release.evaluationsBefore = release.evaluationsBefore.addingCapped(count) }
         _ = self.store(release)
+        return excludes ? [.release(release)] : []
     }
 }
 

@@ -36,6 +36,8 @@ package struct FlagStore: Sendable {
         private(set) var segmentKeys = SortedChunks<String>()
         /// Of flags that were ever used.
         var totals: TreeDictionary<FlagKey, UsageTotals> = [:]
+        /// Sorted by cause.
+        var uncounted: [EventCount] = []
         /// The flags, archived ones aside, that have a flag as a prerequisite.
         var dependents = ReferenceIndex<FlagKey, FlagKey>()
         /// The flags, archived ones aside, and segments whose rules name a segment.
@@ -96,6 +98,7 @@ package struct FlagStore: Sendable {
         var codeScanBytes = 0
         /// Who used any of its flags.
         var users = HyperLogLog()
+        var marks: [EventMarks.Table: MarkTable] = [:]
         /// `nil` before the first write under a quota.
         var window: WriteWindow?
     }

@@ -41,6 +41,8 @@ extension FlagStoreContents {
             digest.feed(UInt64(window.window.count))
         }
         digest.feed(self.dropped)
+        for stored in self.marks { digest.feed(stored) }
+        if !self.uncounted.isEmpty { digest.feed(documents: self.uncounted) }
         digest.feed(UInt64(self.sessions.count))
         for session in self.sessions { digest.feed(session) }
         return digest.value

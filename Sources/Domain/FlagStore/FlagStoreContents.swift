@@ -80,6 +80,10 @@ package struct FlagStoreContents: Hashable, Sendable {
     package var dropped: UInt64
     /// Sorted by id.
     package var sessions: [Session]
+    /// Sorted by organization, table and revision.
+    package var marks: [StoredMarks]
+    /// Sorted by environment.
+    package var uncounted: [UncountedEvents]
 
     /// Gathers contents; by default there are none.
     package init(
@@ -103,6 +107,8 @@ package struct FlagStoreContents: Hashable, Sendable {
         totals: [UsageTotals] = [],
         windows: [TenantWindow] = [],
         dropped: UInt64 = 0,
+        marks: [StoredMarks] = [],
+        uncounted: [UncountedEvents] = [],
         sessions: [Session] = []
     ) {
         self.applied = applied
@@ -125,6 +131,8 @@ package struct FlagStoreContents: Hashable, Sendable {
         self.totals = totals
         self.windows = windows
         self.dropped = dropped
+        self.marks = marks
+        self.uncounted = uncounted
         self.sessions = sessions
     }
 }

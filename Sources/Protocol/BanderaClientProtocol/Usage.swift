@@ -32,6 +32,10 @@ package struct UsageReport: Hashable, Sendable {
     ///
     /// The report of a web page always has its user here.
     package var units: [UnitActivity] = []
+    /// Whether the events of the units also count as usage; SDKs have added them to the entries.
+    package var countsUnits = false
+    /// Whether the node answers only after the report is committed.
+    package var waitsForCommit = false
 
     package init(
         environment: EnvironmentID,

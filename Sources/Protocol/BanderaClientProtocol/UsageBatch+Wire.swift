@@ -19,6 +19,11 @@ extension UsageBatch: WireStruct {
         message.dropped = self.dropped
         message.n_observations = self.observations.count
         message.observations = arena.messages(self.observations)
+        message.is_public = self.isPublic ? 1 : 0
+        message.n_marks = self.marks.count
+        message.marks = arena.messages(self.marks)
+        message.n_uncounted = self.uncounted.count
+        message.uncounted = arena.messages(self.uncounted)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__UsageBatch>) throws(WireError) {
@@ -44,6 +49,44 @@ extension UsageBatch: WireStruct {
             dropped: raw.dropped
         )
         self.observations = try readObservations(raw.n_observations, raw.observations)
+        self.isPublic = raw.is_public != 0
+        self.marks = try readMessages(raw.n_marks, raw.marks, max: ListMax.eventMarks, "marks")
+        self.uncounted = try readMessages(
+            raw.n_uncounted,
+            raw.uncounted,
+            max: ListMax.uncountedEvents,
+            "uncounted"
+        )
+    }
+}
+
+extension EventMarks: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__EventMarks>?) {
+        bandera__flags__v1__event_marks__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__EventMarks, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.table = self.table.rawValue
+        message.based_on = self.revision.rawValue
+        message.n_marks = 2 * self.marks.count
+        message.marks = arena.numbers(self.marks.flatMap { [$0.key, $0.value] })
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__EventMarks>) throws(WireError) {
+        let raw = message.pointee
+        guard let table = Table(rawValue: raw.table), raw.n_marks.isMultiple(of: 2) else {
+            throw WireError(code: .malformed, message: "marks need a known table, and pairs")
+        }
+        let numbers = UnsafeBufferPointer(start: raw.marks, count: raw.n_marks)
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            table: table,
+            revision: Revision(raw.based_on),
+            marks: stride(from: 0, to: numbers.count, by: 2).map {
+                Mark(key: numbers[$0], value: numbers[$0 + 1])
+            }
+        )
     }
 }
 

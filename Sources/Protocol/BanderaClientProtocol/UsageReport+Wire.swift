@@ -19,6 +19,8 @@ extension UsageReport: WireMessage {
                 message.observations = arena.messages(self.observations)
                 message.n_units = self.units.count
                 message.units = arena.messages(self.units)
+                message.counts_units = self.countsUnits ? 1 : 0
+                message.wait_for_commit = self.waitsForCommit ? 1 : 0
             }
         )
     }
@@ -61,6 +63,8 @@ extension UsageReport: WireMessage {
                 client: raw.client,
                 number: raw.number
             )
+            report.countsUnits = raw.counts_units != 0
+            report.waitsForCommit = raw.wait_for_commit != 0
             if raw.table != nil {
                 try report.read(try UsageTableReader(raw.table, cellWidth: Self.cellWidth))
             }

@@ -24,6 +24,9 @@ extension Database {
             where: "organization = ? AND environment = ?",
             [id.organization, id.environment]
         )
+        if try LedgerSchema.has(FormatLevel.events, self) {
+            try self.remove(UncountedEvents.self, [id.organization, id.environment])
+        }
         try self.remove(Flags.Environment.self, [id.organization, id.environment])
     }
 
@@ -31,7 +34,10 @@ extension Database {
     ///
     /// Not the counted calls: they are the platform's records, and end by themselves.
     func removeAll(of id: String) throws {
-        for table in Self.inEnvironments + Self.inOrganizations {
+        let ofEvents =
+            try LedgerSchema.has(FormatLevel.events, self)
+            ? ["event_batches", "uncounted_events"] : []
+        for table in Self.inEnvironments + Self.inOrganizations + ofEvents {
             try self.execute(sql: "DELETE FROM \(table) WHERE organization = ?", arguments: [id])
         }
         try self.removeExperiments(where: "organization = ?", [id])

@@ -20,6 +20,8 @@ extension FlagStoreContents {
             Self.ascend(self.segments, { Self.path($0.environment, $0.segment.key) }),
             Self.ascend(self.totals, { Self.path($0.environment, $0.flag.rawValue) }),
             Self.ascend(self.windows, { [$0.organization] }),
+            Self.ascend(self.uncounted, { Self.path($0.environment, "") }),
+            zip(self.marks, self.marks.dropFirst()).allSatisfy({ $0.marks.place < $1.marks.place }),
             Self.ascend(self.releases.map(\.id)), Self.ascend(self.alerts.map(\.id)),
             Self.ascend(self.proposals.map(\.id)),
             Self.ascend(self.sessions.map(\.id)), Self.ascend(self.cluster.epochs.map(\.start))
@@ -42,13 +44,14 @@ extension FlagStoreContents {
             self.companies.map(\.organization), self.members.map(\.organization),
             // A super admin's token belongs to the platform.
             self.tokens.map(\.organization).filter { !$0.isEmpty },
-            self.windows.map(\.organization),
+            self.windows.map(\.organization), self.marks.map(\.marks.organization),
         ]
         let places: [[EnvironmentID]] = [
             self.flags.map(\.environment), self.segments.map(\.environment),
             self.releases.map(\.environment), self.alerts.map(\.environment),
             self.totals.map(\.environment), self.proposals.map(\.environment),
             self.codeScans.map(\.environment), self.experiments.map(\.experiment.environment),
+            self.uncounted.map(\.environment),
         ]
         return !owners.joined().allSatisfy(organizations.contains)
             || !places.joined().allSatisfy(environments.contains)
@@ -65,6 +68,7 @@ extension FlagStoreContents {
             self.proposals.map(\.revision), self.proposals.map(\.id),
             self.codeScans.map(\.revision), self.experiments.map(\.experiment.revision),
             self.sessions.map(\.lastUsed), self.cluster.epochs.map(\.start),
+            self.marks.map(\.marks.revision),
         ]
         return Array(revisions.joined())
     }

@@ -42,6 +42,10 @@ extension Ledger {
                 try state.feed("SELECT * FROM code_scans ORDER BY \(CodeScan.order)")
                 try Self.feed(.reads, at: try Self.time(database), to: &state)
             }
+            if try LedgerSchema.has(FormatLevel.events, database) {
+                try state.feed("SELECT * FROM event_batches ORDER BY 1, 2, 3")
+                try state.feed("SELECT * FROM uncounted_events ORDER BY 1, 2")
+            }
             let revision = try Self.applied(database)
             var history = RowDigest(database)
             try history.feed(Self.historyQuery, [Self.historyEnd(revision)])

@@ -37,6 +37,9 @@ extension Ledger {
             totals: try database.objects(),
             windows: try Self.windows(database),
             dropped: UInt64(bitPattern: try state.integer("dropped_usage")),
+            marks: try LedgerSchema.has(FormatLevel.events, database) ? try database.marks() : [],
+            uncounted: try LedgerSchema.has(FormatLevel.events, database)
+                ? try database.objects() : [],
             sessions: try Self.sessions(database)
         )
     }

@@ -90,6 +90,9 @@ struct LedgerTransaction {
                 FlagStoreContents.EnvironmentSegment.self,
                 [environment.organization, environment.environment, key]
             )
+        case .marks(let stored): try self.database.write(stored)
+        case .marksExpired(let marks): try self.database.remove(marks)
+        case .uncounted(let events): try self.database.write(events)
         case .experiment(let effect): try self.database.write(effect)
         case .release(let release): try self.database.write(release)
         case .releaseForgotten(let id): try self.database.remove(Release.self, id)

@@ -78,7 +78,8 @@ package struct Release: Hashable, Sendable {
     package var pausedAt: Timestamp?
     /// Of all steps, in order.
     package var approvals: [Release.Approval]
-    /// How many evaluations of the flag had been reported when the step began.
+    /// The flag's evaluations that do not count for the step: earlier ones, and those that
+    /// `servers_only` excludes.
     package var evaluationsBefore: UInt64
     /// Who started it: nobody approves their own.
     package var startedBy: String

@@ -46,8 +46,10 @@ extension FlagStore {
 
     private func experiment(for report: Observations) -> StoredExperiment? {
         let experiments = self.tenants[report.environment.organization]?.experiments
+        // Nodes give the phase 0 to events that are older than the current phase.
         if let phase = self.flag(report.environment, report.flag)?.flag.phase,
             phase.id == report.phase
+                || report.phase == .zero && self.cluster.format >= FormatLevel.events
         {
             return experiments?[phase.experiment]
         }

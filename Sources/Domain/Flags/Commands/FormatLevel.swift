@@ -54,12 +54,17 @@ extension Command {
         case .createToken(let token):
             token.contextKey.isEmpty && token.scopes.isEmpty
                 ? FormatLevel.first : FormatLevel.epochs
+        case .recordUsage(let batch):
+            batch.isPublic || !batch.marks.isEmpty || !batch.uncounted.isEmpty
+                ? FormatLevel.events : FormatLevel.first
+        case .startRelease(_, _, let plan) where plan.serversOnly: FormatLevel.events
         case .startRelease(_, _, let plan):
             plan.guardrails.isEmpty ? FormatLevel.first : FormatLevel.epochs
         case .tenancy(let command):
             switch command.kind {
             case .steer(let steering): steering.format
-            case .startExperiment(_, _, let plan) where plan.hasWindow: FormatLevel.events
+            case .startExperiment(_, _, let plan) where plan.hasWindow || plan.serversOnly:
+                FormatLevel.events
             default: command.format
             }
         default: FormatLevel.first

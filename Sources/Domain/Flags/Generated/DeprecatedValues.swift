@@ -641,28 +641,33 @@ public struct ReleasePlan: Hashable, Sendable {
     ///
     /// A step ends only when all of them pass.
     public var guardrails: [Guardrail]
+    /// Whether reports of `client_sdk` tokens are excluded from the steps' evaluations and from
+    /// the guardrails.
+    public var serversOnly: Bool
 
     /// Creates a value without validating it.
-    public init(steps: [ReleaseStep], guardrails: [Guardrail] = []) {
+    public init(steps: [ReleaseStep], guardrails: [Guardrail] = [], serversOnly: Bool = false) {
         self.steps = steps
         self.guardrails = guardrails
+        self.serversOnly = serversOnly
     }
 }
 
 extension ReleasePlan: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 2 + self.steps.packedBytesMax + self.guardrails.packedBytesMax
+        fieldBytesMax * 3 + self.steps.packedBytesMax + self.guardrails.packedBytesMax
     }
 }
 
 extension ReleasePlan: Documented {
-    private static let names = ["steps", "guardrails"]
+    private static let names = ["steps", "guardrails", "servers_only"]
 
-    /// An object of `steps`, `guardrails`.
+    /// An object of `steps`, `guardrails`, `servers_only`.
     public var document: Value {
         .document([
             "steps": .array(self.steps.map(\.document)), "guardrails": .documents(self.guardrails),
+            "servers_only": .ifTrue(self.serversOnly),
         ])
     }
 
@@ -673,7 +678,11 @@ extension ReleasePlan: Documented {
 
     /// Reads the members, which may be among others.
     init(_ reader: DocumentReader) throws(FlagsError) {
-        self.init(steps: try reader.items("steps"), guardrails: try reader.items("guardrails"))
+        self.init(
+            steps: try reader.items("steps"),
+            guardrails: try reader.items("guardrails"),
+            serversOnly: try reader.bool("servers_only", default: false)
+        )
     }
 }
 
@@ -968,6 +977,9 @@ public struct ExperimentPlan: Hashable, Sendable {
     /// 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all
     /// outcomes.
     public var windowSeconds: UInt32
+    /// Whether reports of `client_sdk` tokens are excluded from the goal and from the
+    /// guardrails.
+    public var serversOnly: Bool
 
     /// Creates a value without validating it.
     public init(
@@ -984,7 +996,8 @@ public struct ExperimentPlan: Hashable, Sendable {
         alpha: Double? = nil,
         falseDiscoveryRate: Bool = false,
         bandit: BanditPlan? = nil,
-        windowSeconds: UInt32 = 0
+        windowSeconds: UInt32 = 0,
+        serversOnly: Bool = false
     ) {
         self.hypothesis = hypothesis
         self.variations = variations
@@ -1000,6 +1013,7 @@ public struct ExperimentPlan: Hashable, Sendable {
         self.falseDiscoveryRate = falseDiscoveryRate
         self.bandit = bandit
         self.windowSeconds = windowSeconds
+        self.serversOnly = serversOnly
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1010,14 +1024,14 @@ public struct ExperimentPlan: Hashable, Sendable {
             && lhs.holdout.isSame(as: rhs.holdout) && lhs.plannedUnits == rhs.plannedUnits
             && lhs.daysMin == rhs.daysMin && lhs.alpha == rhs.alpha
             && lhs.falseDiscoveryRate == rhs.falseDiscoveryRate && lhs.bandit == rhs.bandit
-            && lhs.windowSeconds == rhs.windowSeconds
+            && lhs.windowSeconds == rhs.windowSeconds && lhs.serversOnly == rhs.serversOnly
     }
 }
 
 extension ExperimentPlan: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 14 + self.hypothesis.packedBytesMax + self.variations.packedBytesMax
+        fieldBytesMax * 15 + self.hypothesis.packedBytesMax + self.variations.packedBytesMax
             + self.unit.packedBytesMax + self.goal.packedBytesMax + self.guardrails.packedBytesMax
             + self.group.packedBytesMax + self.holdout.packedBytesMax + self.bandit.packedBytesMax
     }
@@ -1027,11 +1041,12 @@ extension ExperimentPlan: Documented {
     private static let names = [
         "hypothesis", "variations", "unit", "share", "goal", "guardrails", "group", "holdout",
         "planned_units", "days_min", "alpha", "false_discovery_rate", "bandit", "window_seconds",
+        "servers_only",
     ]
 
     /// An object of `hypothesis`, `variations`, `unit`, `share`, `goal`, `guardrails`, `group`,
     /// `holdout`, `planned_units`, `days_min`, `alpha`, `false_discovery_rate`, `bandit`,
-    /// `window_seconds`.
+    /// `window_seconds`, `servers_only`.
     public var document: Value {
         .document([
             "hypothesis": .text(self.hypothesis), "variations": .documents(self.variations),
@@ -1043,6 +1058,7 @@ extension ExperimentPlan: Documented {
             "false_discovery_rate": .ifTrue(self.falseDiscoveryRate),
             "bandit": self.bandit.map(\.document) ?? .null,
             "window_seconds": .wholeIfAny(self.windowSeconds),
+            "servers_only": .ifTrue(self.serversOnly),
         ])
     }
 
@@ -1067,7 +1083,8 @@ extension ExperimentPlan: Documented {
             alpha: try reader.numberIfAny("alpha"),
             falseDiscoveryRate: try reader.bool("false_discovery_rate", default: false),
             bandit: try reader.itemIfAny("bandit"),
-            windowSeconds: try reader.whole("window_seconds", default: 0)
+            windowSeconds: try reader.whole("window_seconds", default: 0),
+            serversOnly: try reader.bool("servers_only", default: false)
         )
     }
 }

@@ -177,6 +177,12 @@ public struct UsageBatch: Hashable, Sendable {
 
     /// Exposures and outcomes of experiments; empty before format level 2.
     package var observations: [Observations] = []
+    /// Whether the rows are from `client_sdk` tokens; never before format level 3.
+    package var isPublic = false
+    /// Empty before format level 3.
+    package var marks: [EventMarks] = []
+    /// Empty before format level 3.
+    package var uncounted: [UncountedEvents] = []
 
     /// Creates a batch, which is empty by default.
     public init(
@@ -201,7 +207,7 @@ public struct UsageBatch: Hashable, Sendable {
     public var isEmpty: Bool {
         self.rows.isEmpty && self.sketches.isEmpty && self.denied.isEmpty
             && self.reads.isEmpty && self.deliveries.isEmpty && self.dropped == 0
-            && self.observations.isEmpty
+            && self.observations.isEmpty && self.marks.isEmpty && self.uncounted.isEmpty
     }
 }
 

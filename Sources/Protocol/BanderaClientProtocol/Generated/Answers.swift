@@ -263,6 +263,9 @@ extension UsageReceipt: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
         json.member("dropped", self.dropped)
+        if self.uncounted != [] { json.member("uncounted", self.uncounted) }
+        if self.isDuplicate { json.member("duplicate", self.isDuplicate) }
+        if self.revision != .zero { json.member("revision", self.revision.rawValue) }
         json.endObject()
     }
 }
@@ -273,6 +276,7 @@ extension MetricsResponse: JSONAnswer {
         json.member("revision", self.revision.rawValue)
         json.member("metrics", self.metrics)
         if self.hasMore { json.member("has_more", self.hasMore) }
+        if self.uncounted != [] { json.member("uncounted", self.uncounted) }
         json.endObject()
     }
 }

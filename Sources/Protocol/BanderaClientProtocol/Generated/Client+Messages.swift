@@ -5918,23 +5918,29 @@ package struct UnitActivity: Hashable, Sendable {
     package var start: Timestamp
     /// Exposures and outcomes.
     package var events: [UnitEvent]
+    /// Totals of built-in events.
+    ///
+    /// Without a variant, the application used its default value.
+    package var counts: [UnitEvent]
 
     package init(
         context: EvaluationContext = .empty,
         signature: String = "",
         start: Timestamp = Timestamp(milliseconds: 0),
-        events: [UnitEvent] = []
+        events: [UnitEvent] = [],
+        counts: [UnitEvent] = []
     ) {
         self.context = context
         self.signature = signature
         self.start = start
         self.events = events
+        self.counts = counts
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.context == rhs.context && lhs.signature.isSame(as: rhs.signature)
-            && lhs.start == rhs.start && lhs.events == rhs.events
+            && lhs.start == rhs.start && lhs.events == rhs.events && lhs.counts == rhs.counts
     }
 }
 
@@ -5949,6 +5955,8 @@ extension UnitActivity: WireStruct {
         message.start_ms = self.start.milliseconds
         message.n_events = self.events.count
         message.events = arena.messages(self.events)
+        message.n_counts = self.counts.count
+        message.counts = arena.messages(self.counts)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__UnitActivity>) throws(WireError) {
@@ -5957,7 +5965,8 @@ extension UnitActivity: WireStruct {
             context: try readMessageOrEmpty(raw.context),
             signature: try raw.signature.text("signature"),
             start: Timestamp(milliseconds: raw.start_ms),
-            events: try readMessages(raw.n_events, raw.events, max: ListMax.unitEvent, "events")
+            events: try readMessages(raw.n_events, raw.events, max: ListMax.unitEvent, "events"),
+            counts: try readMessages(raw.n_counts, raw.counts, max: 3500, "counts")
         )
     }
 }
@@ -5978,20 +5987,37 @@ package struct UnitEvent: Hashable, Sendable {
     package var count: UInt64
     /// The sum of their values.
     package var thousandths: Int64
+    /// When it happened.
+    ///
+    /// 0 = unknown.
+    package var time: Timestamp
+    /// An object of up to 4 KiB as JSON. Nodes validate it, and do not store it.
+    package var metadata: Value?
 
-    package init(name: String, flag: String, variant: String, count: UInt64, thousandths: Int64) {
+    package init(
+        name: String,
+        flag: String,
+        variant: String,
+        count: UInt64,
+        thousandths: Int64,
+        time: Timestamp = Timestamp(milliseconds: 0),
+        metadata: Value? = nil
+    ) {
         self.name = name
         self.flag = flag
         self.variant = variant
         self.count = count
         self.thousandths = thousandths
+        self.time = time
+        self.metadata = metadata
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.name.isSame(as: rhs.name) && lhs.flag.isSame(as: rhs.flag)
             && lhs.variant.isSame(as: rhs.variant) && lhs.count == rhs.count
-            && lhs.thousandths == rhs.thousandths
+            && lhs.thousandths == rhs.thousandths && lhs.time == rhs.time
+            && lhs.metadata == rhs.metadata
     }
 }
 
@@ -6006,6 +6032,8 @@ extension UnitEvent: WireStruct {
         message.variant = arena.bytes(self.variant)
         message.count = self.count
         message.thousandths = self.thousandths
+        message.time_ms = self.time.milliseconds
+        message.metadata = self.metadata?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__UnitEvent>) throws(WireError) {
@@ -6015,18 +6043,34 @@ extension UnitEvent: WireStruct {
             flag: try raw.flag.identifier("flag"),
             variant: try raw.variant.identifier("variant"),
             count: raw.count,
-            thousandths: raw.thousandths
+            thousandths: raw.thousandths,
+            time: Timestamp(milliseconds: raw.time_ms),
+            metadata: try readMessageIfAny(raw.metadata)
         )
     }
 }
 
 /// The node has counted a report.
 package struct UsageReceipt: Hashable, Sendable {
-    /// What the node had no room to count.
+    /// Events that the node has rejected, for usage or for an experiment.
     package var dropped: UInt64
+    /// The causes of `dropped`, and the events that were `late`.
+    package var uncounted: [EventCount]
+    /// A report with the same id was committed before, so this one was not counted.
+    package var isDuplicate: Bool
+    /// With `wait_for_commit`: a revision that includes the report.
+    package var revision: Revision
 
-    package init(dropped: UInt64) {
+    package init(
+        dropped: UInt64,
+        uncounted: [EventCount] = [],
+        isDuplicate: Bool = false,
+        revision: Revision = .zero
+    ) {
         self.dropped = dropped
+        self.uncounted = uncounted
+        self.isDuplicate = isDuplicate
+        self.revision = revision
     }
 }
 
@@ -6037,11 +6081,25 @@ extension UsageReceipt: WireStruct {
 
     func fill(_ message: inout Bandera__V1__UsageReceipt, in arena: Arena) {
         message.dropped = self.dropped
+        message.n_uncounted = self.uncounted.count
+        message.uncounted = arena.messages(self.uncounted)
+        message.duplicate = self.isDuplicate ? 1 : 0
+        message.revision = self.revision.rawValue
     }
 
     init(_ message: UnsafePointer<Bandera__V1__UsageReceipt>) throws(WireError) {
         let raw = message.pointee
-        self.init(dropped: raw.dropped)
+        self.init(
+            dropped: raw.dropped,
+            uncounted: try readMessages(
+                raw.n_uncounted,
+                raw.uncounted,
+                max: ListMax.eventCount,
+                "uncounted"
+            ),
+            isDuplicate: raw.duplicate != 0,
+            revision: Revision(raw.revision)
+        )
     }
 }
 
@@ -6246,11 +6304,19 @@ package struct MetricsResponse: Hashable, Sendable {
     package var metrics: [FeatureMetrics]
     /// There are more: ask for those after the last.
     package var hasMore: Bool
+    /// The events of the whole environment that were ever dropped, late or repeated, by cause.
+    package var uncounted: [EventCount]
 
-    package init(revision: Revision, metrics: [FeatureMetrics], hasMore: Bool = false) {
+    package init(
+        revision: Revision,
+        metrics: [FeatureMetrics],
+        hasMore: Bool = false,
+        uncounted: [EventCount] = []
+    ) {
         self.revision = revision
         self.metrics = metrics
         self.hasMore = hasMore
+        self.uncounted = uncounted
     }
 }
 
@@ -6264,6 +6330,8 @@ extension MetricsResponse: WireStruct {
         message.n_metrics = self.metrics.count
         message.metrics = arena.messages(self.metrics)
         message.has_more = self.hasMore ? 1 : 0
+        message.n_uncounted = self.uncounted.count
+        message.uncounted = arena.messages(self.uncounted)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__MetricsResponse>) throws(WireError) {
@@ -6276,7 +6344,13 @@ extension MetricsResponse: WireStruct {
                 max: ListMax.featureMetrics,
                 "metrics"
             ),
-            hasMore: raw.has_more != 0
+            hasMore: raw.has_more != 0,
+            uncounted: try readMessages(
+                raw.n_uncounted,
+                raw.uncounted,
+                max: ListMax.eventCount,
+                "uncounted"
+            )
         )
     }
 }

@@ -833,6 +833,7 @@ extension ReleasePlan: WireStruct {
         message.steps = arena.messages(self.steps)
         message.n_guardrails = self.guardrails.count
         message.guardrails = arena.messages(self.guardrails)
+        message.servers_only = self.serversOnly ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ReleasePlan>) throws(WireError) {
@@ -844,7 +845,8 @@ extension ReleasePlan: WireStruct {
                 raw.guardrails,
                 max: ListMax.guardrail,
                 "guardrails"
-            )
+            ),
+            serversOnly: raw.servers_only != 0
         )
     }
 }
@@ -974,6 +976,7 @@ extension ExperimentPlan: WireStruct {
         message.false_discovery_rate = self.falseDiscoveryRate ? 1 : 0
         message.bandit = self.bandit?.build(in: arena)
         message.window_seconds = self.windowSeconds
+        message.servers_only = self.serversOnly ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentPlan>) throws(WireError) {
@@ -1004,7 +1007,8 @@ extension ExperimentPlan: WireStruct {
                 ? try finite(raw.alpha, "alpha") : nil,
             falseDiscoveryRate: raw.false_discovery_rate != 0,
             bandit: try readMessageIfAny(raw.bandit),
-            windowSeconds: raw.window_seconds
+            windowSeconds: raw.window_seconds,
+            serversOnly: raw.servers_only != 0
         )
     }
 }
@@ -1764,6 +1768,42 @@ extension DeliveryReport: WireStruct {
     init(_ message: UnsafePointer<Bandera__Flags__V1__DeliveryReport>) throws(WireError) {
         let raw = message.pointee
         self.init(alert: Revision(raw.alert), delivery: try readMessage(raw.delivery, "delivery"))
+    }
+}
+
+extension EventCount: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__EventCount>?) {
+        bandera__flags__v1__event_count__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__EventCount, in arena: Arena) {
+        message.cause = arena.bytes(self.cause)
+        message.count = self.count
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__EventCount>) throws(WireError) {
+        let raw = message.pointee
+        self.init(cause: try raw.cause.identifier("cause"), count: raw.count)
+    }
+}
+
+extension UncountedEvents: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__UncountedEvents>?) {
+        bandera__flags__v1__uncounted_events__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__UncountedEvents, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.n_causes = self.causes.count
+        message.causes = arena.messages(self.causes)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__UncountedEvents>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            causes: try readMessages(raw.n_causes, raw.causes, max: ListMax.eventCount, "causes")
+        )
     }
 }
 

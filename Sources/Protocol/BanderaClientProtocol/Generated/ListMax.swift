@@ -34,6 +34,9 @@ enum ListMax {
     static let explanationStep = 16_384
     static let callCount = 4_096
     static let deliveryReport = 4_096
+    static let eventMarks = 4_096
+    static let eventCount = 64
+    static let uncountedEvents = 4_096
     static let observations = 4_096
     static let featureMetrics = 20_000
     static let variationMetrics = 256
@@ -60,6 +63,6 @@ enum ListMax {
     static let roundTrip = 16_384
     static let auditRow = 4_096
     static let hourlyCalls = 4_096
-    static let unitActivity = 1
+    static let unitActivity = 5_000
     static let unitEvent = 1_000
 }

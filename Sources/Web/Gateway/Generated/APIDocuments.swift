@@ -2752,6 +2752,10 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0,
         "description": "The conversion window: the goal counts for so long after a unit's first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes."
+        },
+        "servers_only": {
+        "type": "boolean",
+        "description": "Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails."
         }
         },
         "additionalProperties": false
@@ -3307,6 +3311,10 @@ enum APIDocuments {
         "$ref": "#/components/schemas/Guardrail"
         },
         "description": "Checked during every step. A step ends only when all of them pass."
+        },
+        "servers_only": {
+        "type": "boolean",
+        "description": "Whether reports of `client_sdk` tokens are excluded from the steps' evaluations and from the guardrails."
         }
         },
         "additionalProperties": false
@@ -4828,8 +4836,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/observations": {
         "post": {
         "operationId": "reportObservations",
-        "summary": "Report exposures and outcomes of experiments",
-        "description": "Report exposures and outcomes of experiments. A node counts a batch that is repeated with the same id once.",
+        "summary": "Report the events of many units",
+        "description": "Report the events of many units. The cluster counts a batch that is repeated with the same id once.",
         "parameters": [
         {
         "name": "organization",
@@ -4902,12 +4910,19 @@ enum APIDocuments {
         "additionalProperties": false,
         "properties": {
         "id": {
-        "type": "integer",
-        "minimum": 0
+        "type": [
+        "integer",
+        "string"
+        ],
+        "minimum": 0,
+        "maxLength": 128
         },
         "start": {
         "type": "string",
         "format": "date-time"
+        },
+        "wait_for_commit": {
+        "type": "boolean"
         },
         "units": {
         "type": "array",
@@ -4935,6 +4950,13 @@ enum APIDocuments {
         },
         "variant": {
         "type": "string"
+        },
+        "time": {
+        "type": "string",
+        "format": "date-time"
+        },
+        "metadata": {
+        "type": "object"
         }
         }
         }
@@ -4956,6 +4978,13 @@ enum APIDocuments {
         },
         "value": {
         "type": "number"
+        },
+        "time": {
+        "type": "string",
+        "format": "date-time"
+        },
+        "metadata": {
+        "type": "object"
         }
         }
         }
@@ -6387,7 +6416,7 @@ enum APIDocuments {
         "post": {
         "operationId": "reportUsage",
         "summary": "Report the usage of one user",
-        "description": "Report the usage of one user. A node counts a report that is repeated with the same random id once.",
+        "description": "Report the usage of one user. The cluster counts a report that is repeated with the same id once.",
         "parameters": [
         {
         "name": "organization",
@@ -6466,12 +6495,19 @@ enum APIDocuments {
         "type": "string"
         },
         "id": {
-        "type": "integer",
-        "minimum": 0
+        "type": [
+        "integer",
+        "string"
+        ],
+        "minimum": 0,
+        "maxLength": 128
         },
         "start": {
         "type": "string",
         "format": "date-time"
+        },
+        "wait_for_commit": {
+        "type": "boolean"
         },
         "flags": {
         "type": "array",
@@ -6515,6 +6551,13 @@ enum APIDocuments {
         },
         "value": {
         "type": "number"
+        },
+        "time": {
+        "type": "string",
+        "format": "date-time"
+        },
+        "metadata": {
+        "type": "object"
         }
         }
         }
@@ -10496,6 +10539,10 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0,
         "description": "The conversion window: the goal counts for so long after a unit's first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes."
+        },
+        "servers_only": {
+        "type": "boolean",
+        "description": "Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails."
         }
         },
         "additionalProperties": false
@@ -10970,6 +11017,10 @@ enum APIDocuments {
         "$ref": "#/components/schemas/Guardrail"
         },
         "description": "Checked during every step. A step ends only when all of them pass."
+        },
+        "servers_only": {
+        "type": "boolean",
+        "description": "Whether reports of `client_sdk` tokens are excluded from the steps' evaluations and from the guardrails."
         }
         },
         "additionalProperties": false
@@ -11264,11 +11315,11 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>Experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Includes those that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Experiments older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>The flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>What the team expects, for people.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td></td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td></td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr><tr><td><code>window_seconds</code></td><td>body</td><td>The conversion window: the goal counts for so long after a unit&#x27;s first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>What the team expects, for people.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td></td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td></td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr><tr><td><code>window_seconds</code></td><td>body</td><td>The conversion window: the goal counts for so long after a unit&#x27;s first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment/stop</code></summary><p>Stop the experiment of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>winner</code></td><td>body</td><td>The variation that the whole audience gets. Empty = the flag returns to its state before the experiment.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Force a variation at a level: user, company, plan, organization or platform.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>level</code></td><td>body, required</td><td>The level that the override applies to.</td></tr><tr><td><code>subject</code></td><td>body</td><td>The ID of the plan or company, or the user&#x27;s targeting key; empty for the platform and the organization.</td></tr><tr><td><code>variation</code></td><td>body, required</td><td>The name of the forced variation.</td></tr><tr><td><code>locked</code></td><td>body</td><td>Whether the override takes precedence over those of lower levels.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Remove an override.</p><table><tr><td><code>level</code></td><td>query</td><td></td></tr><tr><td><code>subject</code></td><td>query</td><td></td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release</code></summary><p>Start a release of a flag, step by step.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release</code></summary><p>Start a release of a flag, step by step.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the steps&#x27; evaluations and from the guardrails.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release/{action}</code></summary><p>Approve, pause, resume, skip or abort the step of a release.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>step</code></td><td>body, required</td><td>The step that was seen, as `step` of the release says it: from 0.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>One flag, as it is or was.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>As it was at this revision. 0 = now.</td></tr></table></details>
         <details><summary><b>PATCH</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Change some fields of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr></table></details>
@@ -11280,7 +11331,7 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release/wait</code></summary><p>Waits until a release reaches a state. Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.</p><table><tr><td><code>for</code></td><td>query</td><td>The state to wait for; `completed` by default.</td></tr><tr><td><code>release</code></td><td>query</td><td>The revision that started or proposed the release. 0 = the latest release of the flag.</td></tr><tr><td><code>timeout</code></td><td>query</td><td>How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/restore</code></summary><p>Restore a flag to what it was at a revision, also an archived one.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/observations</code></summary><p>Report exposures and outcomes of experiments. A node counts a batch that is repeated with the same id once.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>units</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/observations</code></summary><p>Report the events of many units. The cluster counts a batch that is repeated with the same id once.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>units</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/proposals</code></summary><p>Changes that wait for approvals, and earlier ones, newest first.</p><table><tr><td><code>include_finished</code></td><td>query</td><td>Those that were made or rejected too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Proposals older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/decision</code></summary><p></p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>approve</code></td><td>body, required</td><td>Whether it is approved or rejected.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/publications</code></summary><p>Get addresses of the environment&#x27;s rules and values that caches may keep. They need no token, and end with the one that asks for them.</p></details>
@@ -11294,7 +11345,7 @@ enum APIDocuments {
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Remove a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/stale-flags</code></summary><p>Flags that have probably done their work, sorted by key.</p><table><tr><td><code>days</code></td><td>query</td><td>For how many days a flag must have given everybody the same.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>What was used when.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>from</code></td><td>query</td><td>Inclusive.</td></tr><tr><td><code>to</code></td><td>query</td><td>Exclusive.</td></tr><tr><td><code>resolution</code></td><td>query</td><td></td></tr><tr><td><code>dimension</code></td><td>query</td><td></td></tr><tr><td><code>value</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Report the usage of one user. A node counts a report that is repeated with the same random id once.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>flags</code></td><td>body</td><td></td></tr><tr><td><code>events</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Report the usage of one user. The cluster counts a report that is repeated with the same id once.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>flags</code></td><td>body</td><td></td></tr><tr><td><code>events</code></td><td>body</td><td></td></tr></table></details>
         <h2>History</h2>
         <details><summary><b>GET</b> <code>/api/v1/history</code></summary><p>Rows of history exactly as they are recorded and chained.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = the platform&#x27;s own rows.</td></tr><tr><td><code>environment</code></td><td>query</td><td>Empty = all, and what belongs to none.</td></tr><tr><td><code>kind</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>subject</code></td><td>query</td><td>The key or id of one thing; empty means all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Rows after this one.</td></tr><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only what this actor did: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive. 0 = from the first on.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive. 0 = to the last.</td></tr><tr><td><code>newest_first</code></td><td>query</td><td>Start with the newest row. To continue, set `before` to the id of the last row of the answer.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this one. 0 = up to the newest.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/history/verification</code></summary><p>Checks the chain in this node&#x27;s own records.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = the platform&#x27;s own.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>through</code></td><td>query</td><td>All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest.</td></tr></table></details>

@@ -15865,7 +15865,7 @@ const ProtobufCMessageDescriptor bandera__v1__verify_history_response__descripto
   (ProtobufCMessageInit) bandera__v1__verify_history_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descriptors[10] =
 {
   {
     "environment",
@@ -15963,9 +15963,34 @@ static const ProtobufCFieldDescriptor bandera__v1__usage_report__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "counts_units",
+    60,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageReport, counts_units),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "wait_for_commit",
+    61,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageReport, wait_for_commit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__usage_report__field_indices_by_name[] = {
   4,   /* field[4] = client */
+  8,   /* field[8] = counts_units */
   3,   /* field[3] = dropped */
   0,   /* field[0] = environment */
   5,   /* field[5] = number */
@@ -15973,11 +15998,13 @@ static const unsigned bandera__v1__usage_report__field_indices_by_name[] = {
   1,   /* field[1] = start_ms */
   2,   /* field[2] = table */
   7,   /* field[7] = units */
+  9,   /* field[9] = wait_for_commit */
 };
-static const ProtobufCIntRange bandera__v1__usage_report__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__usage_report__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 60, 8 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
 {
@@ -15987,14 +16014,14 @@ const ProtobufCMessageDescriptor bandera__v1__usage_report__descriptor =
   "Bandera__V1__UsageReport",
   "bandera.v1",
   sizeof(Bandera__V1__UsageReport),
-  8,
+  10,
   bandera__v1__usage_report__field_descriptors,
   bandera__v1__usage_report__field_indices_by_name,
-  1,  bandera__v1__usage_report__number_ranges,
+  2,  bandera__v1__usage_report__number_ranges,
   (ProtobufCMessageInit) bandera__v1__usage_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__unit_activity__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__unit_activity__field_descriptors[5] =
 {
   {
     "context",
@@ -16044,17 +16071,31 @@ static const ProtobufCFieldDescriptor bandera__v1__unit_activity__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "counts",
+    60,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__UnitActivity, n_counts),
+    offsetof(Bandera__V1__UnitActivity, counts),
+    &bandera__v1__unit_event__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__unit_activity__field_indices_by_name[] = {
   0,   /* field[0] = context */
+  4,   /* field[4] = counts */
   3,   /* field[3] = events */
   1,   /* field[1] = signature */
   2,   /* field[2] = start_ms */
 };
-static const ProtobufCIntRange bandera__v1__unit_activity__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__unit_activity__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 60, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__unit_activity__descriptor =
 {
@@ -16064,14 +16105,14 @@ const ProtobufCMessageDescriptor bandera__v1__unit_activity__descriptor =
   "Bandera__V1__UnitActivity",
   "bandera.v1",
   sizeof(Bandera__V1__UnitActivity),
-  4,
+  5,
   bandera__v1__unit_activity__field_descriptors,
   bandera__v1__unit_activity__field_indices_by_name,
-  1,  bandera__v1__unit_activity__number_ranges,
+  2,  bandera__v1__unit_activity__number_ranges,
   (ProtobufCMessageInit) bandera__v1__unit_activity__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__unit_event__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__unit_event__field_descriptors[7] =
 {
   {
     "name",
@@ -16133,18 +16174,45 @@ static const ProtobufCFieldDescriptor bandera__v1__unit_event__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "time_ms",
+    60,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitEvent, time_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "metadata",
+    61,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UnitEvent, metadata),
+    &bandera__flags__v1__value__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__unit_event__field_indices_by_name[] = {
   3,   /* field[3] = count */
   1,   /* field[1] = flag */
+  6,   /* field[6] = metadata */
   0,   /* field[0] = name */
   4,   /* field[4] = thousandths */
+  5,   /* field[5] = time_ms */
   2,   /* field[2] = variant */
 };
-static const ProtobufCIntRange bandera__v1__unit_event__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__unit_event__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 60, 5 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__unit_event__descriptor =
 {
@@ -16154,14 +16222,14 @@ const ProtobufCMessageDescriptor bandera__v1__unit_event__descriptor =
   "Bandera__V1__UnitEvent",
   "bandera.v1",
   sizeof(Bandera__V1__UnitEvent),
-  5,
+  7,
   bandera__v1__unit_event__field_descriptors,
   bandera__v1__unit_event__field_indices_by_name,
-  1,  bandera__v1__unit_event__number_ranges,
+  2,  bandera__v1__unit_event__number_ranges,
   (ProtobufCMessageInit) bandera__v1__unit_event__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__usage_receipt__field_descriptors[1] =
+static const ProtobufCFieldDescriptor bandera__v1__usage_receipt__field_descriptors[4] =
 {
   {
     "dropped",
@@ -16175,14 +16243,54 @@ static const ProtobufCFieldDescriptor bandera__v1__usage_receipt__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "uncounted",
+    60,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__UsageReceipt, n_uncounted),
+    offsetof(Bandera__V1__UsageReceipt, uncounted),
+    &bandera__flags__v1__event_count__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "duplicate",
+    61,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageReceipt, duplicate),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "revision",
+    62,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UsageReceipt, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__usage_receipt__field_indices_by_name[] = {
   0,   /* field[0] = dropped */
+  2,   /* field[2] = duplicate */
+  3,   /* field[3] = revision */
+  1,   /* field[1] = uncounted */
 };
-static const ProtobufCIntRange bandera__v1__usage_receipt__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__usage_receipt__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 60, 1 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__usage_receipt__descriptor =
 {
@@ -16192,10 +16300,10 @@ const ProtobufCMessageDescriptor bandera__v1__usage_receipt__descriptor =
   "Bandera__V1__UsageReceipt",
   "bandera.v1",
   sizeof(Bandera__V1__UsageReceipt),
-  1,
+  4,
   bandera__v1__usage_receipt__field_descriptors,
   bandera__v1__usage_receipt__field_indices_by_name,
-  1,  bandera__v1__usage_receipt__number_ranges,
+  2,  bandera__v1__usage_receipt__number_ranges,
   (ProtobufCMessageInit) bandera__v1__usage_receipt__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -16508,7 +16616,7 @@ const ProtobufCMessageDescriptor bandera__v1__metrics_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__metrics_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__metrics_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__metrics_response__field_descriptors[4] =
 {
   {
     "revision",
@@ -16546,16 +16654,30 @@ static const ProtobufCFieldDescriptor bandera__v1__metrics_response__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "uncounted",
+    60,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__MetricsResponse, n_uncounted),
+    offsetof(Bandera__V1__MetricsResponse, uncounted),
+    &bandera__flags__v1__event_count__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__metrics_response__field_indices_by_name[] = {
   2,   /* field[2] = has_more */
   1,   /* field[1] = metrics */
   0,   /* field[0] = revision */
+  3,   /* field[3] = uncounted */
 };
-static const ProtobufCIntRange bandera__v1__metrics_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__metrics_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 60, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__metrics_response__descriptor =
 {
@@ -16565,10 +16687,10 @@ const ProtobufCMessageDescriptor bandera__v1__metrics_response__descriptor =
   "Bandera__V1__MetricsResponse",
   "bandera.v1",
   sizeof(Bandera__V1__MetricsResponse),
-  3,
+  4,
   bandera__v1__metrics_response__field_descriptors,
   bandera__v1__metrics_response__field_indices_by_name,
-  1,  bandera__v1__metrics_response__number_ranges,
+  2,  bandera__v1__metrics_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__metrics_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -2887,6 +2887,141 @@ void   bandera__flags__v1__usage_batch__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__usage_batch__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__event_marks__init
+                     (Bandera__Flags__V1__EventMarks         *message)
+{
+  static const Bandera__Flags__V1__EventMarks init_value = BANDERA__FLAGS__V1__EVENT_MARKS__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__event_marks__get_packed_size
+                     (const Bandera__Flags__V1__EventMarks *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__event_marks__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__event_marks__pack
+                     (const Bandera__Flags__V1__EventMarks *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__event_marks__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__event_marks__pack_to_buffer
+                     (const Bandera__Flags__V1__EventMarks *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__event_marks__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__EventMarks *
+       bandera__flags__v1__event_marks__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__EventMarks *)
+     protobuf_c_message_unpack (&bandera__flags__v1__event_marks__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__event_marks__free_unpacked
+                     (Bandera__Flags__V1__EventMarks *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__event_marks__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__event_count__init
+                     (Bandera__Flags__V1__EventCount         *message)
+{
+  static const Bandera__Flags__V1__EventCount init_value = BANDERA__FLAGS__V1__EVENT_COUNT__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__event_count__get_packed_size
+                     (const Bandera__Flags__V1__EventCount *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__event_count__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__event_count__pack
+                     (const Bandera__Flags__V1__EventCount *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__event_count__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__event_count__pack_to_buffer
+                     (const Bandera__Flags__V1__EventCount *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__event_count__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__EventCount *
+       bandera__flags__v1__event_count__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__EventCount *)
+     protobuf_c_message_unpack (&bandera__flags__v1__event_count__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__event_count__free_unpacked
+                     (Bandera__Flags__V1__EventCount *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__event_count__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__flags__v1__uncounted_events__init
+                     (Bandera__Flags__V1__UncountedEvents         *message)
+{
+  static const Bandera__Flags__V1__UncountedEvents init_value = BANDERA__FLAGS__V1__UNCOUNTED_EVENTS__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__uncounted_events__get_packed_size
+                     (const Bandera__Flags__V1__UncountedEvents *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__uncounted_events__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__uncounted_events__pack
+                     (const Bandera__Flags__V1__UncountedEvents *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__uncounted_events__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__uncounted_events__pack_to_buffer
+                     (const Bandera__Flags__V1__UncountedEvents *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__uncounted_events__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__UncountedEvents *
+       bandera__flags__v1__uncounted_events__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__UncountedEvents *)
+     protobuf_c_message_unpack (&bandera__flags__v1__uncounted_events__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__uncounted_events__free_unpacked
+                     (Bandera__Flags__V1__UncountedEvents *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__uncounted_events__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__observations__init
                      (Bandera__Flags__V1__Observations         *message)
 {
@@ -6023,7 +6158,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_id__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__flag_id__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_descriptors[2] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_descriptors[3] =
 {
   {
     "steps",
@@ -6049,15 +6184,29 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__release_plan__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "servers_only",
+    60,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ReleasePlan, servers_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__release_plan__field_indices_by_name[] = {
   1,   /* field[1] = guardrails */
+  2,   /* field[2] = servers_only */
   0,   /* field[0] = steps */
 };
-static const ProtobufCIntRange bandera__flags__v1__release_plan__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__release_plan__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 60, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor =
 {
@@ -6067,10 +6216,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release_plan__descriptor =
   "Bandera__Flags__V1__ReleasePlan",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ReleasePlan),
-  2,
+  3,
   bandera__flags__v1__release_plan__field_descriptors,
   bandera__flags__v1__release_plan__field_indices_by_name,
-  1,  bandera__flags__v1__release_plan__number_ranges,
+  2,  bandera__flags__v1__release_plan__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__release_plan__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -6370,7 +6519,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__bandit_plan__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__bandit_plan__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field_descriptors[14] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field_descriptors[15] =
 {
   {
     "hypothesis",
@@ -6529,6 +6678,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_plan__field
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "servers_only",
+    60,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ExperimentPlan, servers_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "window_seconds",
     80,
     PROTOBUF_C_LABEL_NONE,
@@ -6552,16 +6713,18 @@ static const unsigned bandera__flags__v1__experiment_plan__field_indices_by_name
   7,   /* field[7] = holdout */
   0,   /* field[0] = hypothesis */
   8,   /* field[8] = planned_units */
+  13,   /* field[13] = servers_only */
   3,   /* field[3] = share */
   2,   /* field[2] = unit */
   1,   /* field[1] = variations */
-  13,   /* field[13] = window_seconds */
+  14,   /* field[14] = window_seconds */
 };
-static const ProtobufCIntRange bandera__flags__v1__experiment_plan__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__experiment_plan__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 80, 13 },
-  { 0, 14 }
+  { 60, 13 },
+  { 80, 14 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment_plan__descriptor =
 {
@@ -6571,10 +6734,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_plan__descriptor
   "Bandera__Flags__V1__ExperimentPlan",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ExperimentPlan),
-  14,
+  15,
   bandera__flags__v1__experiment_plan__field_descriptors,
   bandera__flags__v1__experiment_plan__field_indices_by_name,
-  2,  bandera__flags__v1__experiment_plan__number_ranges,
+  3,  bandera__flags__v1__experiment_plan__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__experiment_plan__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -9554,7 +9717,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__delivery_report__descriptor
   (ProtobufCMessageInit) bandera__flags__v1__delivery_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__usage_batch__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__usage_batch__field_descriptors[10] =
 {
   {
     "node",
@@ -9640,20 +9803,60 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__usage_batch__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "is_public",
+    60,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__UsageBatch, is_public),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "marks",
+    61,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__UsageBatch, n_marks),
+    offsetof(Bandera__Flags__V1__UsageBatch, marks),
+    &bandera__flags__v1__event_marks__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "uncounted",
+    62,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__UsageBatch, n_uncounted),
+    offsetof(Bandera__Flags__V1__UsageBatch, uncounted),
+    &bandera__flags__v1__uncounted_events__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__usage_batch__field_indices_by_name[] = {
   3,   /* field[3] = deliveries */
   2,   /* field[2] = denied */
   4,   /* field[4] = dropped */
+  7,   /* field[7] = is_public */
+  8,   /* field[8] = marks */
   0,   /* field[0] = node */
   6,   /* field[6] = observations */
   5,   /* field[5] = reads */
   1,   /* field[1] = table */
+  9,   /* field[9] = uncounted */
 };
-static const ProtobufCIntRange bandera__flags__v1__usage_batch__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__usage_batch__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 60, 7 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor =
 {
@@ -9663,11 +9866,190 @@ const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor =
   "Bandera__Flags__V1__UsageBatch",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__UsageBatch),
-  7,
+  10,
   bandera__flags__v1__usage_batch__field_descriptors,
   bandera__flags__v1__usage_batch__field_indices_by_name,
-  1,  bandera__flags__v1__usage_batch__number_ranges,
+  2,  bandera__flags__v1__usage_batch__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__usage_batch__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__event_marks__field_descriptors[4] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__EventMarks, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "table",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__EventMarks, table),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "based_on",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__EventMarks, based_on),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "marks",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Bandera__Flags__V1__EventMarks, n_marks),
+    offsetof(Bandera__Flags__V1__EventMarks, marks),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__event_marks__field_indices_by_name[] = {
+  2,   /* field[2] = based_on */
+  3,   /* field[3] = marks */
+  0,   /* field[0] = organization */
+  1,   /* field[1] = table */
+};
+static const ProtobufCIntRange bandera__flags__v1__event_marks__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__event_marks__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.EventMarks",
+  "EventMarks",
+  "Bandera__Flags__V1__EventMarks",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__EventMarks),
+  4,
+  bandera__flags__v1__event_marks__field_descriptors,
+  bandera__flags__v1__event_marks__field_indices_by_name,
+  1,  bandera__flags__v1__event_marks__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__event_marks__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__event_count__field_descriptors[2] =
+{
+  {
+    "cause",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__EventCount, cause),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__EventCount, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__event_count__field_indices_by_name[] = {
+  0,   /* field[0] = cause */
+  1,   /* field[1] = count */
+};
+static const ProtobufCIntRange bandera__flags__v1__event_count__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__event_count__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.EventCount",
+  "EventCount",
+  "Bandera__Flags__V1__EventCount",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__EventCount),
+  2,
+  bandera__flags__v1__event_count__field_descriptors,
+  bandera__flags__v1__event_count__field_indices_by_name,
+  1,  bandera__flags__v1__event_count__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__event_count__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__uncounted_events__field_descriptors[2] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__UncountedEvents, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "causes",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__UncountedEvents, n_causes),
+    offsetof(Bandera__Flags__V1__UncountedEvents, causes),
+    &bandera__flags__v1__event_count__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__uncounted_events__field_indices_by_name[] = {
+  1,   /* field[1] = causes */
+  0,   /* field[0] = environment */
+};
+static const ProtobufCIntRange bandera__flags__v1__uncounted_events__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__uncounted_events__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.UncountedEvents",
+  "UncountedEvents",
+  "Bandera__Flags__V1__UncountedEvents",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__UncountedEvents),
+  2,
+  bandera__flags__v1__uncounted_events__field_descriptors,
+  bandera__flags__v1__uncounted_events__field_indices_by_name,
+  1,  bandera__flags__v1__uncounted_events__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__uncounted_events__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__observations__field_descriptors[6] =

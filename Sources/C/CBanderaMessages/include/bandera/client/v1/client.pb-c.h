@@ -3576,10 +3576,18 @@ struct  Bandera__V1__UsageReport
    */
   size_t n_units;
   Bandera__V1__UnitActivity **units;
+  /*
+   * The events of the units also count as usage. SDKs do not set it: they have added them to the table.
+   */
+  protobuf_c_boolean counts_units;
+  /*
+   * Answer only after the report is committed.
+   */
+  protobuf_c_boolean wait_for_commit;
 };
 #define BANDERA__V1__USAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__usage_report__descriptor) \
-    , NULL, 0, NULL, 0, 0, 0, 0,NULL, 0,NULL }
+    , NULL, 0, NULL, 0, 0, 0, 0,NULL, 0,NULL, 0, 0 }
 
 
 /*
@@ -3605,10 +3613,15 @@ struct  Bandera__V1__UnitActivity
    */
   size_t n_events;
   Bandera__V1__UnitEvent **events;
+  /*
+   * Totals of built-in events. Without a variant, the application used its default value.
+   */
+  size_t n_counts;
+  Bandera__V1__UnitEvent **counts;
 };
 #define BANDERA__V1__UNIT_ACTIVITY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__unit_activity__descriptor) \
-    , NULL, {0,NULL}, 0, 0,NULL }
+    , NULL, {0,NULL}, 0, 0,NULL, 0,NULL }
 
 
 /*
@@ -3637,10 +3650,18 @@ struct  Bandera__V1__UnitEvent
    * The sum of their values.
    */
   int64_t thousandths;
+  /*
+   * When it happened. 0 = unknown.
+   */
+  int64_t time_ms;
+  /*
+   * An object of up to 4 KiB as JSON. Nodes validate it, and do not store it.
+   */
+  Bandera__Flags__V1__Value *metadata;
 };
 #define BANDERA__V1__UNIT_EVENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__unit_event__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, 0, NULL }
 
 
 /*
@@ -3650,13 +3671,26 @@ struct  Bandera__V1__UsageReceipt
 {
   ProtobufCMessage base;
   /*
-   * What the node had no room to count.
+   * Events that the node has rejected, for usage or for an experiment.
    */
   uint64_t dropped;
+  /*
+   * The causes of `dropped`, and the events that were `late`.
+   */
+  size_t n_uncounted;
+  Bandera__Flags__V1__EventCount **uncounted;
+  /*
+   * A report with the same id was committed before, so this one was not counted.
+   */
+  protobuf_c_boolean duplicate;
+  /*
+   * With `wait_for_commit`: a revision that includes the report.
+   */
+  uint64_t revision;
 };
 #define BANDERA__V1__USAGE_RECEIPT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__usage_receipt__descriptor) \
-    , 0 }
+    , 0, 0,NULL, 0, 0 }
 
 
 /*
@@ -3780,10 +3814,15 @@ struct  Bandera__V1__MetricsResponse
    * There are more: ask for those after the last.
    */
   protobuf_c_boolean has_more;
+  /*
+   * The events of the whole environment that were ever dropped, late or repeated, by cause.
+   */
+  size_t n_uncounted;
+  Bandera__Flags__V1__EventCount **uncounted;
 };
 #define BANDERA__V1__METRICS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__metrics_response__descriptor) \
-    , 0, 0,NULL, 0 }
+    , 0, 0,NULL, 0, 0,NULL }
 
 
 /*

@@ -79,6 +79,9 @@ typedef struct Bandera__Flags__V1__UsageSketch Bandera__Flags__V1__UsageSketch;
 typedef struct Bandera__Flags__V1__CallCount Bandera__Flags__V1__CallCount;
 typedef struct Bandera__Flags__V1__DeliveryReport Bandera__Flags__V1__DeliveryReport;
 typedef struct Bandera__Flags__V1__UsageBatch Bandera__Flags__V1__UsageBatch;
+typedef struct Bandera__Flags__V1__EventMarks Bandera__Flags__V1__EventMarks;
+typedef struct Bandera__Flags__V1__EventCount Bandera__Flags__V1__EventCount;
+typedef struct Bandera__Flags__V1__UncountedEvents Bandera__Flags__V1__UncountedEvents;
 typedef struct Bandera__Flags__V1__Observations Bandera__Flags__V1__Observations;
 typedef struct Bandera__Flags__V1__FeatureMetrics Bandera__Flags__V1__FeatureMetrics;
 typedef struct Bandera__Flags__V1__VariationMetrics Bandera__Flags__V1__VariationMetrics;
@@ -1234,10 +1237,14 @@ struct  Bandera__Flags__V1__ReleasePlan
    */
   size_t n_guardrails;
   Bandera__Flags__V1__Guardrail **guardrails;
+  /*
+   * Whether reports of `client_sdk` tokens are excluded from the steps' evaluations and from the guardrails.
+   */
+  protobuf_c_boolean servers_only;
 };
 #define BANDERA__FLAGS__V1__RELEASE_PLAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__release_plan__descriptor) \
-    , 0,NULL, 0,NULL }
+    , 0,NULL, 0,NULL, 0 }
 
 
 typedef enum {
@@ -1444,6 +1451,10 @@ struct  Bandera__Flags__V1__ExperimentPlan
    * experiments that started below format level 3, which count all outcomes.
    */
   uint32_t window_seconds;
+  /*
+   * Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails.
+   */
+  protobuf_c_boolean servers_only;
   Bandera__Flags__V1__ExperimentPlan__SetShareCase set_share_case;
   union {
     uint32_t share;
@@ -1455,7 +1466,7 @@ struct  Bandera__Flags__V1__ExperimentPlan
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT_PLAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_plan__descriptor) \
-    , {0,NULL}, 0,NULL, {0,NULL}, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, NULL, 0, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE__NOT_SET, {0}, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA__NOT_SET, {0} }
+    , {0,NULL}, 0,NULL, {0,NULL}, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, NULL, 0, 0, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_SHARE__NOT_SET, {0}, BANDERA__FLAGS__V1__EXPERIMENT_PLAN__SET_ALPHA__NOT_SET, {0} }
 
 
 /*
@@ -1611,7 +1622,7 @@ struct  Bandera__Flags__V1__Release
   size_t n_approvals;
   Bandera__Flags__V1__ReleaseApproval **approvals;
   /*
-   * How many evaluations of the flag had been reported when the step began.
+   * The flag's evaluations that do not count for the step: earlier ones, and those that `servers_only` excludes.
    */
   uint64_t evaluations_before;
   /*
@@ -2564,10 +2575,79 @@ struct  Bandera__Flags__V1__UsageBatch
    */
   size_t n_observations;
   Bandera__Flags__V1__Observations **observations;
+  /*
+   * Whether the rows are from `client_sdk` tokens. This and the next fields are written from format level 3 on.
+   */
+  protobuf_c_boolean is_public;
+  size_t n_marks;
+  Bandera__Flags__V1__EventMarks **marks;
+  size_t n_uncounted;
+  Bandera__Flags__V1__UncountedEvents **uncounted;
 };
 #define BANDERA__FLAGS__V1__USAGE_BATCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__usage_batch__descriptor) \
-    , 0, NULL, 0,NULL, 0,NULL, 0, 0,NULL, 0,NULL }
+    , 0, NULL, 0,NULL, 0,NULL, 0, 0,NULL, 0,NULL, 0, 0,NULL, 0,NULL }
+
+
+/*
+ * Marks by which all nodes recognize batches and events that were already counted.
+ */
+struct  Bandera__Flags__V1__EventMarks
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData organization;
+  /*
+   * The organization's table of marks, 0 through 3.
+   */
+  uint32_t table;
+  /*
+   * The usage batch is refused if one of the keys was written after this revision.
+   */
+  uint64_t based_on;
+  /*
+   * Pairs of a key and its value.
+   */
+  size_t n_marks;
+  uint64_t *marks;
+};
+#define BANDERA__FLAGS__V1__EVENT_MARKS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__event_marks__descriptor) \
+    , {0,NULL}, 0, 0, 0,NULL }
+
+
+/*
+ * The number of events that were not counted for one cause.
+ */
+struct  Bandera__Flags__V1__EventCount
+{
+  ProtobufCMessage base;
+  /*
+   * Such as `unknown_flag`, `missing_unit` or `late`. Later releases may add causes.
+   */
+  ProtobufCBinaryData cause;
+  uint64_t count;
+};
+#define BANDERA__FLAGS__V1__EVENT_COUNT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__event_count__descriptor) \
+    , {0,NULL}, 0 }
+
+
+/*
+ * The events of an environment that were not counted, or not for an experiment.
+ */
+struct  Bandera__Flags__V1__UncountedEvents
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * Sorted by cause.
+   */
+  size_t n_causes;
+  Bandera__Flags__V1__EventCount **causes;
+};
+#define BANDERA__FLAGS__V1__UNCOUNTED_EVENTS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__uncounted_events__descriptor) \
+    , NULL, 0,NULL }
 
 
 /*
@@ -4271,6 +4351,63 @@ Bandera__Flags__V1__UsageBatch *
 void   bandera__flags__v1__usage_batch__free_unpacked
                      (Bandera__Flags__V1__UsageBatch *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__EventMarks methods */
+void   bandera__flags__v1__event_marks__init
+                     (Bandera__Flags__V1__EventMarks         *message);
+size_t bandera__flags__v1__event_marks__get_packed_size
+                     (const Bandera__Flags__V1__EventMarks   *message);
+size_t bandera__flags__v1__event_marks__pack
+                     (const Bandera__Flags__V1__EventMarks   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__event_marks__pack_to_buffer
+                     (const Bandera__Flags__V1__EventMarks   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__EventMarks *
+       bandera__flags__v1__event_marks__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__event_marks__free_unpacked
+                     (Bandera__Flags__V1__EventMarks *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__EventCount methods */
+void   bandera__flags__v1__event_count__init
+                     (Bandera__Flags__V1__EventCount         *message);
+size_t bandera__flags__v1__event_count__get_packed_size
+                     (const Bandera__Flags__V1__EventCount   *message);
+size_t bandera__flags__v1__event_count__pack
+                     (const Bandera__Flags__V1__EventCount   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__event_count__pack_to_buffer
+                     (const Bandera__Flags__V1__EventCount   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__EventCount *
+       bandera__flags__v1__event_count__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__event_count__free_unpacked
+                     (Bandera__Flags__V1__EventCount *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__UncountedEvents methods */
+void   bandera__flags__v1__uncounted_events__init
+                     (Bandera__Flags__V1__UncountedEvents         *message);
+size_t bandera__flags__v1__uncounted_events__get_packed_size
+                     (const Bandera__Flags__V1__UncountedEvents   *message);
+size_t bandera__flags__v1__uncounted_events__pack
+                     (const Bandera__Flags__V1__UncountedEvents   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__uncounted_events__pack_to_buffer
+                     (const Bandera__Flags__V1__UncountedEvents   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__UncountedEvents *
+       bandera__flags__v1__uncounted_events__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__uncounted_events__free_unpacked
+                     (Bandera__Flags__V1__UncountedEvents *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__Observations methods */
 void   bandera__flags__v1__observations__init
                      (Bandera__Flags__V1__Observations         *message);
@@ -4693,6 +4830,15 @@ typedef void (*Bandera__Flags__V1__DeliveryReport_Closure)
 typedef void (*Bandera__Flags__V1__UsageBatch_Closure)
                  (const Bandera__Flags__V1__UsageBatch *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__EventMarks_Closure)
+                 (const Bandera__Flags__V1__EventMarks *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__EventCount_Closure)
+                 (const Bandera__Flags__V1__EventCount *message,
+                  void *closure_data);
+typedef void (*Bandera__Flags__V1__UncountedEvents_Closure)
+                 (const Bandera__Flags__V1__UncountedEvents *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__Observations_Closure)
                  (const Bandera__Flags__V1__Observations *message,
                   void *closure_data);
@@ -4811,6 +4957,9 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__usage_sketch__descri
 extern const ProtobufCMessageDescriptor bandera__flags__v1__call_count__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__delivery_report__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__usage_batch__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__event_marks__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__event_count__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__uncounted_events__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__observations__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__feature_metrics__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__variation_metrics__descriptor;
