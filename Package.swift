@@ -282,8 +282,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "ServiceTests",
             """
-            BanderaClientProtocol BanderaCrypto BanderaTLS BanderaWire Experiments FlagStore Flags
-            Ledger PeerProtocol Raft Replica Service
+            BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS BanderaUsage BanderaWire
+            Experiments FlagStore Flags Ledger PeerProtocol PropertyTestKit Raft Replica Service
             """
         ),
     ],

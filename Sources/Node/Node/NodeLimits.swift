@@ -44,11 +44,8 @@ enum NodeLimits {
     static let observationInterval = TimeAmount.milliseconds(200)
     /// How long a node that stops waits until what it counted is replicated.
     static let usageLastTimeout = TimeAmount.seconds(1)
-    /// Clients whose last report is remembered, twice as many at most, and for how long at least.
-    static let recentReportsMax = 32_768
-    static let recentReportsMilliseconds: Int64 = 300_000
-    /// What one report may say that its SDK had no room to count.
-    static let reportDroppedMax: UInt64 = 1_000_000_000
+    /// Reports of one organization that wait for their commit.
+    static let waitingReportsMax = 128
     /// How often it is looked whether an urgent change was acknowledged by all who watch.
     static let deliveryInterval = TimeAmount.milliseconds(250)
     /// Urgent changes of which not every client loop has told how they were delivered.

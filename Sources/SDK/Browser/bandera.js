@@ -192,7 +192,7 @@ function createUsage() {
       .post("usage", { keepalive: true, signal: deadline(SILENCE) }, { id, start, events, flags: [...rows.values()] }, node | 0)
       .then((response) => response.text())
       .then(() => reports.delete(report), (error) => {
-        // Two attempts per node: only the same node recognizes a repeated report.
+        // Two attempts per node. Every node recognizes a repeated report by its id.
         report.node = node + 0.5;
         report.sending = undefined;
         if (error.rejected) reports.delete(report);

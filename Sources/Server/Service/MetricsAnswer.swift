@@ -60,7 +60,8 @@ extension MetricsRequest: ServedRequest {
         return MetricsResponse(
             revision: store.applied,
             metrics: page.elements,
-            hasMore: page.hasMore
+            hasMore: page.hasMore,
+            uncounted: store.uncountedEvents(in: self.environment)
         )
     }
 

@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import BanderaUsage
 package import BanderaWire
 internal import Flags
 
@@ -35,7 +36,25 @@ extension UsageReport: ServedRequest {
                 message: "a client_sdk token reports one user at a time: use a server_sdk token"
             )
         }
+        for unit in self.units {
+            for event in unit.events + unit.counts { try event.checkMetadata() }
+        }
         return .node(.count(self))
+    }
+}
+
+extension UnitEvent {
+    fileprivate func checkMetadata() throws(Status) {
+        guard let metadata = self.metadata else { return }
+        var json = JSONWriter()
+        json.value(metadata)
+        guard case .object = metadata, json.bytes.count <= UsageLimits.metadataBytesMax else {
+            throw Status(
+                code: .invalidArgument,
+                message: "the metadata of the event \(self.name) must be an object of at most "
+                    + "\(UsageLimits.metadataBytesMax) bytes"
+            )
+        }
     }
 }
 

@@ -19,6 +19,8 @@ package protocol ServiceCall: AnyObject {
     var isWatching: Bool { get }
     /// Whether the caller has asked the same before, and only follows the answer.
     var isRepeated: Bool { get }
+    /// Whether the node counts the evaluation of one flag, because the door's clients do not report it.
+    var countsEvaluation: Bool { get }
     /// Turns answers into what is sent.
     var packer: any AnswerPacker { get }
     /// What the node waits for on behalf of the call, so that it can be abandoned with it.
@@ -34,6 +36,7 @@ package protocol ServiceCall: AnyObject {
 
 extension ServiceCall {
     package var isRepeated: Bool { false }
+    package var countsEvaluation: Bool { false }
 
     /// Ends the call with its answer.
     package func answer(_ message: some WireMessage) { self.answer(self.packer.pack(message)) }

@@ -23,4 +23,16 @@ package enum ServiceLimits {
     static func rows(_ limit: UInt32) -> Int {
         limit == 0 ? Self.historyRowsMax : min(Int(limit), Self.historyRowsMax)
     }
+    /// Events that wait on a node for a log entry: so many of servers, and as many of `client_sdk` tokens.
+    package static let eventsPendingMax = 400_000
+    /// Events in one log entry, unless one report has more.
+    static let eventsPerEntry = 4_096
+    /// Tallies that one log entry writes: 320 KiB.
+    static let marksPerEntryMax = 20_480
+    /// The room that rows of usage leave in a log entry.
+    static let observationAndMarkBytesMax = 704 << 10
+    /// Refusals in a row after which a log entry overwrites the tallies of other nodes.
+    static let eventConflictsMax = 3
+    /// The events that one report may say that its SDK had no room for.
+    static let reportDroppedMax: UInt64 = 1_000_000_000
 }

@@ -72,12 +72,6 @@ package protocol HoldableCall: ServiceCall {
     func hold(for time: TimeAmount)
 }
 
-/// A call of a door whose clients may not report their own exposures to experiments.
-package protocol ExposingCall: ServiceCall {
-    /// Whether the evaluation of one flag counts as an exposure.
-    var isExposure: Bool { get }
-}
-
 extension Status {
     /// The host is shutting down.
     package static let answersStopped = Status(

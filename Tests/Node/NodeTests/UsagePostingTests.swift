@@ -5,6 +5,7 @@ import FlagStore
 import Flags
 import Node
 import Replica
+import Service
 import Testing
 
 /// What a node counted gets into the log once, whatever happens on the way.
@@ -35,27 +36,38 @@ struct UsagePostingTests {
     }
 
     @Test func observationsNeitherHastenNorStarveUsage() throws {
-        var (posting, aggregator) = Self.opened()
+        let queue = EventQueue()
+        var (posting, aggregator) = Self.opened(queue)
         aggregator.drop(7)
-        #expect(posting.next(&aggregator, includingUsage: false) == nil)
-        posting.observations.add(Self.observations(units: 10_000))
-        #expect(posting.next(&aggregator, includingUsage: false).map(Self.dropped) == 0)
+        #expect(posting.next(&aggregator, .observations) == nil)
+        #expect(queue.add(try Self.report(units: 20_000)))
+        #expect(posting.next(&aggregator, .observations).map(Self.dropped) == 0)
         #expect(posting.hasBacklog)
         // The interval of usage ends while that batch is being written.
         #expect(posting.next(&aggregator) == nil)
         posting.answered(.judged(.done(Revision(9))), &aggregator)
-        #expect(posting.next(&aggregator, includingUsage: false).map(Self.dropped) == 7)
+        #expect(posting.next(&aggregator, .backlog).map(Self.dropped) == 7)
     }
 
     @Test func observationsThatCannotBeWrittenCountAsDroppedOnce() throws {
-        var (posting, aggregator) = Self.opened()
-        let report = Self.observations(units: 3)
-        posting.observations.add(report)
-        for expected in [report, report.asDropped] {
+        let queue = EventQueue()
+        var (posting, aggregator) = Self.opened(queue)
+        #expect(queue.add(try Self.report(units: 3)))
+        for expected in [Self.observations(units: 3), Self.observations(units: 3).asDropped] {
             #expect(Self.batch(try Self.next(&posting, &aggregator))?.observations == [expected])
             posting.answered(.failed(Status(code: .invalidArgument)), &aggregator)
         }
         #expect(posting.isEmpty)
+    }
+
+    @Test func eventsThatAnotherNodeHasOvertakenAreWrittenAgain() throws {
+        let queue = EventQueue()
+        var (posting, aggregator) = Self.opened(queue)
+        #expect(queue.add(try Self.report(units: 3)))
+        let first = try Self.next(&posting, &aggregator)
+        posting.answered(.judged(.refused(Refusal(code: .stale, message: "late"))), &aggregator)
+        let again = posting.next(&aggregator, .backlog)
+        #expect(again?.command == first.command && again?.sequence == first.sequence + 1)
     }
 
     @Test func aBatchWhoseOutcomeIsUnknownIsRepeatedUnderItsNumber() throws {
@@ -133,8 +145,10 @@ struct UsagePostingTests {
         .refused(Refusal(code: .sessionExpired, message: "gone"))
     )
 
-    private static func opened() -> (UsagePosting, UsageAggregator) {
-        var posting = UsagePosting()
+    private static func opened(
+        _ queue: EventQueue = EventQueue()
+    ) -> (UsagePosting, UsageAggregator) {
+        var posting = UsagePosting(batchers: [EventBatcher(queue, node: 1, isPublic: false)])
         var aggregator = UsageAggregator(node: 1)
         aggregator.drop(1)
         _ = posting.next(&aggregator)
@@ -157,6 +171,22 @@ struct UsagePostingTests {
             in: EnvironmentID(organization: "acme", environment: "production"),
             at: Timestamp(milliseconds: 60_000)
         )
+    }
+
+    private static func report(units: UInt64) throws -> CountedReport {
+        let (production, now) = ("acme/production" as EnvironmentID, Timestamp(milliseconds: 1))
+        var store = FlagStore()
+        for command in Command.formatRaises + [
+            .putOrganization(Organization(id: "acme", name: "Acme")),
+            .putEnvironment(Environment(id: production, name: "Production")),
+            .createFlag(production, FlagDefinition(key: "f")),
+        ] {
+            let revision = Revision(store.applied.rawValue + 1)
+            _ = store.apply(command, stamp: CommandStamp(revision: revision, time: now, actor: "a"))
+        }
+        var report = UsageReport(environment: production, start: now)
+        report.observations = [Self.observations(units: units)]
+        return try #require(EventIntake.read(report, from: Caller(node: 1), store, now: now))
     }
 
     private static func observations(units: UInt64) -> Observations {

@@ -22,17 +22,15 @@ import Testing
     @Test func theContextProvidesDimensionsAndUser() throws {
         let context = #"{"targetingKey": "ana", "plan": "PREMIUM"}"#
         let report = try self.report(#""views": 2"#, context: context)
-        #expect(report.entries.map(\.key.plan) == ["PREMIUM"])
-        #expect(report.entries.map(\.counts.views) == [2])
-        #expect(report.sketches.map(\.registers.count) == [1])
-        #expect(report.client == 7)
-        #expect(try self.report("", context: context).sketches.isEmpty)
+        #expect(report.units.map(\.context.plan) == ["PREMIUM"])
+        let views = UnitEvent("view", EventTotal(count: 2), flag: "menu", variant: "on")
+        #expect(report.units.map(\.counts) == [[views]])
+        #expect(report.client == 7 && report.countsUnits)
+        #expect(try self.report("", context: context).units.map(\.counts) == [[]])
     }
 
-    @Test func anAnonymousReportCountsNoUserButHasItsSignatureChecked() throws {
-        let report = try self.report(#""views": 1"#)
-        #expect(report.sketches.isEmpty)
-        #expect(report.units.count == 1)
+    @Test func anAnonymousReportHasItsSignatureChecked() throws {
+        #expect(try self.report(#""views": 1"#).units.count == 1)
     }
 
     @Test(arguments: [
@@ -45,7 +43,7 @@ import Testing
     }
 
     @Test func rowsAreLimited() throws {
-        #expect(try self.report(#""views": 1000000"#, rows: 500).entries.count == 500)
+        #expect(try self.report(#""views": 1000000"#, rows: 500).units[0].counts.count == 500)
         #expect(throws: Status.self) { try self.report(#""views": 1"#, rows: 501) }
     }
 }

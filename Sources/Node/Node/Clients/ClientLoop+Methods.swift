@@ -43,7 +43,7 @@ extension ClientLoop {
             // Found by their type, these would cost more.
             case .write(let request): self.answer(request, call, caller, packed: body)
             case .evaluate(let request):
-                self.expose(request, call, caller)
+                self.count(request, for: call, caller)
                 self.answer(request, call, caller, packed: [])
             case .evaluateAll(let request): self.answer(request, call, caller, packed: [])
             default:
@@ -161,7 +161,7 @@ extension ClientLoop {
             }
         case .administer(let action):
             self.ask(.administer(call)) { .administer($0, action) }
-        case .count(let report): self.count(report, for: call, caller)
+        case .count(let report): try self.count(report, for: call, caller)
         case .diskUse:
             let folder = self.surroundings.dataFolder
             self.compute(call, for: "") { DiskUseResponse(measuring: folder) }

@@ -1,34 +1,76 @@
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Doors
 internal import FlagStore
 internal import Flags
 internal import Service
 
-/// Usage and observations that applications report.
+/// Events that applications report, and evaluations that the node counts for them.
 extension ClientLoop {
     /// Counts a report, and answers with a receipt.
-    func count(_ report: UsageReport, for call: any ServiceCall, _ caller: Caller) {
+    func count(_ report: UsageReport, for call: any ServiceCall, _ caller: Caller) throws(Status) {
         let (usage, store, now) = (self.surroundings.usage, self.store, self.now)
-        let count: @Sendable () -> UsageReceipt = {
-            UsageReceipt(dropped: usage.report(report, from: caller, store, now: now))
+        let organization = report.environment.organization
+        guard report.waitsForCommit else {
+            let count = { @Sendable () throws(Status) in
+                try usage.add(report, from: caller, store, now: now)
+            }
+            // The evaluations of a batch would delay the other calls of this loop.
+            guard report.units.count > 1 else { return call.answer(try count()) }
+            return self.compute(call, for: organization, count)
         }
-        // The evaluations of a batch would delay the other calls of this loop.
-        if report.units.count > 1 {
-            self.compute(call, for: report.environment.organization, count)
-        } else {
-            call.answer(count())
+        let answer: AwaitedAnswer<UsageReceipt>? = self.awaitAnswer(
+            to: call,
+            about: organization,
+            among: usage.waitingReports,
+            otherwise: .tooManyEvents
+        ) { call.answer($0) }
+        guard let answer else { return }
+        let isTaken = self.surroundings.answers.submit {
+            do throws(Status) {
+                _ = try usage.add(report, from: caller, store, now: now) { result in
+                    answer.fulfil { () throws(Status) in try result.get() }
+                }
+            } catch {
+                answer.fulfil { () throws(Status) in throw error }
+            }
         }
+        if !isTaken { answer.fulfil { () throws(Status) in throw .answersStopped } }
     }
 
-    /// Counts an application's evaluation of one flag as an exposure, if its door asks for that.
-    func expose(_ request: EvaluateRequest, _ call: any ServiceCall, _ caller: Caller) {
-        guard !caller.authority.role.isHuman,
-            self.store.flag(request.environment, request.key)?.compiled.phase != nil,
-            (call as? any ExposingCall)?.isExposure == true
+    /// Counts an application's evaluation of one flag, if its door asks for that.
+    func count(_ request: EvaluateRequest, for call: any ServiceCall, _ caller: Caller) {
+        guard call.countsEvaluation, !caller.authority.role.isHuman,
+            let report = EventIntake.read(request, from: caller, self.store, now: self.now)
         else { return }
-        var report = UsageReport(environment: request.environment, start: self.now)
-        let exposure = UnitEvent(exposureTo: request.key.rawValue)
-        report.units = [UnitActivity(context: request.context, events: [exposure])]
-        _ = self.surroundings.usage.report(report, from: caller, self.store, now: self.now)
+        self.surroundings.usage.queue(for: report).add(served: report)
     }
+}
+
+extension UsageCounter {
+    /// Queues a report, and returns its receipt; `completion` receives it after the commit.
+    fileprivate func add(
+        _ report: UsageReport,
+        from caller: Caller,
+        _ store: FlagStore,
+        now: Timestamp,
+        completion: (@Sendable (Result<UsageReceipt, Status>) -> Void)? = nil
+    ) throws(Status) -> UsageReceipt {
+        guard var counted = EventIntake.read(report, from: caller, store, now: now) else {
+            throw .noEnvironment(report.environment)
+        }
+        counted.completion = completion
+        guard self.queue(for: counted).add(counted) else { throw .tooManyEvents }
+        var receipt = counted.receipt
+        receipt.isDuplicate = counted.isCommitted(in: store, now: now)
+        return receipt
+    }
+}
+
+extension Status {
+    fileprivate static let tooManyEvents = Status(
+        code: .unavailable,
+        message: "too many events wait on this node, so the report was not counted: send it again",
+        detail: ErrorDetail(reason: "OVERLOADED", retryAfterMilliseconds: 1_000)
+    )
 }

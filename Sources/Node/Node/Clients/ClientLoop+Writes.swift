@@ -33,14 +33,9 @@ extension ClientLoop {
     // MARK: What the node writes itself
 
     /// Writes the next batch of what was counted.
-    func postUsage() {
-        guard let write = self.surroundings.usage.next() else { return }
-        self.submitOwn(write, .usage)
-    }
-
-    /// Writes the next observations of experiments, without waiting for the next batch of usage.
-    func postObservations() {
-        guard let write = self.surroundings.usage.next(includingUsage: false) else { return }
+    func postUsage(_ occasion: UsagePosting.Occasion = .usage) {
+        let usage = self.surroundings.usage
+        guard let write = usage.next(occasion, self.store, now: self.now) else { return }
         self.submitOwn(write, .usage)
     }
 
@@ -103,6 +98,7 @@ extension ClientLoop {
     }
 
     private func endLastUsage() {
+        self.surroundings.usage.abandon()
         self.lastUsage?.succeed(())
         self.lastUsage = nil
     }

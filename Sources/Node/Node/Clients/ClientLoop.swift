@@ -129,7 +129,11 @@ final class ClientLoop: DoorHost {
             self.repeats(every: NodeLimits.usageInterval, first: .nanoseconds(jitter)) {
                 $0.postUsage()
             }
-            self.repeats(every: NodeLimits.observationInterval) { $0.postObservations() }
+            self.repeats(every: NodeLimits.observationInterval) { loop in
+                // A batch that is based on an old state may be refused.
+                loop.collect()
+                loop.postUsage(.observations)
+            }
             self.repeats(every: NodeLimits.usageBehindInterval) { loop in
                 if loop.surroundings.usage.isBehind { loop.postUsage() }
             }
@@ -223,8 +227,8 @@ final class ClientLoop: DoorHost {
         case (.usage, _):
             self.surroundings.usage.answered(reply.result)
             self.continueLastUsage(after: reply.result)
-            if case .judged(.done) = reply.result, self.surroundings.usage.hasBacklog {
-                self.postObservations()
+            if case .judged = reply.result, self.surroundings.usage.hasBacklog {
+                self.postUsage(.backlog)
             }
         case (.write(let call, _, let warnings), .judged(.done(let revision))):
             call.answer(WriteResponse(revision: revision, warnings: warnings))

@@ -1,3 +1,4 @@
+internal import Flags
 internal import PeerProtocol
 internal import Raft
 internal import Replica
@@ -153,6 +154,15 @@ struct Scrape: Sendable {
             "bandera_evaluation_requests_total",
             "API calls that evaluate one flag or all flags.",
             sum(\.evaluations)
+        )
+        let uncounted = self.node.usage.uncounted
+        text.add(
+            "bandera_events_uncounted_total",
+            "Reported events that were dropped, late or repeated.",
+            by: "cause",
+            UncountedCause.allCases.map(\.rawValue).map { cause in
+                (cause, Double(uncounted.first { $0.cause == cause }?.count ?? 0))
+            }
         )
         text.add(
             "bandera_writes_total",

@@ -6,8 +6,7 @@ internal import Replica
 internal import Service
 internal import Synchronization
 
-/// What a node counts until it is replicated: shared by its client loops, each of which adds to it
-/// at once, so that a caller learns what there was no room for.
+/// The events and calls that a node has counted, until they are replicated; its client loops share it.
 ///
 /// What it holds when the process is killed is lost: no more than some seconds' worth.
 final class UsageCounter: Sendable {
@@ -21,13 +20,16 @@ final class UsageCounter: Sendable {
 
     private struct State {
         var aggregator: UsageAggregator
-        var posting = UsagePosting()
+        var posting: UsagePosting
         var deliveries: [Revision: Delivery] = [:]
-        var reports = RecentReports()
         /// Whether it is known how an urgent change was delivered, and nobody was told.
         var hasDelivery = false
     }
 
+    /// The reports that wait for their commit.
+    let waitingReports = WaitingCalls(perOrganizationMax: NodeLimits.waitingReportsMax)
+    private let serverEvents = EventQueue()
+    private let publicEvents = EventQueue()
     private let node: UInt64
     private let region: String
     /// How many client loops there are: each tells of every urgent change.
@@ -38,71 +40,18 @@ final class UsageCounter: Sendable {
         self.node = node
         self.region = region
         self.loopCount = loopCount
-        self.state = Mutex(State(aggregator: UsageAggregator(node: node)))
+        let posting = UsagePosting(batchers: [
+            EventBatcher(self.publicEvents, node: node, isPublic: true),
+            EventBatcher(self.serverEvents, node: node, isPublic: false),
+        ])
+        self.state = Mutex(State(aggregator: UsageAggregator(node: node), posting: posting))
     }
 
     // MARK: What is counted
 
-    /// Counts what an SDK reports; returns what there was no room for, or no flag.
-    ///
-    /// A variation that the flag does not have is counted as `UsageRow.others`: names that somebody
-    /// makes up cost nothing. A report that was counted before is only answered.
-    func report(
-        _ report: UsageReport,
-        from caller: Caller,
-        _ store: FlagStore,
-        now: Timestamp
-    ) -> UInt64 {
-        let minute = UsageAggregator.minute(reported: report.start, now: now)
-        let environment = report.environment
-        let isPublic = caller.authority.role == .clientSDK
-        let client = RecentReports.Client(
-            environment: environment,
-            number: report.client,
-            isPublic: isPublic
-        )
-        // Looked up before the lock is taken.
-        let observed = ObservationIntake.observations(in: report, from: caller, store, now: now)
-        var names = VariationNames(store, environment)
-        let entries = report.entries.map { ($0, names.known($0.key.flag, $0.key.variation)) }
-        let sketches = report.sketches.compactMap { sketch -> UsageSketch? in
-            guard sketch.environment == environment,
-                let variation = names.known(sketch.flag, sketch.variation)
-            else { return nil }
-            var sketch = sketch
-            sketch.variation = variation
-            return sketch
-        }
-        return self.state.withLock { state in
-            if report.client != 0, let answer = state.reports.answer(to: client, report.number) {
-                return answer
-            }
-            var dropped = isPublic ? 0 : observed.rejected
-            for (entry, variation) in entries {
-                guard let variation else {
-                    state.aggregator.drop(entry.counts.total)
-                    dropped = dropped.addingCapped(entry.counts.total)
-                    continue
-                }
-                var key = entry.key
-                key.variation = variation
-                let lost = state.aggregator.add(key, entry.counts, in: environment, at: minute)
-                dropped = dropped.addingCapped(lost)
-            }
-            for sketch in sketches where !state.aggregator.add(sketch) {
-                dropped = dropped.addingCapped(1)
-            }
-            for observations in observed.observations {
-                let lost = state.posting.observations.add(observations)
-                // A public token must not learn which events are measured.
-                if !isPublic { dropped = dropped.addingCapped(lost) }
-            }
-            state.aggregator.drop(min(report.dropped, NodeLimits.reportDroppedMax))
-            if report.client != 0 {
-                state.reports.counted(client, report.number, dropped: dropped, now: now)
-            }
-            return dropped
-        }
+    /// The queue for the reports of servers, or of `client_sdk` tokens.
+    func queue(for report: CountedReport) -> EventQueue {
+        report.isPublic ? self.publicEvents : self.serverEvents
     }
 
     /// Counts a call that was refused for lack of rights.
@@ -156,9 +105,13 @@ final class UsageCounter: Sendable {
     // MARK: What is replicated
 
     /// What is to be written now, if anything.
-    func next(includingUsage: Bool = true) -> WriteRequest? {
+    func next(
+        _ occasion: UsagePosting.Occasion,
+        _ store: FlagStore,
+        now: Timestamp
+    ) -> WriteRequest? {
         self.state.withLock { state in
-            let request = state.posting.next(&state.aggregator, includingUsage: includingUsage)
+            let request = state.posting.next(&state.aggregator, occasion, store, now: now)
             if case .recordUsage(let batch)? = request?.command, !batch.deliveries.isEmpty {
                 state.hasDelivery = false
             }
@@ -172,8 +125,16 @@ final class UsageCounter: Sendable {
     /// Whether more waits than one batch holds.
     var isBehind: Bool { self.state.withLock { $0.posting.isBehind } }
 
-    /// Whether the last write left observations behind.
+    /// Whether the last write left events behind that are due.
     var hasBacklog: Bool { self.state.withLock { $0.posting.hasBacklog } }
+
+    /// The events that this node has not counted, by cause.
+    var uncounted: [EventCount] {
+        self.state.withLock { $0.posting.batchers.reduce(into: []) { $0.add($1.uncounted) } }
+    }
+
+    /// Fails the reports that wait for their commit, because the node stops.
+    func abandon() { self.state.withLock { $0.posting.abandon() } }
 
     /// Whether everything was replicated.
     var isEmpty: Bool {
@@ -183,38 +144,5 @@ final class UsageCounter: Sendable {
     /// Takes the answer to what `next` gave last.
     func answered(_ result: Reply.Result) {
         self.state.withLock { $0.posting.answered(result, &$0.aggregator) }
-    }
-}
-
-/// Which names of variations may be counted apart.
-private struct VariationNames {
-    private let store: FlagStore
-    private let environment: EnvironmentID
-    /// What was asked last: reports name one flag after the other.
-    private var last: (flag: FlagKey, variation: String, known: String?)?
-
-    init(_ store: FlagStore, _ environment: EnvironmentID) {
-        self.store = store
-        self.environment = environment
-    }
-
-    /// The name, or the one for all others; `nil` when there is no such flag.
-    mutating func known(_ flag: FlagKey, _ variation: String) -> String? {
-        if let last, last.flag == flag, last.variation == variation { return last.known }
-        var known: String?
-        if let flag = self.store.flag(self.environment, flag)?.flag {
-            let isIts =
-                variation.isEmpty || flag.variations.contains { $0.name == variation }
-            known = isIts ? variation : UsageRow.others
-        }
-        self.last = (flag, variation, known)
-        return known
-    }
-}
-
-extension UInt64 {
-    fileprivate func addingCapped(_ other: UInt64) -> UInt64 {
-        let (sum, isOver) = self.addingReportingOverflow(other)
-        return isOver ? .max : sum
     }
 }

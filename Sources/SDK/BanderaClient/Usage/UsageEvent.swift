@@ -39,9 +39,10 @@ public struct UsageStatistics: Hashable, Sendable {
     /// The number of evaluations, events and users that the client or the node discarded at a
     /// limit.
     public var dropped: UInt64 = 0
-    /// The number of evaluations and events that may have been counted twice.
+    /// The number of evaluations and events that the client resent to another node, because the first
+    /// one did not respond.
     ///
-    /// The client resent them to another node because the first node did not respond.
+    /// A cluster counts them once from format level 3 on. An older one may count them twice.
     public var uncertain: UInt64 = 0
 
     /// Creates statistics with all counts at zero.

@@ -5,8 +5,8 @@ package import Flags
 /// What was counted and is still to be reported: one report at a time, bounded, honest about drops.
 ///
 /// Performs no I/O. A report that was not answered goes out again as it was, under its number, so
-/// that a node that has it counts it once. Another node does not know that: after a failover what
-/// was in one report may be counted twice, which `UsageStatistics.uncertain` tells. Users never are.
+/// that the cluster counts it once. Before format level 3, only the same node recognizes it, which
+/// `UsageStatistics.uncertain` tells.
 package struct UsageOutbox: Sendable {
     private let environment: EnvironmentID
     /// By which nodes tell clients apart.

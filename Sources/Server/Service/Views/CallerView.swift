@@ -252,6 +252,10 @@ extension CallerView {
         self.store(.readUsage, in: environment)?.metrics(environment, key)
     }
 
+    package func uncountedEvents(in environment: EnvironmentID) -> [EventCount] {
+        self.store(.readUsage, in: environment)?.uncountedEvents(in: environment) ?? []
+    }
+
     package func codeScans(in environment: EnvironmentID) -> [CodeScan] {
         self.store(.readUsage, in: environment)?.codeScans(in: environment) ?? []
     }

@@ -8,15 +8,16 @@ extension APIRoute {
         .post,
         [.word("environments"), .pair("environment"), .word("observations")],
         body: .members,
-        names: ["environment", "id", "start", "units"]
+        names: UsageReport.headNames + ["units"]
     ) { reader throws(FlagsError) in
         var report = try UsageReport(head: reader)
         try checkLimit(try reader.values("units").count, GatewayLimits.unitsMax, of: "units")
         for unit in try reader.parts("units", ["context", "exposures", "events"]) {
             var events: [UnitEvent] = []
-            for exposure in try unit.parts("exposures", ["flag", "variant"]) {
+            for exposure in try unit.parts("exposures", ["flag", "variant"] + UnitEvent.details) {
                 let variant = try exposure.text("variant", default: "")
-                events.append(UnitEvent(exposureTo: try exposure.text("flag"), variant: variant))
+                let event = UnitEvent(exposureTo: try exposure.text("flag"), variant: variant)
+                events.append(try event.detailed(by: exposure))
             }
             events += try UnitEvent.outcomes(in: unit)
             report.units.append(
@@ -38,16 +39,26 @@ extension APIRouter {
 }
 
 extension UnitEvent {
+    /// The members that exposures and outcomes share.
+    fileprivate static let details = ["time", "metadata"]
+
+    fileprivate func detailed(by reader: DocumentReader) throws(FlagsError) -> UnitEvent {
+        var event = self
+        event.time = try reader.momentIfAny("time") ?? event.time
+        if reader.has("metadata") { event.metadata = reader.value("metadata") }
+        return event
+    }
+
     /// Reads the member `events`.
     static func outcomes(in reader: DocumentReader) throws(FlagsError) -> [UnitEvent] {
         try checkLimit(try reader.values("events").count, UnitActivity.eventsMax, of: "events")
-        return try reader.parts("events", ["name", "flag", "value"]).map {
+        return try reader.parts("events", ["name", "flag", "value"] + Self.details).map {
             part throws(FlagsError) in
             let (name, flag) = (try part.text("name"), try part.text("flag", default: ""))
             let value = try part.numberIfAny("value")
             return try part.within("name") { () throws(FlagsError) in
                 try UnitEvent(outcome: name, flag: flag, value: value)
-            }
+            }.detailed(by: part)
         }
     }
 

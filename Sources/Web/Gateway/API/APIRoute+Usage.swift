@@ -9,21 +9,35 @@ extension APIRoute {
         .post,
         [.word("environments"), .pair("environment"), .word("usage")],
         body: .members,
-        names: ["environment", "context", "signature", "id", "start", "flags", "events"]
+        names: UsageReport.headNames + ["context", "signature", "flags", "events"]
     ) { reader throws(FlagsError) in .read(try UsageReport(ofUser: reader), MethodCall.reportUsage)
     }
 }
 
 extension UsageReport {
+    /// The members that all reports have.
+    static let headNames = ["environment", "id", "start", "wait_for_commit"]
+
     /// Reads the members that all reports have.
     init(head reader: DocumentReader) throws(FlagsError) {
         // A page that closes sends reports concurrently, so each one counts as a client of its own.
         self.init(
             environment: try reader.environment("environment"),
             start: try reader.momentIfAny("start") ?? Timestamp(milliseconds: 0),
-            client: try reader.whole("id", default: 0),
+            client: try Self.id(in: reader),
             number: 1
         )
+        self.countsUnits = true
+        self.waitsForCommit = try reader.bool("wait_for_commit", default: false)
+    }
+
+    /// A number, or the hash of a text such as a UUID; 0 if there is none.
+    private static func id(in reader: DocumentReader) throws(FlagsError) -> UInt64 {
+        guard case .string(let text) = reader.value("id"), !text.isEmpty, UInt64(text) == nil else {
+            return try reader.whole("id", default: 0)
+        }
+        try checkLimit(text.utf8.count, GatewayLimits.reportIDBytesMax, of: "bytes of id")
+        return HyperLogLog.hash(text) | 1
     }
 
     fileprivate init(ofUser reader: DocumentReader) throws(FlagsError) {
@@ -39,32 +53,12 @@ extension UsageReport {
         for row in try reader.parts("flags", ["key", "variant", "counts"]) {
             let counts: UsageCounts = try row.item("counts")
             try counts.checkLimits()
-            let key = UsageKey(
-                flag: FlagKey(try row.text("key")),
-                variation: try row.text("variant", default: ""),
-                company: context.company,
-                plan: context.plan,
-                role: context.role,
-                region: context.region
-            )
-            if !counts.isEmpty { self.entries.append(Entry(key, counts)) }
-            // Without a variant, the page used its default value.
-            guard !key.variation.isEmpty else { continue }
-            user.events += counts.eventTotals.map {
-                UnitEvent($0.name, $0.total, flag: key.flag.rawValue, variant: key.variation)
+            let (key, variant) = (try row.text("key"), try row.text("variant", default: ""))
+            user.counts += counts.eventTotals.map {
+                UnitEvent($0.name, $0.total, flag: key, variant: variant)
             }
         }
         self.units = [user]
-        guard !context.targetingKey.isEmpty else { return }
-        let position = HyperLogLog.Position(hash: HyperLogLog.hash(context.targetingKey))
-        self.sketches = self.entries.map { [environment = self.environment] entry in
-            UsageSketch(
-                environment: environment,
-                flag: entry.key.flag,
-                variation: entry.key.variation,
-                registers: [position.sparse]
-            )
-        }
     }
 }
 

@@ -24,7 +24,7 @@ package struct OFREPDoor: WebDoor {
             self.follow(call, with: ticket)
             return
         }
-        call.isExposure = true
+        call.countsEvaluation = true
         self.host.dispatch(call, method: "ofrep/v1") { caller throws(Status) in
             let asked = try OFREPRouter.read(call.request, by: caller.authority)
             // Otherwise it would look as if there were no flag.

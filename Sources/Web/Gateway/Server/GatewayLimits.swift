@@ -12,6 +12,8 @@ package enum GatewayLimits {
     /// Bytes and units of a batch of observations.
     static let batchBytesMax = 1 << 20
     static let unitsMax = 5_000
+    /// Bytes of a text that identifies a report.
+    static let reportIDBytesMax = 128
     /// Rows of a usage report, each count of a row, and one latency (an hour).
     static let usageRowsMax = 500
     static let usageCountMax: UInt64 = 1_000_000

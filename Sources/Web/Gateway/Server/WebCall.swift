@@ -8,7 +8,7 @@ package import Service
 /// One HTTP request that waits for its response.
 ///
 /// MUST only be used on its event loop. Once it is answered or cancelled, nothing that is sent reaches anybody.
-package final class WebCall: HoldableCall, ExposingCall {
+package final class WebCall: HoldableCall {
     package let request: WebRequest
     /// Names the request in the answer, and for who asks about it.
     package let requestID: String
@@ -20,7 +20,7 @@ package final class WebCall: HoldableCall, ExposingCall {
     package var headers: [WebResponse.Field] = []
     /// The right that the address has in it.
     package var ticket: (text: String, purpose: Ticket.Purpose)?
-    package var isExposure = false
+    package var countsEvaluation = false
     package let deadline: NIODeadline
 
     /// That of the token in hexadecimal; `nil` without one.

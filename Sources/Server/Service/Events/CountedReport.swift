@@ -1,0 +1,100 @@
+package import BanderaClientProtocol
+internal import BanderaUsage
+package import BanderaWire
+package import FlagStore
+package import Flags
+
+/// The events that the intake has accepted from one report, until they are committed.
+///
+/// They stay apart from those of other reports, because only the commit shows whether another node has
+/// counted them.
+package struct CountedReport: Sendable {
+    /// Built-in events of one kind, flag and user.
+    struct Event: Sendable {
+        let kind: BuiltInEvent
+        var total: EventTotal
+        let key: UsageKey
+        let minute: Timestamp
+        /// The user's register in the sketches; `nil` without a targeting key.
+        let user: HyperLogLog.Position?
+        /// The key of the events' tally.
+        let tally: UInt64
+        let route: EventRoute
+        /// `nil` if no experiment counts the events.
+        let observation: Observation?
+    }
+
+    /// A phase that has lost events; revision 0 stands for the time before the flag's current phase.
+    struct Phase: Hashable {
+        let flag: FlagKey
+        let id: Revision
+    }
+
+    let environment: EnvironmentID
+    /// Whether it is from a `client_sdk` token.
+    package let isPublic: Bool
+    /// The key of the report's id; `nil` if it has none.
+    var id: UInt64?
+    var events: [Event] = []
+    /// Usage that an SDK has added up, and its minute.
+    var entries: [UsageReport.Entry] = []
+    var minute = Timestamp(milliseconds: 0)
+    var sketches: [UsageSketch] = []
+    /// Observations that are no usage, or that an SDK has also added to the entries.
+    var observations: [Observations] = []
+    /// The numbers of events that experiments count as dropped or late.
+    var losses: [Phase: UInt64] = [:]
+    var uncounted: [EventCount] = []
+    /// Events that count as dropped usage of the cluster.
+    var droppedUsage: UInt64 = 0
+    /// The number of events that were sent.
+    var eventCount: UInt64 = 0
+    /// The answer to the sender.
+    package internal(set) var receipt = UsageReceipt(dropped: 0)
+    /// Receives the answer after the commit; `nil` if the sender does not wait.
+    package var completion: (@Sendable (Result<UsageReceipt, Status>) -> Void)?
+
+    init(environment: EnvironmentID, isPublic: Bool) {
+        self.environment = environment
+        self.isPublic = isPublic
+    }
+
+    /// A measure of its memory, and of its part of a log entry.
+    var weight: Int {
+        self.observations.reduce(8 + self.events.count + self.entries.count + self.sketches.count) {
+            $0 + $1.rows.count
+        }
+    }
+
+    /// Whether a guardrail or the sender waits for it.
+    var isUrgent: Bool {
+        self.completion != nil || !self.observations.isEmpty || !self.losses.isEmpty
+            || self.events.contains { $0.observation != nil }
+    }
+
+    var batchTable: EventMarks.Table { self.isPublic ? .publicBatches : .serverBatches }
+    var eventTable: EventMarks.Table { self.isPublic ? .publicEvents : .serverEvents }
+
+    /// Whether a report with the same id is committed.
+    package func isCommitted(in store: FlagStore, now: Timestamp) -> Bool {
+        let marks = store.marks(of: self.environment.organization, in: self.batchTable)
+        return self.id.flatMap { marks.value(of: $0, now: now) } != nil
+    }
+
+    /// Counts all events as lost because of an overload, and removes them.
+    mutating func discard() {
+        var lost = self.entries.reduce(0 as UInt64) { $0.addingCapped($1.counts.total) }
+        for event in self.events {
+            lost = lost.addingCapped(event.total.count)
+            guard let phase = event.observation?.phase else { continue }
+            self.losses[Phase(flag: phase.flag, id: phase.id), default: 0] &+= event.total.count
+        }
+        for report in self.observations {
+            self.losses[Phase(flag: report.flag, id: report.phase), default: 0] &+=
+                report.eventCount &+ report.dropped
+        }
+        self.uncounted.add(lost, .overload)
+        self.droppedUsage = self.droppedUsage.addingCapped(lost)
+        (self.events, self.entries, self.sketches, self.observations) = ([], [], [], [])
+    }
+}
