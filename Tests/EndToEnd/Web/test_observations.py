@@ -28,6 +28,7 @@ class Experiment(Organization):
 
     def totals(self):
         """The counts that are not zero. A node keeps the order, so a last unit in both arms marks the end."""
+        self.page.change("POST", self.usage, {"wait_for_commit": True})
         send(self.server, self.environment, [user("last", FLAG, variant) for variant in ("on", "off")])
 
         def complete():
@@ -35,7 +36,7 @@ class Experiment(Organization):
             return result["quality"]["multiple_exposures"] and result
 
         result = wait_until(complete, 60)
-        totals = {name: result["quality"][name] for name in ("unexposed_units", "dropped_events")}
+        totals = {name: result["quality"][name] for name in ("unexposed_units", "dropped_events", "late_events")}
         totals["units"] = sum(arm["units"] for arm in result["goal"])
         totals["sum"] = round(sum(arm["units"] * (arm.get("value") or 0) for arm in result["goal"]), 3)
         return {name: total for name, total in totals.items() if total}
@@ -86,14 +87,15 @@ def test_a_page_cannot_choose_its_arm_or_report_a_batch(experiment):
 def test_exposures_without_a_unit_or_with_an_unknown_variant_are_dropped(experiment):
     experiment.start()
     units = [user("ana", FLAG), user("ben", FLAG, "typo"), user("eva", FLAG) | {"context": {}}]
-    assert experiment.server.post(experiment.observations, json={"units": units}).json() == {"dropped": 2}
+    causes = [{"cause": "missing_unit", "count": 1}, {"cause": "unknown_variant", "count": 1}]
+    assert experiment.server.post(experiment.observations, json={"units": units}).json() == {"dropped": 2, "uncounted": causes}
     assert experiment.totals() == {"units": 1, "dropped_events": 2}
 
 
-def test_a_batch_from_before_the_phase_is_ignored(experiment):
+def test_a_batch_from_before_the_phase_is_late(experiment):
     experiment.start()
     experiment.server.change("POST", experiment.observations, {"start": "2020-01-01", "units": [user("ana", FLAG)]})
-    assert experiment.totals() == {}
+    assert experiment.totals() == {"late_events": 1}
 
 
 def test_only_signed_metrics_reach_a_hidden_flag(experiment):
@@ -123,6 +125,9 @@ def test_only_signed_metrics_reach_a_hidden_flag(experiment):
         ([user("a", FLAG, events=["latency"])], "milliseconds"),
         ([user("a", FLAG, events=[("feedback", 6)])], "0 to 5"),
         ([user("a", events=[("order_value", -1e300)])], "within"),
+        ([user("a") | {"events": [ORDER | {"metadata": [1]}]}], "must be an object"),
+        ([user("a") | {"events": [ORDER | {"metadata": {"note": "x" * 4096}}]}], "at most 4096 bytes"),
+        ([user("a") | {"events": [ORDER | {"time": "soon"}]}], "time"),
     ],
 )
 def test_invalid_batches_are_rejected(organization, client, units, message):

@@ -18,6 +18,11 @@ struct GuardrailOptions: ParsableArguments {
     )
     var texts: [String] = []
 
+    @ArgumentParser.Flag(
+        help: "Ignore reports of client_sdk tokens, which every visitor of a web page can send."
+    )
+    var serversOnly = false
+
     func checked() throws(CommandFailure) -> [Guardrail] {
         try self.texts.map { (text) throws(CommandFailure) in
             try MetricText.reading("guardrail '\(text.prefix(80))'") { () throws(FlagsError) in

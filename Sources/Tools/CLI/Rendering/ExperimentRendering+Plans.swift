@@ -79,8 +79,11 @@ extension ExperimentRendering {
             ("Bandit", bandit ?? ""),
         ]
         let goal = plan.goal.map { [self.goal($0)] } ?? []
-        let rules = plan.guardrails.map {
+        var rules = plan.guardrails.map {
             "Guardrail " + self.wording.rule($0, isRelease: plan.goal == nil)
+        }
+        if plan.serversOnly {
+            rules.append(self.say("Reports: servers only", "Reportes: solo de servidores"))
         }
         return (goal + rules + parts.filter { !$1.isEmpty }.map { "\($0): \($1)" }).map {
             self.item($0)

@@ -54,7 +54,8 @@ enum ReleaseRendering {
             }
         )
         let waits = release.isUnfinished ? self.waits(release, evaluations, now: now) : ""
-        let lines = [heading, table.text, waits] + self.guardrails(of: release, measured)
+        let source = release.plan.serversOnly ? "only reports of servers count" : ""
+        let lines = [heading, table.text, waits, source] + self.guardrails(of: release, measured)
         let text = lines.filter { !$0.isEmpty }.joined(separator: "\n")
         return Document(text: text, json: release.document)
     }

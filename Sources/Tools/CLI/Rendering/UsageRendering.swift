@@ -65,7 +65,7 @@ enum UsageRendering {
             }
         )
         guard let period = response.metrics.first?.period else {
-            return Document(table: table, json: response)
+            return Document(text: table.text + self.text(response.uncounted), json: response)
         }
         let text = """
             All time, users with and without the feature together:
@@ -74,7 +74,7 @@ enum UsageRendering {
             From \(period.from.rfc3339) to \(period.to.rfc3339), by variation:
             \(self.variations(of: response.metrics).text)
             """
-        return Document(text: text, json: response)
+        return Document(text: text + self.text(response.uncounted), json: response)
     }
 
     private static func variations(of metrics: [FeatureMetrics]) -> Table {
@@ -105,6 +105,16 @@ enum UsageRendering {
             ],
             rows: rows
         )
+    }
+
+    /// The uncounted events of an environment, to follow its metrics; empty if there are none.
+    private static func text(_ uncounted: [EventCount]) -> String {
+        guard !uncounted.isEmpty else { return "" }
+        let table = Table(
+            [.words("UNCOUNTED, ALL FLAGS"), .numbers("EVENTS"), .words("CAUSE")],
+            rows: uncounted.map { [$0.cause, String($0.count), $0.explanation.english] }
+        )
+        return "\n\n" + table.text
     }
 
     /// The overview: names and values in rows.

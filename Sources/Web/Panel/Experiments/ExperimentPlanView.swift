@@ -50,6 +50,10 @@ struct ExperimentPlanView: PanelView {
                     plan.falseDiscoveryRate ? "Benjamini–Hochberg" : nil
                 ),
                 ("Bandit", plan.bandit.map(self.bandit)),
+                (
+                    self.say("Reports", "Reportes"),
+                    plan.serversOnly ? self.say("Servers only", "Solo de servidores") : nil
+                ),
             ] + guardrails.map { ("Guardrail", $0) }
         let given = rows.filter { $0.1?.isEmpty == false }
         return

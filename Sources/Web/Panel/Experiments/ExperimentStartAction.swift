@@ -49,7 +49,8 @@ struct ExperimentStartAction: PanelAction {
             daysMin: form["period"].isEmpty ? days : 0,
             alpha: try self.fraction(form["alpha"]),
             falseDiscoveryRate: form["correction"] == "fdr",
-            bandit: form["period"].isEmpty ? nil : bandit
+            bandit: form["period"].isEmpty ? nil : bandit,
+            serversOnly: form.has("servers_only")
         )
         if !form["window"].isEmpty {
             try plan.setWindow(milliseconds: try self.milliseconds(form["window"]))

@@ -11,6 +11,7 @@ struct GuardrailFields: PanelView {
 
     let context: PanelContext
     var isRelease = false
+    var serversOnly = false
 
     func html(_ guardrails: [Guardrail] = []) -> HTML {
         let rows = self.repeated(
@@ -26,6 +27,8 @@ struct GuardrailFields: PanelView {
         )
         return """
             <fieldset class="guards"><legend class="field">Guardrails</legend><small>\(hint)</small>\(rows)</fieldset>
+            <label><input type="checkbox" name="servers_only"\(if: self.serversOnly, " checked")> \
+            \(self.say("Count only reports of servers, not of web pages and apps", "Contar solo reportes de servidores, no de páginas web ni apps"))</label>
             \(HTML.datalist("metrics", [FlagMetric.errorRate, .latency, .conversion, .feedback].map(\.text)))
             """
     }

@@ -16,7 +16,8 @@ struct ReleaseStartAction: PanelAction {
             : ([], self.flag(named: form["key"]))
         let plan = ReleasePlan(
             steps: try self.steps(form, for: flag),
-            guardrails: try GuardrailFields(context: self.context).read(form)
+            guardrails: try GuardrailFields(context: self.context).read(form),
+            serversOnly: form.has("servers_only")
         )
         guard let last = plan.steps.last else {
             throw InputError(

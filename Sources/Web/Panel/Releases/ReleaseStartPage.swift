@@ -76,7 +76,7 @@ struct ReleaseStartPage: PanelPage {
             <fieldset class="plans"><legend class="field">\(self.say("How", "Cómo"))</legend>\(plans)</fieldset>
             <div data-if="regions">\(HTML.field(self.say("Regions, in order", "Regiones, en orden"), "regions", "", "placeholder=\"AR, CO, MX\""))</div>
             <div data-if="custom">\(steps)</div>
-            \(GuardrailFields(context: self.context, isRelease: true).html(self.experiment?.plan.guardrails ?? []))
+            \(GuardrailFields(context: self.context, isRelease: true, serversOnly: self.experiment?.plan.serversOnly == true).html(self.experiment?.plan.guardrails ?? []))
             <div class="acts"><button class="button go"\(self.needs(.release))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>
             <a class="button" href="\(self.link(.releases))">\(self.say("Cancel", "Cancelar"))</a></div></form>
             """

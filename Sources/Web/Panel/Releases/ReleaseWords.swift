@@ -44,7 +44,15 @@ struct ReleaseWords: PanelView {
         let steps = plan.steps.map { "\(self.target($0)) \(self.gate($0))".trimmed }.joined(
             separator: " → "
         )
-        let rules = GuardrailsView(context: self.context).rules(plan.guardrails)
+        var rules = GuardrailsView(context: self.context).rules(plan.guardrails)
+        if plan.serversOnly {
+            rules.append(
+                self.say(
+                    "Only reports of servers count.",
+                    "Solo cuentan los reportes de servidores."
+                )
+            )
+        }
         return rules.isEmpty ? steps : steps + ". " + rules.joined(separator: " ")
     }
 

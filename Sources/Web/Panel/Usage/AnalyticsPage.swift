@@ -46,7 +46,7 @@ struct AnalyticsPage: PanelPage {
         <form data-filter action="\(self.context.address.link)">\(self.filters)
         <div id="figures">\(if: self.usage.isCut || self.breakdown.usage.isCut, self.incompleteNotice)\
         \(self.usage.isEmpty ? self.nothing : self.charts)</div>
-        \(if: !self.usage.isEmpty, self.breakdown.html)</form>
+        \(if: !self.usage.isEmpty, self.breakdown.html)\(UncountedSection(context: self.context).html)</form>
         """
     }
 

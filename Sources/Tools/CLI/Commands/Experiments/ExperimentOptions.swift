@@ -112,6 +112,7 @@ struct ExperimentOptions: ParsableArguments {
         if let variations = self.variations { plan.variations = try Self.variations(variations) }
         if let share = self.share { plan.share = try FlagFields.rollout(share) }
         plan.guardrails += try self.guardrails.checked()
+        if self.guardrails.serversOnly { plan.serversOnly = true }
         plan.hypothesis = self.hypothesis ?? plan.hypothesis
         plan.unit = self.unit ?? plan.unit
         plan.group = self.group ?? plan.group

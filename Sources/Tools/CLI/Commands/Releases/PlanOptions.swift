@@ -39,6 +39,7 @@ struct PlanOptions: ParsableArguments {
         case (.some, .some): throw .usage(Texts.cannotCombine("--steps", "--file"))
         }
         plan.guardrails += try self.guardrails.checked()
+        if self.guardrails.serversOnly { plan.serversOnly = true }
         do throws(FlagsError) {
             try plan.validate()
             return plan
