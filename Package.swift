@@ -229,7 +229,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests("ExperimentsTests", "Experiments FlagStore Flags Markup Raft"),
         tests("FlagStoreTests", "BanderaReleases BanderaUsage FlagStore Flags PropertyTestKit"),
         tests("FlagsTests", "Flags PropertyTestKit RepositoryTestKit"),
-        tests("SpreadsheetsTests", "Flags Spreadsheets"),
+        tests("SpreadsheetsTests", "Flags PropertyTestKit Spreadsheets"),
     ],
     "Protocol": [
         tests(

@@ -6,6 +6,9 @@ struct CompanyRowReader {
     var id = ""
     var changes = CompanyChanges()
     private(set) var problems: [SheetProblem] = []
+    private var mayBeTotal = false
+
+    init(decimalSign: DecimalSign?) { self.decimalSign = decimalSign }
 
     mutating func report(_ phrase: Phrase) {
         self.problems.append(SheetProblem(phrase))
@@ -14,14 +17,16 @@ struct CompanyRowReader {
     mutating func read(_ cell: String, _ heading: Sheet.Heading, _ column: AttributeColumn) {
         do throws(SheetProblem) {
             switch heading.column {
-            case "id": self.id = try Self.id(cell)
-            case "name": self.changes.name = try SheetValue.text(cell)
-            case "plan": self.changes.plan = try SheetValue.text(cell)
-            case "region": self.changes.region = try SheetValue.text(cell)
+            case "id":
+                self.id = try column.kind == .text ? Self.id(cell) : Self.text(cell, column)
+                self.mayBeTotal = column.kind == .text && Self.isTotal(self.id)
+            case "name": self.changes.name = try Self.text(cell, column)
+            case "plan": self.changes.plan = try Self.text(cell, column)
+            case "region": self.changes.region = try Self.text(cell, column)
             default:
                 guard !heading.text.isEmpty else { return }
                 let value = try column.value(cell, self.decimalSign)
-                self.changes.attributes.append(Value.Field(name: heading.text, value: value))
+                self.changes.attributes.append(Value.Field(name: heading.name, value: value))
             }
         } catch {
             self.report(.inColumn(heading.text, error.phrase))
@@ -32,8 +37,7 @@ struct CompanyRowReader {
     mutating func finish(isLast: Bool) {
         guard self.problems.isEmpty else { return }
         let fields = [self.changes.name, self.changes.plan, self.changes.region]
-        let isTotal = ["total", "totales", "totals", "sum", "suma"].contains(self.id.lowercased())
-        guard !isLast || !isTotal || fields.contains(where: { $0 != nil }) else {
+        guard !isLast || !self.mayBeTotal || fields.contains(where: { $0 != nil }) else {
             self.report(.rowIsTotal(self.id))
             return
         }
@@ -51,7 +55,18 @@ struct CompanyRowReader {
         }
     }
 
-    private static func id(_ cell: String) throws(SheetProblem) -> String {
+    /// Whether an ID looks like the label of a sum.
+    static func isTotal(_ id: String) -> Bool {
+        ["total", "totales", "totals", "sum", "suma"].contains(id.lowercased())
+    }
+
+    /// Reads the cell of a field.
+    static func text(_ cell: String, _ column: AttributeColumn) throws(SheetProblem) -> String {
+        try column.kind == .json ? column.value(cell, nil).description : SheetValue.text(cell)
+    }
+
+    /// Reads an ID that the spreadsheet must not have changed.
+    static func id(_ cell: String) throws(SheetProblem) -> String {
         let id = try SheetValue.text(cell)
         guard !SheetValue.isScientific(id), !SheetValue.isFormattedNumber(id) else {
             throw SheetProblem(.idFormatted(id))

@@ -14,11 +14,16 @@ package struct CompanySheet: Sendable {
 
     /// The columns that are attributes, as they are named.
     package private(set) var attributes: [String] = []
+    /// The types of the columns, in the order of the headings; `nil` for those that are ignored.
+    package private(set) var types: [AttributeColumn?] = []
     /// The rows without problems.
     package private(set) var entries: [Entry] = []
     /// What is wrong with the others.
     package private(set) var problems: [SheetProblem] = []
     private let source: (sheet: Sheet, uses: [CompanyColumn], decimalSign: DecimalSign?)
+
+    /// The headings of the table.
+    package var headings: [Sheet.Heading] { self.source.sheet.headings }
 
     private static let noRows = SheetProblem(.noRows)
     private static let unmatchedColumns = SheetProblem(.unmatchedColumns)
@@ -62,30 +67,43 @@ package struct CompanySheet: Sendable {
         SheetColumn("region", "company region", "región", "región de la empresa"),
     ]
 
-    /// Reads a file; `ignored` are headings of columns that are left out, and `texts` those of
-    /// attributes that are read as texts.
+    /// Reads a file; `ignored` are headings of columns that are left out, and `texts` and `numbers` those
+    /// of attributes that are read as such.
     package init(
         _ bytes: [UInt8],
         ignoring ignored: [String] = [],
         texts: [String] = [],
+        numbers: [String] = [],
         decimalSign: DecimalSign? = nil
     ) throws(SheetProblem) {
         let sheet = try Sheet(bytes, columns: Self.columns)
         guard !sheet.rows.isEmpty else { throw Self.noRows }
-        for name in ignored + texts
-        where !sheet.headings.contains(where: { Self.isSame($0.text, name) }) {
+        for name in ignored + texts + numbers
+        where !sheet.headings.contains(where: { Self.isSame($0.name, name) }) {
             throw SheetProblem(.noColumn(name))
         }
-        let uses = sheet.headings.map { heading -> CompanyColumn in
-            if ignored.contains(where: { Self.isSame(heading.text, $0) }) { return .ignored }
-            let isText = heading.column == nil && texts.contains { Self.isSame(heading.text, $0) }
-            return isText ? .text : CompanyColumn(heading)
+        let uses = zip(sheet.headings, sheet.suggestedUses).map { heading, use -> CompanyColumn in
+            func isAmong(_ names: [String]) -> Bool {
+                names.contains { Self.isSame(heading.name, $0) }
+            }
+            if isAmong(ignored) { return .ignored }
+            return use.isField ? use : isAmong(texts) ? .text : isAmong(numbers) ? .number : use
         }
         self.init(sheet, uses: uses, decimalSign: decimalSign)
     }
 
     /// Reads a table; `uses` has an element for each of its headings.
     package init(_ sheet: Sheet, uses: [CompanyColumn], decimalSign: DecimalSign?) {
+        self.init(sheet, uses: uses, decimalSign: decimalSign, known: [:])
+    }
+
+    /// - Parameter known: the types that companies have for attributes, by their folded names.
+    private init(
+        _ sheet: Sheet,
+        uses: [CompanyColumn],
+        decimalSign: DecimalSign?,
+        known: [String: Set<Value.Kind?>]
+    ) {
         self.source = (sheet, uses, decimalSign)
         let fields = uses.filter(\.isField)
         guard !sheet.rows.isEmpty, fields.contains(.id), Set(fields).count == fields.count else {
@@ -98,10 +116,11 @@ package struct CompanySheet: Sendable {
                 column: use.isField ? use.rawValue : nil
             )
         }
-        let columns = uses.enumerated().map { index, use in
-            use == .attribute ? AttributeColumn(sheet.rows.map { $0.cells[index] }) : .text
+        let columns = uses.indices.map {
+            self.column($0, known: known[SheetColumn.folded(headings[$0].name)])
         }
-        self.attributes = headings.filter { $0.column == nil && !$0.text.isEmpty }.map(\.text)
+        self.types = zip(headings, columns).map { $0.text.isEmpty ? nil : $1 }
+        self.attributes = headings.filter { $0.column == nil && !$0.text.isEmpty }.map(\.name)
         var rows: [String: Int] = [:]
         for row in sheet.rows where self.problems.count < SheetLimits.problemsMax {
             var reader = CompanyRowReader(decimalSign: decimalSign)
@@ -118,31 +137,34 @@ package struct CompanySheet: Sendable {
         }
     }
 
+    /// The type of a column: the one that was chosen, that companies have, or that its cells suggest.
+    private func column(_ index: Int, known: Set<Value.Kind?>?) -> AttributeColumn {
+        let (sheet, uses, decimalSign) = self.source
+        let stated = ColumnHeading(sheet.headings[index].text).type
+        switch uses[index].isField ? stated ?? uses[index] : uses[index] {
+        case .json: return AttributeColumn(.json)
+        case .text: return AttributeColumn(stated == .text ? .exactText : .text)
+        case .number where !uses[index].isField: return AttributeColumn(.number)
+        case .attribute where known != [.string]:
+            let cells = sheet.rows.map { $0.cells[index] }
+            return AttributeColumn(cells, decimalSign: decimalSign, wasNumber: known == [.number])
+        default: return AttributeColumn(.text)
+        }
+    }
+
     /// Adapts plans, and the names and types of attributes, to those of an organization.
     package mutating func resolve(plans: [Plan], companies: some Collection<Company>) {
-        let texts = self.texts(of: companies)
-        if !texts.isEmpty {
+        var kinds: [String: Set<Value.Kind?>] = [:]
+        for attribute in companies.lazy.flatMap(\.attributes) {
+            kinds[attribute.name, default: []].insert(attribute.value.kind)
+        }
+        if !kinds.isEmpty {
+            let known = Dictionary(kinds.map { (SheetColumn.folded($0), $1) }) { $0.union($1) }
             let (sheet, uses, decimalSign) = self.source
-            let adapted = zip(sheet.headings, uses).map {
-                $1 == .attribute && texts.contains($0.text) ? .text : $1
-            }
-            self = CompanySheet(sheet, uses: adapted, decimalSign: decimalSign)
+            self = CompanySheet(sheet, uses: uses, decimalSign: decimalSign, known: known)
         }
         self.resolve(plans: plans)
         self.resolve(attributesOf: companies)
-    }
-
-    /// The attributes that are texts in `companies`, though the file may have only numbers for them.
-    package func texts(of companies: some Sequence<Company>) -> [String] {
-        var texts: Set<String> = []
-        for company in companies {
-            for attribute in company.attributes {
-                if case .string = attribute.value {
-                    texts.insert(SheetColumn.folded(attribute.name))
-                }
-            }
-        }
-        return self.attributes.filter { texts.contains(SheetColumn.folded($0)) }
     }
 
     /// Calls attributes as `companies` do: `Seats` is the attribute `seats` if there is such.

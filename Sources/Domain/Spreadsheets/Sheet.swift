@@ -11,6 +11,14 @@ package struct Sheet: Sendable {
         package let text: String
         /// The name of the ``SheetColumn``; `nil` for another column.
         package let column: String?
+        /// The text without its type and quotes.
+        package let name: String
+
+        init(text: String, column: String?) {
+            self.text = text
+            self.column = column
+            self.name = ColumnHeading(text).name
+        }
     }
 
     /// One for each column that has a heading or a text.
@@ -63,7 +71,8 @@ package struct Sheet: Sendable {
         guard headings.contains(where: { $0.column == columns[0].name }) else { return nil }
         for (index, heading) in headings.enumerated() where !heading.text.isEmpty {
             let same = headings[..<index].first { other in
-                heading.column.map { $0 == other.column } ?? (other.text == heading.text)
+                heading.column.map { $0 == other.column }
+                    ?? (other.column == nil && other.name == heading.name)
             }
             if let same {
                 throw SheetProblem(.duplicateColumns(same.text, heading.text), row: row.number)

@@ -12,8 +12,9 @@ package struct SheetColumn: Hashable, Sendable {
 
     /// Whether a heading stands for the column.
     func isNamed(_ heading: String) -> Bool {
-        let folded = Self.folded(heading)
-        return !folded.isEmpty
+        let heading = ColumnHeading(heading)
+        let folded = Self.folded(heading.name)
+        return !folded.isEmpty && !heading.isQuoted
             && ([self.name] + self.aliases).contains { Self.folded($0) == folded }
     }
 

@@ -96,9 +96,7 @@ struct SheetRowReader {
         guard bytes.count <= SheetLimits.cellBytesMax else {
             throw self.problem(.cellTooLarge(SheetLimits.cellBytesMax))
         }
-        let text = String(decoding: bytes, as: UTF8.self).trimmingBlanks
-        // Texts that were copied from a page have blanks that only look like others.
-        return text.utf8.contains(0xC2) ? text.replacing("\u{A0}", with: " ") : text
+        return String(decoding: bytes, as: UTF8.self).asCell
     }
 
     private func isEnd(_ byte: UInt8) -> Bool {
@@ -116,6 +114,13 @@ struct SheetRowReader {
 }
 
 extension String {
+    /// The text as a cell is read: trimmed, and with plain spaces.
+    var asCell: String {
+        let text = self.trimmingBlanks
+        // Texts that were copied from a page have blanks that only look like others.
+        return text.utf8.contains(0xC2) ? text.replacing("\u{A0}", with: " ") : text
+    }
+
     /// Without blanks, line ends and invisible characters at either end.
     var trimmingBlanks: String {
         func isBlank(_ scalar: Unicode.Scalar) -> Bool {

@@ -16,13 +16,13 @@ package enum SheetValue {
         decimalSign: DecimalSign?
     ) throws(SheetProblem) -> Value {
         let text = try self.text(text)
-        switch SheetColumn.folded(text) {
+        switch text.lowercased() {
         case "true", "verdadero": return .bool(true)
         case "false", "falso": return .bool(false)
         default: break
         }
         guard !self.isScientific(text) else { throw self.shortened(text) }
-        return try self.number(text, decimalSign).map { .number($0) } ?? .string(text)
+        return try SheetNumber(text)?.value(decimalSign).map { .number($0) } ?? .string(text)
     }
 
     /// The text of a cell, without what only keeps a spreadsheet from computing it.
@@ -38,10 +38,15 @@ package enum SheetValue {
         guard !isError, cell != "#N/A", cell != "#N/D" else {
             throw SheetProblem(.cellIsError(cell.prefix(40)))
         }
-        if cell.first == "'", let second = cell.dropFirst().first, "=+-@".contains(second) {
-            return String(cell.dropFirst())
-        }
-        return cell
+        return self.unguarded(cell)
+    }
+
+    /// The cell without the apostrophe that keeps a spreadsheet from running it as a formula.
+    static func unguarded(_ cell: String) -> String {
+        let isGuarded =
+            cell.utf8.first == UInt8(ascii: "'")
+            && cell.utf8.dropFirst().first.map("=+-@".utf8.contains) == true
+        return isGuarded ? String(cell.unicodeScalars.dropFirst()) : cell
     }
 
     static func shortened(_ text: String) -> SheetProblem {
@@ -54,61 +59,16 @@ package enum SheetValue {
         guard parts.count == 2, let sign = parts[1].first, "+-".contains(sign) else { return false }
         let exponent = parts[1].dropFirst()
         let mantissa = parts[0].drop { $0 == "-" }
-        return !exponent.isEmpty && exponent.allSatisfy(self.isDigit) && !mantissa.isEmpty
-            && mantissa.allSatisfy { self.isDigit($0) || $0 == "," || $0 == "." }
+        return !exponent.isEmpty && exponent.allSatisfy(\.isDigit) && !mantissa.isEmpty
+            && mantissa.allSatisfy { $0.isDigit || $0 == "," || $0 == "." }
     }
 
     /// Whether a spreadsheet made an id a number: `1.001` for 1001, or `1001.0`.
     package static func isFormattedNumber(_ id: String) -> Bool {
         let parts = id.split(omittingEmptySubsequences: false) { $0 == "." || $0 == "," }
-        guard parts.count > 1, parts.allSatisfy({ !$0.isEmpty && $0.allSatisfy(self.isDigit) })
+        guard parts.count > 1, parts.allSatisfy({ !$0.isEmpty && $0.allSatisfy(\.isDigit) })
         else { return false }
-        return self.areGroups(parts) || (parts.count == 2 && parts[1].allSatisfy { $0 == "0" })
-    }
-
-    private static func number(
-        _ text: String,
-        _ decimalSign: DecimalSign?
-    ) throws(SheetProblem) -> Double? {
-        let digits = text.first == "-" ? text.dropFirst() : text[...]
-        guard digits.first.map(self.isDigit) == true, digits.last.map(self.isDigit) == true,
-            digits.allSatisfy({ self.isDigit($0) || $0 == "," || $0 == "." }),
-            digits.count(where: self.isDigit) <= 15
-        else { return nil }
-        let signs = digits.filter { !self.isDigit($0) }
-        var decimal: Character?
-        if let last = signs.last {
-            switch (decimalSign, Set(signs).count) {
-            case (.point?, _): decimal = "."
-            case (.comma?, _): decimal = ","
-            case (nil, 1):
-                let parts = digits.split(separator: last, omittingEmptySubsequences: false)
-                let isGrouped = self.areGroups(parts)
-                guard !isGrouped || parts.count > 2 else {
-                    throw SheetProblem(.ambiguousNumber(text))
-                }
-                decimal = isGrouped ? nil : last
-            default: decimal = last
-            }
-        }
-        let parts =
-            decimal.map { digits.split(separator: $0, omittingEmptySubsequences: false) }
-            ?? [digits]
-        let groups = parts[0].split(omittingEmptySubsequences: false) { !self.isDigit($0) }
-        guard parts.count <= 2, parts.count == 1 || parts[1].allSatisfy(self.isDigit),
-            groups.count == 1 ? groups[0] == "0" || groups[0].first != "0" : self.areGroups(groups)
-        else { return nil }
-        let fraction = parts.count == 2 ? "." + parts[1] : ""
-        return Double((text.first == "-" ? "-" : "") + groups.joined() + fraction)
-    }
-
-    /// Whether parts of a number are thousands, such as `1`, `234` and `567`.
-    private static func areGroups(_ parts: [Substring]) -> Bool {
-        parts.count > 1 && (1...3).contains(parts[0].count) && parts[0].first != "0"
-            && parts.dropFirst().allSatisfy { $0.count == 3 }
-    }
-
-    private static func isDigit(_ character: Character) -> Bool {
-        character.isASCII && character.isNumber
+        return SheetNumber.areGroups(parts)
+            || (parts.count == 2 && parts[1].allSatisfy { $0 == "0" })
     }
 }

@@ -218,15 +218,16 @@ import Testing
         #expect(sheet.entries.first?.changes.attributes.map(\.name) == ["seats", "Tier", "New"])
     }
 
-    @Test("An attribute that companies have as a text is named, whatever the file has")
+    @Test("An attribute that companies have as a text stays a text, whatever the file has")
     func knownTexts() throws {
         var company = Company(new: "a", of: "acme")
         company.attributes = [
             Value.Field(name: "cp", value: .string("04801")),
             Value.Field(name: "seats", value: .number(4)),
         ]
-        let sheet = try self.sheet("id,CP,Seats\na,28001,5")
-        #expect(sheet.texts(of: [company]) == ["CP"])
+        var sheet = try self.sheet("id,CP,Seats\na,28001,5")
+        sheet.resolve(plans: [], companies: [company])
+        #expect(sheet.entries.first?.changes.attributes.map(\.value) == ["28001", 5])
     }
 
     @Test("A sum below the companies is no company")

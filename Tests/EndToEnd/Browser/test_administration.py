@@ -105,6 +105,14 @@ def test_an_import_matches_columns_and_skips_rows_with_errors(tenant, reader):
     expect(ana.review.locator(".totals b")).to_have_text(["0", "0", "1", "0"])
 
 
+def test_an_import_shows_the_type_of_each_column(tenant, reader):
+    ana = reader(tenant.name, locale="es-MX").open("companies")
+    upload(ana, b"id,app,precio\na,2.10,$12.50\nb,2.1,(3.00)\n")
+    expect(ana.review.locator(".map td:last-child")).to_have_text(["texto", "texto", "número"])
+    expect(ana.review).to_contain_text("'2.10' y '2.1' parecen versiones")
+    ana.check("import")
+
+
 def test_an_organization_is_created_changed_and_removed(tenant, reader):
     name = new_name()
     ana = reader(tenant.name).open("organizations")

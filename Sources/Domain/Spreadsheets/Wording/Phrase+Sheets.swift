@@ -3,6 +3,38 @@ internal import Flags
 /// Problems of imported files, rows and cells.
 extension Phrase {
     static let invalidCompany = Phrase(en: "{0}", es: "valor no válido ({0})")
+    static let columnOfTexts = Phrase(
+        en: "text",
+        es: "texto"
+    )
+    static let columnOfNumbers = Phrase(
+        en: "number",
+        es: "número"
+    )
+    static let columnOfBooleans = Phrase(
+        en: "Boolean",
+        es: "booleano"
+    )
+    static let columnOfNumbersAndBooleans = Phrase(
+        en: "number or Boolean",
+        es: "número o booleano"
+    )
+    static let columnHasCodes = Phrase(
+        en: "read as text, because '{0}' would lose digits as a number",
+        es: "se lee como texto, porque '{0}' perdería dígitos como número"
+    )
+    static let columnHasCurrencies = Phrase(
+        en: "read as text, because it has several currencies: {0} and {1}",
+        es: "se lee como texto, porque tiene varias monedas: {0} y {1}"
+    )
+    static let columnHasVersions = Phrase(
+        en: "read as text, because '{0}' and '{1}' look like versions",
+        es: "se lee como texto, porque '{0}' y '{1}' parecen versiones"
+    )
+    static let columnIsFormatted = Phrase(
+        en: "read as numbers: '{0}' becomes {1}",
+        es: "se lee como números: '{0}' se convierte en {1}"
+    )
     static let ambiguousPlan = Phrase(
         en: "plan '{0}' can be any of {1}: write the ID",
         es: "el plan '{0}' puede ser {1}: escribe el ID"

@@ -3,6 +3,7 @@ internal import Flags
 internal import Gateway
 internal import Markup
 internal import Service
+internal import Spreadsheets
 
 /// The customers of an organization.
 struct CompaniesPage: PanelPage {
@@ -54,7 +55,8 @@ struct CompaniesPage: PanelPage {
             else {
                 throw self.exportTooLarge(command: "bandera company list")
             }
-            return CSVTable(companies: companies).download(as: name)
+            let export = CompanyExport(companies)
+            return CSVTable(columns: export.headings, rows: export.rows).download(as: name)
         case "template":
             let example = ["C-20114", "Ferretería Lupita", self.plans.first?.id ?? "", "MX", "12"]
             return CSVTable(columns: ["id", "name", "plan", "region", "seats"], rows: [example])

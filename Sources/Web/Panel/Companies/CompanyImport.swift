@@ -13,6 +13,8 @@ struct CompanyImport {
 
     let table: Sheet
     let uses: [CompanyColumn]
+    /// The types of the columns; empty if they do not make up a company.
+    private(set) var types: [AttributeColumn?] = []
     private(set) var items: [Item] = []
     private(set) var unchangedCount = 0
     /// By row; if one concerns the whole file, there are no items.
@@ -31,6 +33,7 @@ struct CompanyImport {
         store.visitCompanies(of: organization) { known.append($0) }
         var sheet = CompanySheet(table, uses: uses, decimalSign: decimalSign)
         sheet.resolve(plans: store.plans(of: organization), companies: known)
+        self.types = sheet.types
         self.problems = Array(
             sheet.problems.sorted { $0.row ?? 0 < $1.row ?? 0 }.prefix(SheetLimits.problemsMax)
         )

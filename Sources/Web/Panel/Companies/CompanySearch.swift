@@ -50,24 +50,3 @@ extension Company {
         return texts
     }
 }
-
-extension CSVTable {
-    /// Companies in the format of the import, with their most frequent attributes.
-    init(companies: [Company]) {
-        var counts: [String: Int] = [:]
-        for company in companies {
-            for attribute in company.attributes { counts[attribute.name, default: 0] += 1 }
-        }
-        let names = counts.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(
-            FlagsLimits.companyAttributesMax
-        ).map(\.key).sorted()
-        let rows = companies.map { company in
-            let values = Value.object(company.attributes).fields
-            let cells = names.map { name -> String in
-                if case .string(let text) = values[name] { text } else { values[name]?.json ?? "" }
-            }
-            return [company.id, company.name, company.plan, company.region] + cells
-        }
-        self.init(columns: ["id", "name", "plan", "region"] + names, rows: rows)
-    }
-}

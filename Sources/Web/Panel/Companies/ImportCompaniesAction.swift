@@ -40,8 +40,8 @@ struct ImportCompaniesAction: PanelAction {
             let row = error.row.map { self.say("Row \($0): ", "Fila \($0): ") } ?? ""
             throw InputError(row + self.sentence(for: error))
         }
-        let uses = table.headings.enumerated().map {
-            CompanyColumn(rawValue: form["column-\($0.offset)"]) ?? CompanyColumn($0.element)
+        let uses = table.suggestedUses.enumerated().map {
+            CompanyColumn(rawValue: form["column-\($0.offset)"]) ?? $0.element
         }
         let sign = DecimalSign(rawValue: form["decimal"])
         let found = CompanyImport(

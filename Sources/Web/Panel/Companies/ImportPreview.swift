@@ -55,7 +55,9 @@ struct ImportPreview: PanelView {
     /// The link contains the file, because the node does not keep the upload.
     private var errorsLink: HTML {
         let table = CSVTable(
-            columns: ["row"] + self.found.table.headings.map(\.text) + ["error"],
+            columns: [Sheet.errorHeadings.row] + self.found.table.headings.map(\.text) + [
+                Sheet.errorHeadings.error
+            ],
             rows: self.errors.map { [String($0.row.number)] + $0.row.cells + [$0.text] }
         )
         return """
@@ -70,16 +72,23 @@ struct ImportPreview: PanelView {
         let indices = self.found.uses.indices.filter { !self.found.table.headings[$0].text.isEmpty }
         let table: HTML = """
             <table class="small map"><thead><tr><th>\(self.say("Column", "Columna"))</th>\
-            <th>\(self.say("First values", "Primeros valores"))</th><th>\(self.say("Imported as", "Se importa como"))</th></tr></thead>
+            <th>\(self.say("First values", "Primeros valores"))</th><th>\(self.say("Imported as", "Se importa como"))</th>\
+            <th>\(self.say("Type", "Tipo"))</th></tr></thead>
             <tbody>\(each: indices, self.column)</tbody></table>
             """
+        let warnings = zip(self.found.table.headings, self.found.types).compactMap {
+            heading,
+            type -> HTML? in
+            guard let text = type?.warning?.text(in: self.format.language) else { return nil }
+            return .notice(.warn, "<code>\(String(heading.name.prefix(60)))</code>: \(text).")
+        }
         let signs = [
             ("", self.say("Detect", "Detectar")),
             ("point", self.say("Point: 1,234.5", "Punto: 1,234.5")),
             ("comma", self.say("Comma: 1.234,5", "Coma: 1.234,5")),
         ]
         return """
-            \(HTML.scrolling(self.say("Columns", "Columnas"), table))
+            \(HTML.scrolling(self.say("Columns", "Columnas"), table))\(warnings)
             <div class="acts"><label>\(self.say("Decimal sign", "Signo decimal")) \
             <select name="decimal">\(HTML.options(signs, chosen: self.decimalSign?.rawValue ?? ""))</select></label>
             <button class="button" name="_again" value="1">\(self.say("Update the preview", "Actualizar la vista previa"))</button></div>
@@ -91,11 +100,13 @@ struct ImportPreview: PanelView {
         let values = self.found.table.rows.prefix(3).map { $0.cells[index].prefix(40) }.filter {
             !$0.isEmpty
         }
+        let type = self.found.types.dropFirst(index).first ?? nil
         let choices = CompanyColumn.allCases.map { ($0.rawValue, self.name($0)) }
         return """
             <tr><th scope="row"><code>\(heading)</code></th><td class="any clip">\(values.joined(separator: ", "))</td>
             <td><select name="column-\(index)" aria-label="\(heading)">\
-            \(HTML.options(choices, chosen: self.found.uses[index].rawValue))</select></td></tr>
+            \(HTML.options(choices, chosen: self.found.uses[index].rawValue))</select></td>
+            <td>\(type?.name.text(in: self.format.language) ?? "")</td></tr>
             """
     }
 
@@ -103,6 +114,8 @@ struct ImportPreview: PanelView {
         switch use {
         case .ignored: self.say("Ignore", "Ignorar")
         case .text: self.say("Attribute, as text", "Atributo, como texto")
+        case .number: self.say("Attribute, as number", "Atributo, como número")
+        case .json: self.say("Attribute, as JSON", "Atributo, como JSON")
         default: FieldWords(context: self.context).label(use.rawValue)
         }
     }

@@ -16,6 +16,9 @@ struct CompanyImportCommand: AsyncParsableCommand {
               bandera company import companies.csv --dry-run
               bandera company import companies.csv --ignore Notes
 
+            The command prints the type of each column to standard error before it changes anything. \
+            --text and --number choose another type, as does a heading such as 'zip:text'.
+
             Empty cells and missing columns keep the current values. Companies that are not in the \
             file are not changed. If a row has an error, nothing is changed.
 
@@ -43,6 +46,15 @@ struct CompanyImportCommand: AsyncParsableCommand {
         )
     )
     var texts: [String] = []
+
+    @Option(
+        name: .customLong("number"),
+        help: ArgumentHelp(
+            "Read an attribute as numbers, not as text. May be repeated.",
+            valueName: "column"
+        )
+    )
+    var numbers: [String] = []
 
     @Option(
         name: .customLong("decimal-sign"),
@@ -73,10 +85,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
             let current = try await CurrentState(for: desired, from: session.client)
             sheet.resolve(plans: Array(current.plans.values), companies: current.companies.values)
             try self.check(sheet)
-            if session.format == .table, !sheet.attributes.isEmpty {
-                let names = sheet.attributes.joined(separator: ", ")
-                StandardStreams.error("attributes: \(names) (--ignore leaves out a column)\n")
-            }
+            Self.printTypes(of: sheet)
             desired.companies = sheet.entries.map { entry in
                 let known = current.companies["\(owner)/\(entry.id)"]
                 return entry.changes.applied(to: known ?? Company(new: entry.id, of: owner))
@@ -108,10 +117,24 @@ struct CompanyImportCommand: AsyncParsableCommand {
                 bytes,
                 ignoring: self.ignore,
                 texts: self.texts,
+                numbers: self.numbers,
                 decimalSign: decimalSign
             )
         } catch {
             throw .usage(Texts.cannotRead(self.file, error.description))
+        }
+    }
+
+    /// Prints the type of each column, and the reasons to check it.
+    private static func printTypes(of sheet: CompanySheet) {
+        let columns = zip(sheet.headings, sheet.types).compactMap { heading, type in
+            type.map { (name: Table.printable(heading.name), type: $0) }
+        }
+        let types = columns.map { "\($0.name) (\($0.type.name))" }.joined(separator: ", ")
+        StandardStreams.error("columns: \(types); change them with --text, --number or --ignore\n")
+        for column in columns {
+            guard let warning = column.type.warning else { continue }
+            StandardStreams.warn("column '\(column.name)' is \(warning)")
         }
     }
 
