@@ -65,7 +65,7 @@ public final class CompiledFlag: Sendable {
         in scope: borrowing some EvaluationScope
     ) -> Explanation {
         var effort = Effort()
-        let explainer = Explainer(self.flag)
+        let explainer = Explainer(self.flag, for: copy context)
         let evaluation = self.evaluate(context, now: now, in: scope, depth: 0, &effort, explainer)
         return explainer.explanation(of: evaluation, in: scope)
     }

@@ -53,6 +53,7 @@ extension Explainer {
         _ decision: CompiledOverrides.Decision?
     ) {
         var inputs: [(String, Value)] = []
+        var missing: Set<OverrideLevel> = []
         for override in self.flag.targeting.overrides {
             let subject: String? =
                 switch override.level {
@@ -61,9 +62,13 @@ extension Explainer {
                 case .company: context.company
                 case .user: context.targetingKey
                 }
+            if subject?.isEmpty == true { missing.insert(override.level) }
             if let subject, subject.isEmpty || !subject.isSame(as: override.subject) { continue }
             let locked = override.isLocked ? " (locked)" : ""
             inputs.append((override.level.rawValue, .string(override.variation + locked)))
+        }
+        for level in OverrideLevel.allCases where missing.contains(level) {
+            self.review.check(attribute: level == .user ? Flag.targetingKeyName : level.rawValue)
         }
         guard let decision else {
             self.note("override", inputs, "none applies", isDecisive: false)
@@ -81,6 +86,7 @@ extension Explainer {
 
     func noteTarget(at index: Int, _ value: Value?, isListed: Bool) {
         let target = self.flag.targeting.targets[index]
+        self.review.check(attribute: target.attribute)
         self.note(
             "target",
             [
@@ -102,6 +108,7 @@ extension Explainer {
         ]
         var inputs: [(String, Value)] = []
         for (name, list, own) in lists where !list.isEmpty {
+            self.review.check(attribute: name)
             inputs.append((name, .string(own)))
             inputs.append(("\(name) in", Self.list(list)))
         }

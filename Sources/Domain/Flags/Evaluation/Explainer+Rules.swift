@@ -10,6 +10,7 @@ extension Explainer {
         var inputs: [(String, Value)] = [("rule", .string(rule.id))]
         for (position, clause) in rule.clauses.enumerated() {
             guard position <= unmet ?? rule.clauses.count else { break }
+            self.review.check(clause, in: scope)
             let cause = position == unmet ? Self.cause(of: clause, context, in: scope) : nil
             inputs.append(("clause \(position + 1)", Self.describe(clause, context, cause)))
         }
@@ -79,6 +80,7 @@ extension Explainer {
             ("bucket by", .string(Self.attribute(self.flag.bucketBy))),
         ]
         guard let bucket else {
+            self.review.check(unit: self.flag.bucketBy)
             self.note("rollout", inputs, Self.noUnit, isDecisive: true)
             return
         }
@@ -117,6 +119,7 @@ extension Explainer {
             let evaluation = distribution.evaluate(context, single: .split)
             self.note("weights", inputs, Self.serves(evaluation), isDecisive: true)
         } else {
+            self.review.check(unit: named.isEmpty ? self.flag.bucketBy : named)
             self.note("weights", inputs, Self.noUnit, isDecisive: true)
         }
     }

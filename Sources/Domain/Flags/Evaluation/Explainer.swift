@@ -4,12 +4,18 @@ final class Explainer {
     static let listedMax = 10
 
     let flag: Flag
+    /// Its new hints become inputs of the next step.
+    var review: ContextReview
     private var steps: [Explanation.Step] = []
 
-    init(_ flag: Flag) { self.flag = flag }
+    init(_ flag: Flag, for context: EvaluationContext) {
+        self.flag = flag
+        self.review = ContextReview(context)
+    }
 
     func note(_ name: String, _ inputs: [(String, Value)], _ outcome: String, isDecisive: Bool) {
-        let fields = inputs.map { Value.Field(name: $0.0, value: $0.1) }
+        let hints = self.review.take().map { (ContextHint.inputName, $0.document) }
+        let fields = (inputs + hints).map { Value.Field(name: $0.0, value: $0.1) }
         self.steps.append(
             Explanation.Step(name: name, inputs: fields, outcome: outcome, isDecisive: isDecisive)
         )

@@ -18,6 +18,9 @@ enum EvaluationRendering {
         }
         if let explanation = response.explanation {
             text += "\n\n" + self.table(explanation).text
+            for hint in explanation.hints {
+                text += "\nhint: " + Table.printable(hint.phrase.english)
+            }
             if !explanation.unknownOperators.isEmpty {
                 text +=
                     "\nthis version does not support the operators "
@@ -51,9 +54,11 @@ enum EvaluationRendering {
 
     private static func table(_ response: EvaluateResponse, of key: FlagKey) -> Table {
         let evaluation = response.evaluation
+        var value = JSONWriter()
+        value.value(evaluation.value ?? .null, isFractional: response.isFractional)
         let rows = [
             ("KEY", key.rawValue),
-            ("VALUE", evaluation.value?.json ?? ""),
+            ("VALUE", evaluation.value == nil ? "" : value.text),
             ("VARIATION", evaluation.variation ?? ""),
             ("REASON", evaluation.reason.rawValue),
             ("ERROR", evaluation.errorCode?.rawValue ?? ""),
@@ -80,8 +85,10 @@ enum EvaluationRendering {
             rows: explanation.steps.enumerated().map { index, step in
                 [
                     String(index + 1), step.name,
-                    step.inputs.map { "\($0.name)=\($0.value.json)" }
-                        .joined(separator: ", "),
+                    step.inputs.filter { $0.name != ContextHint.inputName }.map {
+                        "\($0.name)=\($0.value.json)"
+                    }
+                    .joined(separator: ", "),
                     step.outcome, step.isDecisive ? "yes" : "",
                 ]
             }

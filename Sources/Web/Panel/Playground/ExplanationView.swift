@@ -11,6 +11,7 @@ struct ExplanationView: PanelView {
     /// What was taken from the record of the company.
     private var assumed: [String] = []
     private var answer: (flag: Flag, evaluation: Evaluation, steps: [StepWords])?
+    private var hints: [ContextHint] = []
     private var failure: HTML = ""
 
     init(_ context: PanelContext, key: String) async {
@@ -30,6 +31,7 @@ struct ExplanationView: PanelView {
             let response = try await context.ask(request)
             let steps = (response.explanation?.steps ?? []).compactMap { StepWords(context, $0) }
             self.answer = (flag, response.evaluation, steps)
+            self.hints = response.explanation?.hints ?? []
         } catch {
             self.failure = .notice(
                 .bad,
@@ -49,9 +51,10 @@ struct ExplanationView: PanelView {
                     )
                 )
             }
+            let text = line[mark...].dropFirst().trimmed
             return Value.Field(
                 name: line[..<mark].trimmed,
-                value: ValueText.value(line[mark...].dropFirst().trimmed)
+                value: (try? JSONReader.context(Array(text.utf8))) ?? .string(text)
             )
         }
         self.user = EvaluationContext(
@@ -83,6 +86,7 @@ struct ExplanationView: PanelView {
             evaluation.variation.map { FlagWords.variation($0, of: flag) }
             ?? self.tell("the default in your code", "el valor predeterminado de tu código")
         let assumed = self.assumed.joined(separator: ", ")
+        let label = self.say("Hint", "Sugerencia")
         let note = self.say(
             "Taken from the company: \(assumed). Your application must send these itself.",
             "Tomado de la empresa: \(assumed). Tu aplicación debe enviar estos datos."
@@ -90,6 +94,7 @@ struct ExplanationView: PanelView {
         return """
             <p class="verdict"><b>\(name)</b> \(self.say("gets", "recibe")) \(result)</p><p>\(steps.last?.outcome ?? "")</p>
             \(if: !assumed.isEmpty, "<p class=\"any\">\(note)</p>")
+            \(each: self.hints, { .notice(.warn, "\(label): \($0.phrase.text(in: self.format.language)).") })
             """
     }
 

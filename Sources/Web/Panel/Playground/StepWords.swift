@@ -157,7 +157,7 @@ struct StepWords: PanelView {
 
     private var rule: (String, String) {
         let id = self.text("rule")
-        let checked = self.step.inputs.dropFirst().map(\.value.fields)
+        let checked = self.step.inputs.filter { $0.name.hasPrefix("clause ") }.map(\.value.fields)
         let clauses = checked.compactMap { fields in
             try? Clause(
                 document: .document([

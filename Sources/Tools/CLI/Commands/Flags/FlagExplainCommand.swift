@@ -41,7 +41,10 @@ struct FlagExplainCommand: AsyncParsableCommand {
                 time: time
             )
             let response = try await session.client.evaluate(request)
-            try EvaluateCommand.expectValue(response, of: key, isPast: self.past.isPast)
+            // The steps say why a flag that exists has no value.
+            if response.evaluation.errorCode == .flagNotFound {
+                try EvaluateCommand.expectValue(response, of: key, isPast: self.past.isPast)
+            }
             let flag = try await session.client.getFlag(
                 key,
                 in: environment,
@@ -54,6 +57,7 @@ struct FlagExplainCommand: AsyncParsableCommand {
                 levels: levels
             )
             session.answer(EvaluationRendering.document(answer))
+            try EvaluateCommand.expectValue(response, of: key, isPast: self.past.isPast)
         }
     }
 }
