@@ -18,9 +18,12 @@ extension EvaluateResponse {
         let explanation =
             request.wantsExplanation
             ? store.explain(request.environment, request.key, request.context, now: time) : nil
+        let view = store.view(of: request.environment)
+        let compiled = view?.compiledFlag(request.key)
         let evaluation =
             explanation?.evaluation
-            ?? store.evaluate(request.environment, request.key, request.context, now: time)
+            ?? view.flatMap { compiled?.evaluate(request.context, now: time, in: $0) }
+            ?? Evaluation(error: .flagNotFound)
         self.init(
             evaluation: evaluation,
             revision: store.applied,
@@ -29,21 +32,8 @@ extension EvaluateResponse {
             routed: routed,
             explanation: explanation,
             isStale: isStale,
-            // Only a number is worth another look at the flag.
-            isFractional: evaluation.value?.kind == .number
-                && store.flag(request.environment, request.key)?.flag.isFractional(evaluation)
-                    == true
+            isFractional: compiled?.flag.isFractional(evaluation) == true,
+            isTargeted: compiled?.flag.isTargeted(evaluation) == true
         )
-    }
-}
-
-extension Flag {
-    /// Whether a value of the flag is a number, and some other value has a fraction.
-    package func isFractional(_ evaluation: Evaluation) -> Bool {
-        guard case .number? = evaluation.value else { return false }
-        return self.variations.contains { variation in
-            guard case .number(let number) = variation.value else { return false }
-            return number.magnitude < 0x1p53 && Int64(exactly: number) == nil
-        }
     }
 }

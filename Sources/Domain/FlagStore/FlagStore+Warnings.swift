@@ -15,7 +15,7 @@ extension FlagStore {
     /// Effects of a change that its author may not expect.
     package func warnings(about command: Command) -> [Phrase] {
         self.audienceWarnings(about: command) + self.measurementWarnings(about: command)
-            + self.gateWarnings(about: command)
+            + self.gateWarnings(about: command) + self.typeWarnings(about: command)
     }
 
     /// What a change names that its organization does not have, so that it reaches nobody.

@@ -25,7 +25,8 @@ extension EvaluateAllRequest: ServedRequest {
                     WatchEvent.Values.FlagValue(
                         flag: flag.key,
                         evaluation: evaluation,
-                        isFractional: flag.isFractional(evaluation)
+                        isFractional: flag.isFractional(evaluation),
+                        isTargeted: flag.isTargeted(evaluation)
                     )
                 )
             }

@@ -71,13 +71,15 @@ extension EvaluateRequest: ServedRequest {
             )
             let now = self.time ?? then ?? present
             let explanation = rules.explain(self.key, self.context, now: now)
+            let flag = past.flags.first { $0.key == self.key }
             return EvaluateResponse(
                 evaluation: explanation.evaluation,
                 revision: revision,
                 node: node.id.rawValue,
                 region: node.region,
                 routed: false,
-                explanation: self.wantsExplanation ? explanation : nil
+                explanation: self.wantsExplanation ? explanation : nil,
+                isFractional: flag?.isFractional(explanation.evaluation) == true
             )
         }
     }

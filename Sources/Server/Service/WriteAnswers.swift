@@ -68,6 +68,9 @@ extension WriteRequest: ServedRequest {
     func checkedAnswer(
         in context: ServiceContext
     ) throws(Status) -> AnswerSource<WriteResponse> {
+        if let command = self.commandDeclaringFloats(in: context.store) {
+            return try self.answer(with: command, in: context)
+        }
         try self.checkPatterns()
         if !self.command.queries.isEmpty, context.signals != nil, context.queryWarnings == nil {
             return .node(.checkQueries(self, packed: context.packed))
@@ -87,9 +90,13 @@ extension WriteRequest: ServedRequest {
             .write(
                 self,
                 packed: context.packed,
-                warnings: context.warnings(about: self.command).map(\.english)
+                warnings: self.warnings(in: context).map(\.english)
             )
         )
+    }
+
+    private func warnings(in context: ServiceContext) -> [Phrase] {
+        context.warnings(about: self.command) + self.floatWarnings(in: context.store)
     }
 
     /// Applies the write to a copy of the state, which costs nothing, and says what it changed.
@@ -103,7 +110,7 @@ extension WriteRequest: ServedRequest {
         return WriteResponse(
             revision: context.store.applied,
             previews: applied.effects.compactMap { WritePreview($0) },
-            warnings: context.warnings(about: self.command).map(\.english)
+            warnings: self.warnings(in: context).map(\.english)
         )
     }
 }

@@ -20,9 +20,14 @@ extension WriteRequest {
         by caller: Caller,
         at now: Timestamp
     ) throws(Status) -> WriteRehearsal {
+        if let command = self.commandDeclaringFloats(in: store) {
+            var completed = self
+            completed.command = command
+            return try completed.rehearse(on: &store, by: caller, at: now)
+        }
         try self.checkCommand(at: store.cluster.format)
         try self.checkPatterns()
-        let warnings = store.warnings(about: self.command)
+        let warnings = store.warnings(about: self.command) + self.floatWarnings(in: store)
         var applied = self.apply(to: &store, by: caller, at: now) {
             $0.apply(self.command, stamp: $1)
         }

@@ -136,7 +136,7 @@ import Testing
         }
     }
 
-    @Test("An export that is applied changes nothing, whatever the texts")
+    @Test("An export that is applied changes nothing, whatever the texts and numbers")
     func exports() throws {
         let place = DeclarativeFileTests.environment
         var generator = SeededGenerator(seed: 15)
@@ -155,7 +155,19 @@ import Testing
             let clause = Clause(attribute: "city", .isIn, [.string(name), .number(1e16)])
             flag.targeting.rules = [Rule(id: "r", clauses: [clause], serve: .variation("on"))]
             var state = CurrentState()
-            state.flags[place] = [flag.key: flag]
+            var number = makeFlag()
+            number.key = FlagKey("number")
+            number.numberType = generator.isOne(in: 2) ? "float" : ""
+            let magnitude = [1, 0.1, 1e15, 1e300][generator.below(4)]
+            number.variations = ["on", "off"].map {
+                Variation(name: $0, value: .number(Double(generator.below(41) - 20) * magnitude))
+            }
+            state.flags[place] = [flag.key: flag, number.key: number]
+            var company = Company(new: "007", of: place.organization)
+            company.attributes = [
+                .init(name: name, value: RandomValues.value(depth: 2, &generator))
+            ]
+            state.companies["\(place.organization)/\(company.id)"] = company
             let export = YAMLText.text(ExportDocument.value(state, environment: place))
             let steps = try ApplyPlan.steps(
                 from: state,

@@ -136,7 +136,9 @@ package struct DocumentReader {
         switch self.value(name) {
         case .null: return nil
         case .number(let number): return number
-        case let other: throw self.wrong(name, "a number", other)
+        case let other:
+            guard let number = other.longNumber else { throw self.wrong(name, "a number", other) }
+            return number
         }
     }
 

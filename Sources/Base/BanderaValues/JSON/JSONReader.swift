@@ -36,6 +36,10 @@ public struct JSONReader {
         case person
         /// See ``settings(_:within:)``.
         case settings
+        /// See ``context(_:within:)``.
+        case context
+        /// See ``spellings(_:)``.
+        case spellings
     }
 
     let bytes: [UInt8]
@@ -75,6 +79,21 @@ public struct JSONReader {
         within bounds: Bounds = Bounds()
     ) throws(FlagsError) -> Value {
         try Self.value(bytes, within: bounds, from: .person)
+    }
+
+    /// Parses a text that contains evaluation contexts.
+    ///
+    /// Whole numbers that a `Double` cannot hold, such as 64-bit IDs, become strings of their digits.
+    package static func context(
+        _ bytes: [UInt8],
+        within bounds: Bounds = Bounds()
+    ) throws(FlagsError) -> Value {
+        try Self.value(bytes, within: bounds, from: .context)
+    }
+
+    /// Parses a text, and returns each number as a string of its characters.
+    package static func spellings(_ bytes: [UInt8]) throws(FlagsError) -> Value {
+        try Self.value(bytes, within: Bounds(), from: .spellings)
     }
 
     /// The one value in a file of settings, which a later release must not refuse.
@@ -130,12 +149,12 @@ public struct JSONReader {
         case UInt8(ascii: "-"), UInt8(ascii: "0")...UInt8(ascii: "9"):
             let start = self.position
             let number = try self.number()
-            guard self.source != .program, number.magnitude >= Value.wholeNumberMax else {
-                return .number(number)
-            }
+            let isLong = number.magnitude >= Value.wholeNumberMax && self.source != .program
+            guard isLong || self.source == .spellings else { return .number(number) }
             let text = String(decoding: self.bytes[start..<self.position], as: UTF8.self)
-            if self.source == .settings { return .string(text) }
+            if self.source == .settings || self.source == .spellings { return .string(text) }
             guard Value.isRounded(text) else { return .number(number) }
+            if self.source == .context { return .string(text) }
             throw FlagsError(.invalidValue, Value.roundingRefusal(of: text))
         default: throw self.failure(.expectedValue)
         }

@@ -20,6 +20,12 @@ extension JSONWriter {
         }
     }
 
+    /// Writes the value of a flag; if `isFractional`, a whole number is written as a float, such as `2.0`.
+    package mutating func value(_ value: Value, isFractional: Bool) {
+        guard isFractional, case .number(let number) = value else { return self.value(value) }
+        self.fraction(number)
+    }
+
     /// Writes an array of documents.
     public mutating func documents(_ items: [some Documented]) {
         self.beginArray()

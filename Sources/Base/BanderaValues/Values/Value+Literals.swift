@@ -7,8 +7,8 @@ extension Value: ExpressibleByBooleanLiteral, ExpressibleByStringInterpolation,
     /// Creates a string value.
     public init(stringLiteral value: String) { self = .string(value) }
 
-    /// Creates a number from an integer literal.
-    public init(integerLiteral value: Int) { self = .number(Double(value)) }
+    /// Creates a number from an integer literal, or a string of its digits if a `Double` cannot hold it.
+    public init(integerLiteral value: Int) { self = .whole(value) }
 
     /// Creates a number from a floating-point literal.
     public init(floatLiteral value: Double) { self = .number(value) }

@@ -8,11 +8,25 @@ extension Value {
         number.magnitude >= Self.wholeNumberMax || Int64(exactly: number) != nil
     }
 
+    /// Whether `text`, a number, is written with a fraction or an exponent.
+    package static func isFloat(_ text: some StringProtocol) -> Bool {
+        text.utf8.contains { $0 == UInt8(ascii: ".") || $0 | 0x20 == UInt8(ascii: "e") }
+    }
+
     /// Whether `text`, a number without an exponent or a fraction, is too great for a `Double` to hold.
     package static func isRounded(_ text: String) -> Bool {
-        guard text.utf8.allSatisfy({ $0 != UInt8(ascii: ".") && $0 | 0x20 != UInt8(ascii: "e") })
-        else { return false }
-        return Double(text).map { $0.magnitude >= Self.wholeNumberMax } ?? false
+        !self.isFloat(text) && Double(text).map { $0.magnitude >= Self.wholeNumberMax } ?? false
+    }
+
+    /// The nearest `Double` to a whole number that is a string to keep its digits; `nil` for other values.
+    package var longNumber: Double? {
+        guard case .string(let text) = self else { return nil }
+        let digits = text.utf8.dropFirst(text.utf8.first == UInt8(ascii: "-") ? 1 : 0)
+        // 2^53 has 16 digits, and the greatest `Double` has 309.
+        guard (16...309).contains(digits.count), digits.first != UInt8(ascii: "0"),
+            digits.allSatisfy({ $0 &- UInt8(ascii: "0") < 10 }), let number = Double(text)
+        else { return nil }
+        return number.isFinite && number.magnitude >= Self.wholeNumberMax ? number : nil
     }
 
     /// What to do about such a number.

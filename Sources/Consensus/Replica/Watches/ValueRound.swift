@@ -136,11 +136,15 @@ struct ValueRound: Sendable {
         in view: EnvironmentView,
         now: Timestamp
     ) -> WatchEvent.Values.FlagValue {
-        let isHidden = view.compiledFlag(key)?.flag.isHiddenFromClients == true
+        let flag = view.compiledFlag(key)?.flag
         let evaluation =
-            isHidden
+            flag?.isHiddenFromClients == true
             ? Evaluation(error: .flagNotFound) : view.evaluate(key, context, now: now)
-        return WatchEvent.Values.FlagValue(flag: key, evaluation: evaluation)
+        return WatchEvent.Values.FlagValue(
+            flag: key,
+            evaluation: evaluation,
+            isFractional: flag?.isFractional(evaluation) == true
+        )
     }
 }
 

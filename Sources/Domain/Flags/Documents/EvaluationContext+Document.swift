@@ -15,6 +15,11 @@ extension EvaluationContext: Documented {
         return .object(all.sorted { $0.name < $1.name })
     }
 
+    /// Parses a context in JSON.
+    package init(json text: String) throws(FlagsError) {
+        try self.init(document: try JSONReader.context(Array(text.utf8)))
+    }
+
     /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
         guard case .object(let fields) = document else {

@@ -47,7 +47,9 @@ extension FlagPatch: Documented {
 
     /// Whether a change can take a member away.
     package static func isRemovable(_ name: String) -> Bool {
-        let removable = [Flag.Field.start, .end, .schema, .temporaryUntil].map(\.rawValue)
+        let removable = [Flag.Field.start, .end, .schema, .temporaryUntil, .numberType].map(
+            \.rawValue
+        )
         return removable.contains(name) || !FlagDefinition.fields.contains { $0.rawValue == name }
     }
 

@@ -92,10 +92,10 @@ enum ClauseTest: ~Copyable, Sendable {
 }
 
 extension Value {
-    /// The number that it is; `nil` for anything else, and for those that JSON cannot write.
+    /// The number that it is, also a long one; `nil` for anything else, and for those that JSON cannot write.
     var finiteNumber: Double? {
-        guard case .number(let number) = self, number.isFinite else { return nil }
-        return number
+        guard case .number(let number) = self else { return self.longNumber }
+        return number.isFinite ? number : nil
     }
 
     /// The moment that it names: RFC 3339 text, or milliseconds since 1970.

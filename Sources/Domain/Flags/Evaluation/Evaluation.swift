@@ -1,6 +1,6 @@
 /// The reason for an evaluation's result (OpenFeature specification, section 1.4).
 public enum EvaluationReason: String, Hashable, Sendable, CaseIterable {
-    /// The flag serves this value to its whole audience.
+    /// The flag serves this value to all of its audience that no override, target or rule matches.
     case `static` = "STATIC"
     /// The context is outside the flag's audience, so it receives the off variation.
     case `default` = "DEFAULT"

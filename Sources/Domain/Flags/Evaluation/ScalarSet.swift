@@ -2,6 +2,8 @@
 final class ScalarSet: Sendable {
     private let texts: TextSet
     private let numbers: Bounds<Double>
+    /// Whether some of the numbers are so long that a context has them as strings.
+    private let hasLongNumbers: Bool
     private let hasTrue: Bool
     private let hasFalse: Bool
 
@@ -21,6 +23,7 @@ final class ScalarSet: Sendable {
         }
         self.texts = TextSet(texts, ignoresCase: ignoresCase)
         self.numbers = Bounds(.equal, numbers)
+        self.hasLongNumbers = numbers.contains { $0.magnitude >= Value.wholeNumberMax }
         self.hasTrue = hasTrue
         self.hasFalse = hasFalse
     }
@@ -32,11 +35,16 @@ final class ScalarSet: Sendable {
     /// Whether `value` is one of them; undecided for what can be none.
     @inline(always) func verdict(on value: borrowing Value) -> Verdict {
         switch value {
-        case .string(let text): Verdict(self.texts.contains(text))
+        case .string(let text):
+            Verdict(self.texts.contains(text) || self.hasLongNumbers && self.hasNumber(text))
         case .number(let number):
             number.isFinite ? Verdict(self.numbers.admits(number)) : .undecided
         case .bool(let isTrue): Verdict(isTrue ? self.hasTrue : self.hasFalse)
         case .null, .array, .object: .undecided
         }
+    }
+
+    private func hasNumber(_ digits: String) -> Bool {
+        Value.string(digits).longNumber.map { self.numbers.admits($0) } ?? false
     }
 }

@@ -53,6 +53,9 @@ extension FlagDefinition {
             try Flag.checkVariations(self.variations)
         }
         try Flag.checkServed(on: self.onVariation, off: self.offVariation, of: self.variations)
+        try FlagsError.checking("number_type") { () throws(FlagsError) in
+            try self.checkNumberType()
+        }
         try FlagsError.checking("schema") { () throws(FlagsError) in
             try FlagLabels.check(schema: self.labels.schema, self.variations)
         }

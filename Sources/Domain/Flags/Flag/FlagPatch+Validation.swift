@@ -48,6 +48,9 @@ extension FlagPatch {
         if self.variations != nil || self.schema != nil {
             try FlagLabels.check(schema: patched.labels.schema, patched.variations)
         }
+        if !self.fields.isDisjoint(with: FlagDefinition.typeFields) {
+            try patched.definition.checkNumberType()
+        }
         try self.checkTargeting(patched)
         if self.mayGrow {
             try FlagSize.check(

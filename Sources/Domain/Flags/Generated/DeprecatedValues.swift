@@ -577,6 +577,16 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
+    /// The type in which clients receive the numbers of the flag: `integer`, `float`, or empty
+    /// for none.
+    public var numberType: String? {
+        get { self.fields.contains(.numberType) ? self.values.numberType : nil }
+        set {
+            self.values.numberType = newValue ?? FlagDefinition.nothing.numberType
+            self.fields.set(.numberType, newValue != nil)
+        }
+    }
+
 }
 
 /// A named set of contexts that the rules of an environment's flags can ask for.

@@ -122,6 +122,7 @@ extension Audience: Documented {
 public struct FlagDefinition: Hashable, Sendable {
     /// `@unchecked Sendable`: they change only while a single value holds them.
     private final class Parts: @unchecked Sendable {
+        var numberType: String
         var clientSide: Bool
         var targeting: Targeting
         var labels: FlagLabels
@@ -141,6 +142,7 @@ public struct FlagDefinition: Hashable, Sendable {
         var key: FlagKey
 
         init(
+            numberType: String,
             clientSide: Bool,
             targeting: Targeting,
             labels: FlagLabels,
@@ -159,6 +161,7 @@ public struct FlagDefinition: Hashable, Sendable {
             name: String,
             key: FlagKey
         ) {
+            self.numberType = numberType
             self.clientSide = clientSide
             self.targeting = targeting
             self.labels = labels
@@ -185,6 +188,7 @@ public struct FlagDefinition: Hashable, Sendable {
     private mutating func own() {
         if isKnownUniquelyReferenced(&self.parts) { return }
         self.parts = Parts(
+            numberType: self.parts.numberType,
             clientSide: self.parts.clientSide,
             targeting: self.parts.targeting,
             labels: self.parts.labels,
@@ -208,7 +212,8 @@ public struct FlagDefinition: Hashable, Sendable {
     /// Compares strings by their bytes, without Unicode normalization.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         if lhs.parts === rhs.parts { return true }
-        return lhs.parts.clientSide == rhs.parts.clientSide
+        return lhs.parts.numberType.isSame(as: rhs.parts.numberType)
+            && lhs.parts.clientSide == rhs.parts.clientSide
             && lhs.parts.targeting == rhs.parts.targeting && lhs.parts.labels == rhs.parts.labels
             && lhs.parts.bucketBy.isSame(as: rhs.parts.bucketBy)
             && lhs.parts.salt.isSame(as: rhs.parts.salt)
@@ -224,6 +229,7 @@ public struct FlagDefinition: Hashable, Sendable {
 
     /// Hashes all fields.
     public func hash(into hasher: inout Hasher) {
+        hasher.combine(self.parts.numberType)
         hasher.combine(self.parts.clientSide)
         hasher.combine(self.parts.targeting)
         hasher.combine(self.parts.labels)
@@ -261,9 +267,11 @@ public struct FlagDefinition: Hashable, Sendable {
         bucketBy: String = "",
         labels: FlagLabels = FlagLabels(),
         targeting: Targeting = Targeting(),
-        clientSide: Bool = true
+        clientSide: Bool = true,
+        numberType: String = ""
     ) {
         self.parts = Parts(
+            numberType: numberType,
             clientSide: clientSide,
             targeting: targeting,
             labels: labels,
@@ -442,6 +450,18 @@ public struct FlagDefinition: Hashable, Sendable {
         }
     }
 
+    /// The type in which clients receive the numbers of the flag: `integer` or `float`.
+    ///
+    /// All variations must fit it. If it is empty, the numbers are floats while any of them has
+    /// a fraction.
+    public var numberType: String {
+        get { self.parts.numberType }
+        set {
+            self.own()
+            self.parts.numberType = newValue
+        }
+    }
+
 }
 
 extension FlagDefinition: Fielded {
@@ -475,6 +495,7 @@ extension FlagDefinition: Fielded {
         case .rules: .array(self.targeting.rules.map { $0.document })
         case .weights: .array(self.targeting.weights.map { $0.document })
         case .clientSide: .ifFalse(self.clientSide)
+        case .numberType: .string(self.numberType)
         default: .null
         }
     }
@@ -509,6 +530,7 @@ extension FlagDefinition: Fielded {
         case .rules: json.member("rules", self.targeting.rules, isSparse)
         case .weights: json.member("weights", self.targeting.weights, isSparse)
         case .clientSide: json.member("client_side", Value.ifFalse(self.clientSide), isSparse)
+        case .numberType: json.member("number_type", self.numberType, isSparse)
         default: break
         }
     }
@@ -576,6 +598,7 @@ extension FlagDefinition: Fielded {
             }
         }
         if self.parts.clientSide != other.parts.clientSide { fields.insert(.clientSide) }
+        if !self.parts.numberType.isSame(as: other.parts.numberType) { fields.insert(.numberType) }
         return fields
     }
 
@@ -609,6 +632,7 @@ extension FlagDefinition: Fielded {
         case .rules: self.targeting.rules = other.targeting.rules
         case .weights: self.targeting.weights = other.targeting.weights
         case .clientSide: self.clientSide = other.clientSide
+        case .numberType: self.numberType = other.numberType
         default: break
         }
     }
@@ -619,7 +643,7 @@ extension FlagDefinition: Documented {
         .key, .name, .description, .enabled, .status, .rollout, .plans, .roles, .companies,
         .regions, .start, .end, .variations, .onVariation, .offVariation, .salt, .bucketBy, .tags,
         .owner, .schema, .temporaryUntil, .prerequisites, .overrides, .targets, .rules, .weights,
-        .clientSide,
+        .clientSide, .numberType,
     ]
     private static let names = Self.fields.map(\.rawValue)
 
@@ -663,7 +687,8 @@ extension FlagDefinition: Documented {
                 rules: try reader.items("rules"),
                 weights: try reader.items("weights")
             ),
-            clientSide: try reader.bool("client_side", default: true)
+            clientSide: try reader.bool("client_side", default: true),
+            numberType: try reader.text("number_type", default: "")
         )
     }
 }
@@ -671,12 +696,12 @@ extension FlagDefinition: Documented {
 extension FlagDefinition: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 17 + self.key.packedBytesMax + self.name.packedBytesMax
+        fieldBytesMax * 18 + self.key.packedBytesMax + self.name.packedBytesMax
             + self.description.packedBytesMax + self.audience.packedBytesMax
             + self.variations.packedBytesMax + self.onVariation.packedBytesMax
             + self.offVariation.packedBytesMax + self.salt.packedBytesMax
             + self.bucketBy.packedBytesMax + self.labels.packedBytesMax
-            + self.targeting.packedBytesMax
+            + self.targeting.packedBytesMax + self.numberType.packedBytesMax
     }
 }
 
@@ -810,7 +835,8 @@ public struct Flag: Hashable, Sendable {
         recordedEnd: Timestamp? = nil,
         release: Revision? = nil,
         clientSide: Bool = true,
-        phase: ExperimentPhase? = nil
+        phase: ExperimentPhase? = nil,
+        numberType: String = ""
     ) {
         self.init(
             definition: FlagDefinition(
@@ -830,7 +856,8 @@ public struct Flag: Hashable, Sendable {
                 bucketBy: bucketBy,
                 labels: labels,
                 targeting: targeting,
-                clientSide: clientSide
+                clientSide: clientSide,
+                numberType: numberType
             ),
             isArchived: isArchived,
             createdAt: createdAt,
@@ -1145,6 +1172,18 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
+    /// The type in which clients receive the numbers of the flag: `integer` or `float`.
+    ///
+    /// All variations must fit it. If it is empty, the numbers are floats while any of them has
+    /// a fraction.
+    public var numberType: String {
+        get { self.parts.definition.numberType }
+        set {
+            self.own()
+            self.parts.definition.numberType = newValue
+        }
+    }
+
 }
 
 extension Flag {
@@ -1178,6 +1217,7 @@ extension Flag {
         case rules
         case weights
         case clientSide = "client_side"
+        case numberType = "number_type"
         case recordedStart = "recorded_start"
         case recordedEnd = "recorded_end"
         case release
@@ -1193,7 +1233,9 @@ extension Flag {
         public static let inOrder = Field.allCases
 
         /// The fields that were added after the first release.
-        public static let later: FieldSet<Field> = [.temporaryUntil, .clientSide, .phase]
+        public static let later: FieldSet<Field> = [
+            .temporaryUntil, .clientSide, .numberType, .phase,
+        ]
 
         /// The field's index in `inOrder`.
         public var position: Int {
@@ -1226,16 +1268,17 @@ extension Flag {
             case .rules: 25
             case .weights: 26
             case .clientSide: 27
-            case .recordedStart: 28
-            case .recordedEnd: 29
-            case .release: 30
-            case .phase: 31
-            case .createdAt: 32
-            case .createdBy: 33
-            case .updatedAt: 34
-            case .updatedBy: 35
-            case .revision: 36
-            case .createdRevision: 37
+            case .numberType: 28
+            case .recordedStart: 29
+            case .recordedEnd: 30
+            case .release: 31
+            case .phase: 32
+            case .createdAt: 33
+            case .createdBy: 34
+            case .updatedAt: 35
+            case .updatedBy: 36
+            case .revision: 37
+            case .createdRevision: 38
             }
         }
 
@@ -1244,6 +1287,7 @@ extension Flag {
             switch self {
             case .temporaryUntil: 2
             case .clientSide: 2
+            case .numberType: 3
             case .phase: 2
             default: 1
             }
@@ -1314,8 +1358,8 @@ extension Flag: Documented {
         .key, .name, .description, .enabled, .status, .archived, .rollout, .plans, .roles,
         .companies, .regions, .start, .end, .variations, .onVariation, .offVariation, .salt,
         .bucketBy, .tags, .owner, .schema, .temporaryUntil, .prerequisites, .overrides, .targets,
-        .rules, .weights, .clientSide, .recordedStart, .recordedEnd, .release, .phase, .createdAt,
-        .createdBy, .updatedAt, .updatedBy, .revision, .createdRevision,
+        .rules, .weights, .clientSide, .numberType, .recordedStart, .recordedEnd, .release, .phase,
+        .createdAt, .createdBy, .updatedAt, .updatedBy, .revision, .createdRevision,
     ]
     private static let names = Self.fields.map(\.rawValue)
 
@@ -1346,13 +1390,14 @@ extension Flag: Documented {
 extension Flag: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 28 + self.key.packedBytesMax + self.name.packedBytesMax
+        fieldBytesMax * 29 + self.key.packedBytesMax + self.name.packedBytesMax
             + self.description.packedBytesMax + self.audience.packedBytesMax
             + self.variations.packedBytesMax + self.onVariation.packedBytesMax
             + self.offVariation.packedBytesMax + self.salt.packedBytesMax
             + self.bucketBy.packedBytesMax + self.createdBy.packedBytesMax
             + self.updatedBy.packedBytesMax + self.labels.packedBytesMax
             + self.targeting.packedBytesMax + self.phase.packedBytesMax
+            + self.numberType.packedBytesMax
     }
 }
 

@@ -1,7 +1,7 @@
 /// A type that can be the value of a context attribute.
 ///
-/// `String`, `Int`, `Double`, `Bool` and ``Value`` conform, as do arrays and optionals of these
-/// types.
+/// `String`, `Int`, `Int64`, `UInt`, `UInt64`, `Double`, `Bool` and ``Value`` conform, as do arrays and
+/// optionals of these types.
 public protocol ContextValue: Sendable {
     /// The value that rules compare, or null if there is none.
     var contextValue: Value { get }
@@ -23,8 +23,23 @@ extension Bool: ContextValue {
 }
 
 extension Int: ContextValue {
-    /// The number.
-    public var contextValue: Value { .number(Double(self)) }
+    /// The number, or a string of its digits if a `Double` cannot hold it.
+    public var contextValue: Value { .whole(self) }
+}
+
+extension Int64: ContextValue {
+    /// The number, or a string of its digits if a `Double` cannot hold it.
+    public var contextValue: Value { .whole(self) }
+}
+
+extension UInt: ContextValue {
+    /// The number, or a string of its digits if a `Double` cannot hold it.
+    public var contextValue: Value { .whole(self) }
+}
+
+extension UInt64: ContextValue {
+    /// The number, or a string of its digits if a `Double` cannot hold it.
+    public var contextValue: Value { .whole(self) }
 }
 
 extension Double: ContextValue {

@@ -341,6 +341,9 @@ package struct WriteRequest: Hashable, Sendable {
     /// A new flag is client-side if its definition says so, although the environment hides new
     /// flags.
     package var choosesClientSide: Bool
+    /// The author wrote a variation as a float, such as `2.0`, which a `Value` does not tell
+    /// from `2`.
+    package var writesFloats: Bool
 
     package init(
         session: Revision = .zero,
@@ -350,7 +353,8 @@ package struct WriteRequest: Hashable, Sendable {
         basedOn: Revision? = nil,
         isDryRun: Bool = false,
         isProposal: Bool = false,
-        choosesClientSide: Bool = false
+        choosesClientSide: Bool = false,
+        writesFloats: Bool = false
     ) {
         self.session = session
         self.sequence = sequence
@@ -360,6 +364,7 @@ package struct WriteRequest: Hashable, Sendable {
         self.isDryRun = isDryRun
         self.isProposal = isProposal
         self.choosesClientSide = choosesClientSide
+        self.writesFloats = writesFloats
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -368,6 +373,7 @@ package struct WriteRequest: Hashable, Sendable {
             && lhs.reason.isSame(as: rhs.reason) && lhs.basedOn == rhs.basedOn
             && lhs.isDryRun == rhs.isDryRun && lhs.isProposal == rhs.isProposal
             && lhs.choosesClientSide == rhs.choosesClientSide
+            && lhs.writesFloats == rhs.writesFloats
     }
 }
 
@@ -388,6 +394,7 @@ extension WriteRequest: WireStruct {
         message.dry_run = self.isDryRun ? 1 : 0
         message.proposal = self.isProposal ? 1 : 0
         message.chooses_client_side = self.choosesClientSide ? 1 : 0
+        message.writes_floats = self.writesFloats ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__WriteRequest>) throws(WireError) {
@@ -401,7 +408,8 @@ extension WriteRequest: WireStruct {
                 ? Revision(raw.based_on) : nil,
             isDryRun: raw.dry_run != 0,
             isProposal: raw.proposal != 0,
-            choosesClientSide: raw.chooses_client_side != 0
+            choosesClientSide: raw.chooses_client_side != 0,
+            writesFloats: raw.writes_floats != 0
         )
     }
 }
@@ -1592,6 +1600,8 @@ package struct EvaluateResponse: Hashable, Sendable {
     package var isStale: Bool
     /// See `FlagValue`.
     package var isFractional: Bool
+    /// See `FlagValue`.
+    package var isTargeted: Bool
 
     package init(
         evaluation: Evaluation,
@@ -1601,7 +1611,8 @@ package struct EvaluateResponse: Hashable, Sendable {
         routed: Bool,
         explanation: Explanation? = nil,
         isStale: Bool = false,
-        isFractional: Bool = false
+        isFractional: Bool = false,
+        isTargeted: Bool = false
     ) {
         self.evaluation = evaluation
         self.revision = revision
@@ -1611,6 +1622,7 @@ package struct EvaluateResponse: Hashable, Sendable {
         self.explanation = explanation
         self.isStale = isStale
         self.isFractional = isFractional
+        self.isTargeted = isTargeted
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1618,7 +1630,7 @@ package struct EvaluateResponse: Hashable, Sendable {
         lhs.evaluation == rhs.evaluation && lhs.revision == rhs.revision && lhs.node == rhs.node
             && lhs.region.isSame(as: rhs.region) && lhs.routed == rhs.routed
             && lhs.explanation == rhs.explanation && lhs.isStale == rhs.isStale
-            && lhs.isFractional == rhs.isFractional
+            && lhs.isFractional == rhs.isFractional && lhs.isTargeted == rhs.isTargeted
     }
 }
 
@@ -1636,6 +1648,7 @@ extension EvaluateResponse: WireStruct {
         message.explanation = self.explanation?.build(in: arena)
         message.stale = self.isStale ? 1 : 0
         message.fractional = self.isFractional ? 1 : 0
+        message.targeted = self.isTargeted ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__EvaluateResponse>) throws(WireError) {
@@ -1648,7 +1661,8 @@ extension EvaluateResponse: WireStruct {
             routed: raw.routed != 0,
             explanation: try readMessageIfAny(raw.explanation),
             isStale: raw.stale != 0,
-            isFractional: raw.fractional != 0
+            isFractional: raw.fractional != 0,
+            isTargeted: raw.targeted != 0
         )
     }
 }
@@ -2191,14 +2205,22 @@ extension WatchEvent.Values {
     package struct FlagValue: Hashable, Sendable {
         package var flag: FlagKey
         package var evaluation: Evaluation
-        /// Some values of the flag have fractions, so that this one is a number with a fraction,
-        /// too, for languages that tell them apart.
+        /// The flag's numbers are floats, for languages that tell `2.0` from `2`.
         package var isFractional: Bool
+        /// The reason is `STATIC`, but other contexts can get other values from the flag's
+        /// targeting or audience.
+        package var isTargeted: Bool
 
-        package init(flag: FlagKey, evaluation: Evaluation, isFractional: Bool = false) {
+        package init(
+            flag: FlagKey,
+            evaluation: Evaluation,
+            isFractional: Bool = false,
+            isTargeted: Bool = false
+        ) {
             self.flag = flag
             self.evaluation = evaluation
             self.isFractional = isFractional
+            self.isTargeted = isTargeted
         }
     }
 }
@@ -2212,6 +2234,7 @@ extension WatchEvent.Values.FlagValue: WireStruct {
         message.flag = arena.bytes(self.flag.rawValue)
         message.evaluation = self.evaluation.build(in: arena)
         message.fractional = self.isFractional ? 1 : 0
+        message.targeted = self.isTargeted ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__FlagValue>) throws(WireError) {
@@ -2219,7 +2242,8 @@ extension WatchEvent.Values.FlagValue: WireStruct {
         self.init(
             flag: try FlagKey(raw.flag.identifier("flag")),
             evaluation: try readMessage(raw.evaluation, "evaluation"),
-            isFractional: raw.fractional != 0
+            isFractional: raw.fractional != 0,
+            isTargeted: raw.targeted != 0
         )
     }
 }

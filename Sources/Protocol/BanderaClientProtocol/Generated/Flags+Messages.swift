@@ -96,6 +96,7 @@ extension FlagDefinition: WireStruct {
         message.labels = self.labels.buildUnlessEmpty(in: arena)
         message.targeting = self.targeting.buildUnlessEmpty(in: arena)
         message.server_only = self.clientSide ? 0 : 1
+        message.number_type = arena.bytes(self.numberType)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__FlagDefinition>) throws(WireError) {
@@ -124,7 +125,8 @@ extension FlagDefinition: WireStruct {
             bucketBy: try raw.bucket_by.identifier("bucket by"),
             labels: try readMessageOrEmpty(raw.labels),
             targeting: try readMessageOrEmpty(raw.targeting),
-            clientSide: raw.server_only == 0
+            clientSide: raw.server_only == 0,
+            numberType: try raw.number_type.identifier("number type")
         )
     }
 }
@@ -176,6 +178,7 @@ extension Flag: WireStruct {
         message.release = self.release?.rawValue ?? 0
         message.server_only = self.clientSide ? 0 : 1
         message.phase = self.phase?.build(in: arena)
+        message.number_type = arena.bytes(self.numberType)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Flag>) throws(WireError) {
@@ -219,7 +222,8 @@ extension Flag: WireStruct {
                 ? Timestamp(milliseconds: raw.recorded_end_ms) : nil,
             release: raw.release == 0 ? nil : Revision(raw.release),
             clientSide: raw.server_only == 0,
-            phase: try readMessageIfAny(raw.phase)
+            phase: try readMessageIfAny(raw.phase),
+            numberType: try raw.number_type.identifier("number type")
         )
     }
 }
@@ -336,6 +340,11 @@ extension FlagPatch: WireStruct {
             message.set_client_side_case =
                 BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE_CLIENT_SIDE
             message.client_side = clientSide ? 1 : 0
+        }
+        if let numberType = self.numberType {
+            message.set_number_type_case =
+                BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE_NUMBER_TYPE
+            message.number_type = arena.bytes(numberType)
         }
     }
 
@@ -524,6 +533,12 @@ extension FlagPatch: WireStruct {
                 ? raw.client_side != 0 : nil)
         {
             self.clientSide = value
+        }
+        if let value: String =
+            (raw.set_number_type_case == BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE_NUMBER_TYPE
+                ? try raw.number_type.identifier("number type") : nil)
+        {
+            self.numberType = value
         }
     }
 }

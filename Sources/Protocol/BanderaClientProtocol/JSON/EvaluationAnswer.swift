@@ -26,7 +26,8 @@ package struct EvaluationAnswer: JSONAnswer {
         let evaluation = self.response.evaluation
         json.member("environment", self.environment.description)
         json.member("key", self.key.rawValue)
-        json.member("value", evaluation.value ?? Value.null)
+        json.name("value")
+        json.value(evaluation.value ?? .null, isFractional: self.response.isFractional)
         json.member("variant", evaluation.variation)
         json.member("reason", evaluation.reason.rawValue)
         json.member("error_code", evaluation.errorCode?.rawValue)
@@ -58,7 +59,8 @@ extension WatchEvent.Values.FlagValue: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
         json.member("key", self.flag.rawValue)
-        json.member("value", self.evaluation.value ?? Value.null)
+        json.name("value")
+        json.value(self.evaluation.value ?? .null, isFractional: self.isFractional)
         json.member("variant", self.evaluation.variation)
         json.member("reason", self.evaluation.reason.rawValue)
         json.member("error_code", self.evaluation.errorCode?.rawValue)

@@ -69,7 +69,8 @@ package final class AdministrationClient: Sendable {
             basedOn: terms.basedOn,
             isDryRun: terms.isDryRun,
             isProposal: terms.isProposal,
-            choosesClientSide: terms.choosesClientSide
+            choosesClientSide: terms.choosesClientSide,
+            writesFloats: terms.writesFloats
         )
         // What changes nothing may be repeated, and what opens a session has none yet. An emergency
         // does not wait behind ordinary writes for a session to be opened: repeated, it makes the

@@ -12,6 +12,8 @@ package struct WriteTerms: Hashable, Sendable {
     package var isProposal: Bool
     /// Whether a new flag's `clientSide` was chosen, so that the environment's default does not apply.
     package var choosesClientSide: Bool
+    /// Whether a variation was written as a float, such as `2.0`.
+    package var writesFloats = false
 
     /// Terms; by default there are none.
     package init(

@@ -40,7 +40,8 @@ extension Caller {
             )
         }
         guard let encoded else { return }
-        guard let json = Base64Address.decode(encoded), let document = try? JSONReader.value(json),
+        guard let json = Base64Address.decode(encoded),
+            let document = try? JSONReader.context(json),
             let signed = try? SignedAttributes(document: document)
         else {
             throw self.refusal(

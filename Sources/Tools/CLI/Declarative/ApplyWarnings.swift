@@ -31,6 +31,17 @@ enum ApplyWarnings {
         }
     }
 
+    /// The flags whose floats in a file reach clients as integers.
+    static func lostFloats(_ desired: DesiredState, _ current: CurrentState) -> [String] {
+        desired.flags.filter(\.writesFloats).compactMap { item in
+            var wanted = item.definition
+            if let known = current.flags[item.environment]?[wanted.key] {
+                wanted.keepUnsaid(of: known.definition, said: item.said)
+            }
+            return wanted.lostFloatsWarning?.english
+        }
+    }
+
     private static let released: [Flag.Field] = [
         .rollout, .plans, .roles, .companies, .regions, .weights,
     ]
@@ -49,20 +60,16 @@ enum ApplyWarnings {
         guard step.difference.kind == "flag",
             let before = try? FlagDefinition(document: step.difference.before),
             let after = try? FlagDefinition(document: step.difference.after),
-            let old = before.variations.first?.value.kind,
-            let new = after.variations.first?.value.kind, old != new
+            let warning = after.typeWarning(since: before)
         else { return [] }
         let words = after.variations.compactMap { variation -> String? in
             guard case .string(let text) = variation.value else { return nil }
             return ["yes", "no", "on", "off"].contains(text.lowercased()) ? text : nil
         }
         let hint =
-            old == .bool && !words.isEmpty
+            before.servedType == .boolean && !words.isEmpty
             ? "; \(words.joined(separator: " and ")) are strings: write true and false" : ""
-        return [
-            "the values of \(step.subject) change from \(old.name) to \(new.name): programs that "
-                + "ask for the old type get their own default from then on\(hint)"
-        ]
+        return [warning.english + hint]
     }
 
     /// Names that would look the same as others and have other bytes.
@@ -91,17 +98,6 @@ enum ApplyWarnings {
             return typed.flatMap {
                 names.warnings(about: $0.difference.after, at: $0.subject)
             }
-        }
-    }
-}
-
-extension Value.Kind {
-    fileprivate var name: String {
-        switch self {
-        case .bool: "Booleans"
-        case .string: "strings"
-        case .number: "numbers"
-        case .object: "objects"
         }
     }
 }

@@ -15,6 +15,8 @@ struct DesiredState: Sendable {
         var definition: FlagDefinition
         /// The fields in the file, including those that it removes.
         var said: FieldSet<Flag.Field> = []
+        /// Whether the file writes a variation as a float, such as `2.0`.
+        var writesFloats = false
     }
 
     var organizations: [Organization] = []
@@ -231,7 +233,8 @@ private struct Reader {
             DesiredState.PlacedFlag(
                 environment: environment,
                 definition: definition,
-                said: FieldSet(rest.names.compactMap { Flag.Field(rawValue: $0) })
+                said: FieldSet(rest.names.compactMap { Flag.Field(rawValue: $0) }),
+                writesFloats: rest.writesFloats
             )
         )
     }

@@ -22,6 +22,8 @@ struct FileNode: Sendable {
     let content: Content
     /// From 1; `nil` for what is not in the file.
     let line: Int?
+    /// Whether it is a number that is written as a float, such as `2.0`.
+    private(set) var isFloat = false
 
     /// The value without its lines.
     var value: Value {
@@ -108,6 +110,17 @@ struct FileNode: Sendable {
         if case .object(let members) = self.content { members.map(\.name) } else { [] }
     }
 
+    /// Whether it is a flag that writes a variation as a float.
+    var writesFloats: Bool {
+        guard case .list(let variations) = self.member("variations")?.content else { return false }
+        return variations.contains { $0.member("value")?.isFloat == true }
+    }
+
+    private func member(_ name: String) -> FileNode? {
+        guard case .object(let members) = self.content else { return nil }
+        return members.first { $0.name == name }?.node
+    }
+
     /// The line of the first member called `name`, here or inside; `nil` when there is none.
     func line(of name: String) -> Int? {
         switch self.content {
@@ -128,5 +141,13 @@ struct FileNode: Sendable {
     init(_ content: Content, line: Int?) {
         self.content = content
         self.line = line
+    }
+
+    /// Creates a scalar that the file writes as `text`.
+    init(_ content: Content, written text: String, line: Int?) {
+        self.init(content, line: line)
+        if case .scalar(.number) = content {
+            self.isFloat = !text.hasPrefix("0x") && Value.isFloat(text)
+        }
     }
 }

@@ -51,7 +51,7 @@ struct JSONFileReader {
             let text = String(decoding: self.bytes[start..<self.position], as: UTF8.self)
             let value = try JSONReader.value(text)
             guard value.kind == .number, Value.isRounded(text) else {
-                return FileNode(.scalar(value), line: line)
+                return FileNode(.scalar(value), written: text, line: line)
             }
             return FileNode(.invalid(Value.roundingRefusal(of: text).english), line: line)
         }

@@ -36,7 +36,11 @@ struct YAMLReader {
         switch node {
         case .scalar(let scalar):
             let text = self.marks.restored(scalar)
-            return FileNode(YAMLScalar.content(text, tag: scalar.tag.rawValue), line: line)
+            return FileNode(
+                YAMLScalar.content(text, tag: scalar.tag.rawValue),
+                written: text,
+                line: line
+            )
         case .sequence(let sequence):
             if let refusal = YAMLScalar.refusal(of: sequence.tag.rawValue, for: "seq") {
                 return FileNode(.invalid(refusal), line: line)

@@ -43,7 +43,11 @@ struct ContextOptions: ParsableArguments {
             plan: self.plan,
             role: self.role,
             region: self.userRegion,
-            attributes: try FlagFields.fields(self.attributes, option: "--attribute")
+            attributes: try FlagFields.fields(
+                self.attributes,
+                option: "--attribute",
+                isContext: true
+            )
         )
     }
 }

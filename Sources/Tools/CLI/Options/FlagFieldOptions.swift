@@ -93,6 +93,17 @@ struct FlagFieldOptions: ParsableArguments {
     var variations: [String] = []
 
     @Option(
+        name: .customLong("number-type"),
+        help: ArgumentHelp(
+            "The type in which clients receive the flag's numbers: integer or float; 'none' lets "
+                + "the variations decide.",
+            valueName: "type"
+        ),
+        completion: .list(ServedType.numbers.map(\.rawValue) + ["none"])
+    )
+    var numberType: String?
+
+    @Option(
         name: .customLong("on-variation"),
         help: ArgumentHelp(
             "The variation for users in the rollout (default: the first one).",
@@ -117,6 +128,14 @@ extension FlagFieldOptions {
     /// The dates, as typed.
     var dates: [String?] { [self.start, self.end, self.targeting.temporaryUntil] }
 
+    /// Whether a variation is a number that is written as a float, such as `2.0`.
+    var writesFloats: Bool {
+        self.variations.contains { text in
+            let value = text.drop { $0 != "=" }.dropFirst()
+            return Double(value) != nil && Value.isFloat(value)
+        }
+    }
+
     /// The checked change that the options describe; dates without an offset are in `zone`.
     func patch(in zone: TimeZoneRules = .utc) throws(CommandFailure) -> FlagPatch {
         var patch = FlagPatch()
@@ -138,6 +157,7 @@ extension FlagFieldOptions {
         if !self.variations.isEmpty {
             patch.variations = try FlagFields.variations(self.variations)
         }
+        patch.numberType = try self.numberType.map(FlagFields.numberType)
         patch.onVariation = self.onVariation
         patch.offVariation = self.offVariation
         try self.targeting.add(to: &patch, in: zone)
@@ -168,6 +188,16 @@ enum FlagFields {
             )
         }
         return status
+    }
+
+    /// Reads a number type; `none` or an empty text removes it.
+    static func numberType(_ text: String) throws(CommandFailure) -> String {
+        guard !text.isEmpty, text != "none" else { return "" }
+        let known = ServedType.numbers.map(\.rawValue)
+        guard known.contains(text) else {
+            throw .usage(Texts.invalidChoice(text, option: "--number-type", known + ["none"]))
+        }
+        return text
     }
 
     /// A date; `none` or an empty text removes it.
@@ -201,11 +231,12 @@ enum FlagFields {
     /// `name=JSON` texts of `option`, whose names must differ.
     static func fields(
         _ texts: [String],
-        option: String
+        option: String,
+        isContext: Bool = false
     ) throws(CommandFailure) -> [Value.Field] {
         var fields: [Value.Field] = []
         for text in texts {
-            let field = try JSONText.field(text, option: option)
+            let field = try JSONText.field(text, option: option, isContext: isContext)
             guard !fields.contains(where: { $0.name == field.name }) else {
                 throw .usage("\(option) sets '\(field.name)' twice")
             }

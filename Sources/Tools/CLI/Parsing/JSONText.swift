@@ -11,12 +11,17 @@ enum JSONText {
         }
     }
 
-    /// Reads the `name=JSON` of an option.
-    static func field(_ text: String, option: String) throws(CommandFailure) -> Value.Field {
+    /// Reads the `name=JSON` of an option; in a context, long numbers keep their digits.
+    static func field(
+        _ text: String,
+        option: String,
+        isContext: Bool
+    ) throws(CommandFailure) -> Value.Field {
         let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
         if let name = parts.first, !name.isEmpty, parts.count > 1 {
             do throws(FlagsError) {
-                let value = try JSONReader.typed(Array(parts[1].utf8))
+                let json = Array(parts[1].utf8)
+                let value = try isContext ? JSONReader.context(json) : JSONReader.typed(json)
                 return Value.Field(name: String(name), value: value)
             } catch  where error.code == .invalidValue {
                 throw .usage("invalid value '\(text)' for \(option): \(error.message)")

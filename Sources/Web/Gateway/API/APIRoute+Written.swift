@@ -44,7 +44,7 @@ extension APIRoute {
             )
             // In a query it is a text.
             if let text = try? reader.textIfAny("context") {
-                request.context = try EvaluationContext(document: try JSONReader.value(text))
+                request.context = try EvaluationContext(json: text)
             } else {
                 request.context = try reader.itemIfAny("context")
             }

@@ -62,10 +62,13 @@ struct APIRoute: Sendable {
         }
         // An application sends the numbers that it has; those of a rule must be exact.
         if self.names?.contains("context") == true {
-            return try JSONReader.value(text, within: .context)
+            return try JSONReader.context(text, within: .context)
         }
         if self.names?.contains("units") == true {
-            return try JSONReader.value(text, within: .init(bytesMax: GatewayLimits.batchBytesMax))
+            return try JSONReader.context(
+                text,
+                within: .init(bytesMax: GatewayLimits.batchBytesMax)
+            )
         }
         return try JSONReader.typed(text)
     }

@@ -74,7 +74,8 @@ package enum APIRouter {
                         basedOn: terms.basedOn,
                         isDryRun: terms.isDryRun,
                         isProposal: terms.isProposal,
-                        choosesClientSide: terms.choosesClientSide
+                        choosesClientSide: terms.choosesClientSide,
+                        writesFloats: terms.writesFloats
                     )
                 )
             )
@@ -163,6 +164,7 @@ struct ChangeTerms: Sendable {
     var isDryRun = false
     var isProposal = false
     var choosesClientSide = false
+    var writesFloats = false
 }
 
 /// Everything that a request says, wherever it stands.
@@ -233,6 +235,7 @@ private struct Parameters {
                     !names.contains(field.name) && variables.contains { $0.name == field.name }
                 }
             }
+            self.terms.writesFloats = body.writesFloats(in: request.body)
             try add(Value.Field(name: name, value: body))
         }
         // The platform stands where no organization is named.

@@ -16,6 +16,7 @@ struct SinglePacker: AnswerPacker {
             response.evaluation,
             of: self.key,
             isFractional: response.isFractional,
+            isTargeted: response.isTargeted,
             revision: response.revision
         )
         var packed = PackedAnswer(body: json.bytes)
@@ -44,6 +45,7 @@ struct BulkPacker: AnswerPacker {
                 one.evaluation,
                 of: one.flag.rawValue,
                 isFractional: one.isFractional,
+                isTargeted: one.isTargeted,
                 revision: nil
             )
         }
@@ -85,6 +87,7 @@ extension JSONWriter {
         _ evaluation: Evaluation,
         of key: String,
         isFractional: Bool,
+        isTargeted: Bool,
         revision: Revision?
     ) {
         self.beginObject()
@@ -96,13 +99,10 @@ extension JSONWriter {
         } else {
             if let value = evaluation.value {
                 self.name("value")
-                if isFractional, case .number(let number) = value {
-                    self.fraction(number)
-                } else {
-                    self.value(value)
-                }
+                self.value(value, isFractional: isFractional)
             }
-            self.member("reason", evaluation.reason.inOFREP)
+            // In OpenFeature, STATIC promises the same value for every context.
+            self.member("reason", (isTargeted ? .default : evaluation.reason).inOFREP)
             self.member("variant", evaluation.variation ?? "")
             if let revision {
                 self.name("metadata")

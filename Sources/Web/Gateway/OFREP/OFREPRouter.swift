@@ -79,7 +79,7 @@ package enum OFREPRouter {
         guard !body.isEmpty else { return EvaluationContext(targetingKey: "") }
         let document: Value
         do throws(FlagsError) {
-            document = try JSONReader.value(body, within: .context)
+            document = try JSONReader.context(body, within: .context)
         } catch {
             throw .badContext(.parseError, error.message)
         }

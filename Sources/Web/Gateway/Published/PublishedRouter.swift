@@ -96,7 +96,7 @@ package enum PublishedRouter {
     private static func context(in address: WebAddress) throws(Status) -> EvaluationContext {
         do throws(FlagsError) {
             if let text = address.parameter("context") {
-                return try EvaluationContext(document: try JSONReader.value(text))
+                return try EvaluationContext(json: text)
             }
             return EvaluationContext(
                 targetingKey: "",

@@ -14,15 +14,14 @@ package struct RPCRequest: Sendable {
     let id: Value
     let method: String
     let parameters: Value
+    /// Whether the arguments of a tool write a variation as a float.
+    let writesFloats: Bool
 
     /// Parses one message.
     package init(_ bytes: [UInt8]) throws(RPCError) {
         let message: Value
         do throws(FlagsError) {
-            message = try JSONReader.typed(
-                bytes,
-                within: JSONReader.Bounds(bytesMax: AssistantLimits.messageBytesMax)
-            )
+            message = try Self.message(bytes)
         } catch {
             throw RPCError(.parse, error.message)
         }
@@ -37,6 +36,19 @@ package struct RPCRequest: Sendable {
         default: throw RPCError(.invalidRequest, "id must be a string or a number")
         }
         (self.id, self.method, self.parameters) = (message["id"], method, message["params"])
+        self.writesFloats = message.writesFloats(in: bytes, flagAt: ["params", "arguments"])
+    }
+
+    /// Long numbers keep their digits in a context, and are refused in a flag.
+    private static func message(_ bytes: [UInt8]) throws(FlagsError) -> Value {
+        let bounds = JSONReader.Bounds(bytesMax: AssistantLimits.messageBytesMax)
+        do {
+            return try JSONReader.typed(bytes, within: bounds)
+        } catch {
+            let message = try JSONReader.context(bytes, within: bounds)
+            guard message["params"]["arguments"]["context"] != .null else { throw error }
+            return message
+        }
     }
 
     /// Whether the client uses the protocol without a handshake.

@@ -11,6 +11,7 @@ package struct ToolCall {
 
     private let tool: Tool
     private let arguments: Value
+    private let writesFloats: Bool
 
     /// Finds the tool that a `tools/call` request names.
     package init(_ request: RPCRequest) throws(RPCError) {
@@ -20,6 +21,7 @@ package struct ToolCall {
         }
         self.tool = tool
         self.arguments = arguments == .null ? [:] : arguments
+        self.writesFloats = request.writesFloats
     }
 
     /// The request that the arguments describe.
@@ -55,6 +57,7 @@ package struct ToolCall {
         guard case .write(var write) = found.asked else {
             return (found.asked.request, found.packer)
         }
+        write.writesFloats = self.writesFloats
         try ToolFailure.parsing { () throws(FlagsError) in
             let reason = try reader.text("reason")
             guard !reason.allSatisfy(\.isWhitespace) else {

@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
 
@@ -24,6 +25,10 @@ struct FlagEditAction: PanelAction {
             title: self.say("Save \(flag.key)", "Guardar \(flag.key)")
         )
         guard form.has("whole") else { return change }
+        let writesFloats = form.groups("variation").contains {
+            Double($0["value"]) != nil && Value.isFloat($0["value"])
+        }
+        for index in change.writes.indices { change.writes[index].writesFloats = writesFloats }
         change.destination = { _ in self.link(.flags, flag.key.rawValue) }
         change.sentences =
             FlagSteps.Step.allCases.map {
@@ -34,6 +39,7 @@ struct FlagEditAction: PanelAction {
     }
 
     private func readVariations(_ form: PanelForm, into flag: inout FlagDefinition) throws {
+        flag.numberType = form["number_type"]
         let isText = flag.variations.first?.value.kind == .string
         flag.variations = try form.groups("variation").map { row in
             let value =

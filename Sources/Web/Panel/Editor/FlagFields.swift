@@ -83,6 +83,7 @@ struct FlagFields: PanelView {
                 "Guarda una variación nueva antes de usarla. Una variación en uso no se puede renombrar ni quitar."
             ))</p>
             \(self.variation(self.label("off_variation"), "off_variation", self.flag.offVariation))
+            \(if: self.flag.variations.first?.value.kind == .number, self.numberTypeChoice(self.flag.numberType))
             """
     }
 
@@ -210,5 +211,18 @@ struct FlagFields: PanelView {
             <div class="serve"><label>\(self.say("Serve", "Dar")) <select name="\(name)">\(HTML.options(options, chosen: chosen))</select></label>\
             <div class="weights">\(inputs)</div></div>
             """
+    }
+}
+
+extension PanelView {
+    /// The choice of the type in which clients receive the numbers of a flag.
+    func numberTypeChoice(_ chosen: String) -> HTML {
+        let types = [
+            ("", self.say("Not declared", "Sin declarar")),
+            (ServedType.integer.rawValue, self.say("Integer: 2", "Entero (integer): 2")),
+            (ServedType.float.rawValue, self.say("Float: 2.0", "Decimal (float): 2.0")),
+        ]
+        let label = FieldWords(context: self.context).label("number_type")
+        return .choice(label, "number_type", types, chosen: chosen)
     }
 }

@@ -53,6 +53,7 @@ struct NewFlagPage: PanelPage {
             \(self.choice(self.say("Type", "Tipo"), "type", types))
             <div class="row" data-unless="boolean">\(HTML.field(self.say("Value when on", "Valor encendido"), "on"))\
             \(HTML.field(self.say("Value when off", "Valor apagado"), "off"))</div>
+            <div data-if="number">\(self.numberTypeChoice(""))</div>
             \(self.choice(self.say("Available to", "Disponible para"), "clients", clients, "<small data-if=\"all\">\(exposed)</small>"))
             \(self.choice(self.say("Lifetime", "Duración"), "life", lives, until))
             <div class="choose"><label for="owner">\(self.say("Owner", "Responsable"))</label>\
@@ -93,6 +94,7 @@ struct FlagCreateAction: PanelAction {
                 in: self.format.zone
             )
         }
+        if form["type"] == "number" { definition.numberType = form["number_type"] }
         if form["type"] != "boolean" {
             definition.variations = try ["on", "off"].map {
                 Variation(name: $0, value: try self.value(form.exact($0), type: form["type"]))
@@ -104,7 +106,9 @@ struct FlagCreateAction: PanelAction {
             writes: [
                 WriteRequest(
                     command: .createFlag(self.environment, try definition.validated()),
-                    choosesClientSide: true
+                    choosesClientSide: true,
+                    writesFloats: form["type"] == "number"
+                        && Value.isFloat(form["on"] + form["off"])
                 )
             ],
             destination: { _ in

@@ -34,6 +34,7 @@ extension FieldWords {
         "member": ("Member", "Miembro"),
         "name": ("Name", "Nombre"),
         "node": ("Node", "Nodo"),
+        "number_type": ("Number type", "Tipo de número"),
         "off_variation": ("Off variation", "Variación de apagado"),
         "on_variation": ("On variation", "Variación de encendido"),
         "overrides": ("Overrides", "Overrides"),

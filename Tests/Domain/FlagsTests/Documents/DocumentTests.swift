@@ -130,7 +130,7 @@ import Testing
                     + "target_companies, target_regions, start_date, end_date, variations, "
                     + "on_variation, off_variation, salt, bucket_by, tags, owner, schema, "
                     + "temporary_until, prerequisites, overrides, targets, rules, weights, "
-                    + "client_side"
+                    + "client_side, number_type"
             ),
             (#"{"name":"A"}"#, "a flag must have a member named key"),
             (#"[]"#, "a flag must be an object, not an array"),

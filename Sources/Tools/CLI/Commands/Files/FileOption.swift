@@ -64,7 +64,8 @@ extension FileOption {
         let current = try await CurrentState(for: desired, from: session.client)
         let steps = try ApplyPlan.steps(from: current, to: desired, isPruning: self.prune)
         let warnings =
-            ApplyWarnings.ignored(desired, current) + ApplyWarnings.all(about: steps, from: current)
+            ApplyWarnings.ignored(desired, current) + ApplyWarnings.lostFloats(desired, current)
+            + ApplyWarnings.all(about: steps, from: current)
         warnings.forEach(StandardStreams.warn)
         session.announce(desired)
         return Plan(desired: desired, current: current, steps: steps)

@@ -47,6 +47,7 @@ struct FlagCreateCommand: AsyncParsableCommand {
         }
         var terms = self.change.terms
         terms.choosesClientSide = self.fields.targeting.clientSide == true
+        terms.writesFloats = self.fields.writesFloats
         try await FlagChange.run(self.connection, "create", definition.key, on: terms) {
             environment in
             .createFlag(environment, definition)

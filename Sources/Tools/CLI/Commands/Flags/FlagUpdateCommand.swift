@@ -39,8 +39,14 @@ struct FlagUpdateCommand: AsyncParsableCommand {
             self.connection,
             "update",
             key,
-            on: self.change.terms
+            on: self.terms
         ) { .updateFlag($0, key, patch) }
+    }
+
+    private var terms: WriteTerms {
+        var terms = self.change.terms
+        terms.writesFloats = self.fields.writesFloats
+        return terms
     }
 
     /// The checked change; throws if no field is set.
@@ -80,7 +86,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
                 mutation.isTriedAgain =
                     self.change.ifRevision == nil && attempt < ProgramLimits.attemptsMax
                 do {
-                    try await mutation.run(in: session, on: self.change.terms)
+                    try await mutation.run(in: session, on: self.terms)
                     return
                 } catch let error as BanderaError where error.code == .stale {
                     continue

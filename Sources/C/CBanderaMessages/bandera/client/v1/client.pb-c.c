@@ -6352,7 +6352,7 @@ void   bandera__v1__overview_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__overview_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descriptors[41] =
+static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descriptors[42] =
 {
   {
     "session",
@@ -6846,6 +6846,18 @@ static const ProtobufCFieldDescriptor bandera__v1__write_request__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "writes_floats",
+    100,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WriteRequest, writes_floats),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__write_request__field_indices_by_name[] = {
   25,   /* field[25] = acknowledge_alert */
@@ -6889,14 +6901,16 @@ static const unsigned bandera__v1__write_request__field_indices_by_name[] = {
   23,   /* field[23] = start_release */
   33,   /* field[33] = tenancy */
   8,   /* field[8] = update_flag */
+  41,   /* field[41] = writes_floats */
 };
-static const ProtobufCIntRange bandera__v1__write_request__number_ranges[4 + 1] =
+static const ProtobufCIntRange bandera__v1__write_request__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 40, 34 },
   { 50, 36 },
   { 55, 37 },
-  { 0, 41 }
+  { 100, 41 },
+  { 0, 42 }
 };
 const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
 {
@@ -6906,10 +6920,10 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   "Bandera__V1__WriteRequest",
   "bandera.v1",
   sizeof(Bandera__V1__WriteRequest),
-  41,
+  42,
   bandera__v1__write_request__field_descriptors,
   bandera__v1__write_request__field_indices_by_name,
-  4,  bandera__v1__write_request__number_ranges,
+  5,  bandera__v1__write_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -9952,7 +9966,7 @@ const ProtobufCMessageDescriptor bandera__v1__evaluate_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__evaluate_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__evaluate_response__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__evaluate_response__field_descriptors[9] =
 {
   {
     "evaluation",
@@ -10050,6 +10064,18 @@ static const ProtobufCFieldDescriptor bandera__v1__evaluate_response__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "targeted",
+    100,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EvaluateResponse, targeted),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__evaluate_response__field_indices_by_name[] = {
   0,   /* field[0] = evaluation */
@@ -10060,11 +10086,13 @@ static const unsigned bandera__v1__evaluate_response__field_indices_by_name[] = 
   1,   /* field[1] = revision */
   4,   /* field[4] = routed */
   6,   /* field[6] = stale */
+  8,   /* field[8] = targeted */
 };
-static const ProtobufCIntRange bandera__v1__evaluate_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__evaluate_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 100, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__evaluate_response__descriptor =
 {
@@ -10074,10 +10102,10 @@ const ProtobufCMessageDescriptor bandera__v1__evaluate_response__descriptor =
   "Bandera__V1__EvaluateResponse",
   "bandera.v1",
   sizeof(Bandera__V1__EvaluateResponse),
-  8,
+  9,
   bandera__v1__evaluate_response__field_descriptors,
   bandera__v1__evaluate_response__field_indices_by_name,
-  1,  bandera__v1__evaluate_response__number_ranges,
+  2,  bandera__v1__evaluate_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__evaluate_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -10812,7 +10840,7 @@ const ProtobufCMessageDescriptor bandera__v1__watch_values__descriptor =
   (ProtobufCMessageInit) bandera__v1__watch_values__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__flag_value__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__flag_value__field_descriptors[4] =
 {
   {
     "flag",
@@ -10850,16 +10878,30 @@ static const ProtobufCFieldDescriptor bandera__v1__flag_value__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "targeted",
+    100,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FlagValue, targeted),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__flag_value__field_indices_by_name[] = {
   1,   /* field[1] = evaluation */
   0,   /* field[0] = flag */
   2,   /* field[2] = fractional */
+  3,   /* field[3] = targeted */
 };
-static const ProtobufCIntRange bandera__v1__flag_value__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__flag_value__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 100, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__flag_value__descriptor =
 {
@@ -10869,10 +10911,10 @@ const ProtobufCMessageDescriptor bandera__v1__flag_value__descriptor =
   "Bandera__V1__FlagValue",
   "bandera.v1",
   sizeof(Bandera__V1__FlagValue),
-  3,
+  4,
   bandera__v1__flag_value__field_descriptors,
   bandera__v1__flag_value__field_indices_by_name,
-  1,  bandera__v1__flag_value__number_ranges,
+  2,  bandera__v1__flag_value__number_ranges,
   (ProtobufCMessageInit) bandera__v1__flag_value__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

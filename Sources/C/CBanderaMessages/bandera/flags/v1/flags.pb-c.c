@@ -3971,7 +3971,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__audience__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__audience__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__flag_definition__field_descriptors[17] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__flag_definition__field_descriptors[18] =
 {
   {
     "key",
@@ -4177,6 +4177,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__flag_definition__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "number_type",
+    100,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagDefinition, number_type),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__flag_definition__field_indices_by_name[] = {
   6,   /* field[6] = audience */
@@ -4187,6 +4199,7 @@ static const unsigned bandera__flags__v1__flag_definition__field_indices_by_name
   0,   /* field[0] = key */
   14,   /* field[14] = labels */
   1,   /* field[1] = name */
+  17,   /* field[17] = number_type */
   11,   /* field[11] = off_variation */
   10,   /* field[10] = on_variation */
   5,   /* field[5] = rollout */
@@ -4197,10 +4210,11 @@ static const unsigned bandera__flags__v1__flag_definition__field_indices_by_name
   15,   /* field[15] = targeting */
   9,   /* field[9] = variations */
 };
-static const ProtobufCIntRange bandera__flags__v1__flag_definition__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__flag_definition__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 17 }
+  { 100, 17 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__flag_definition__descriptor =
 {
@@ -4210,14 +4224,14 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_definition__descriptor
   "Bandera__Flags__V1__FlagDefinition",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__FlagDefinition),
-  17,
+  18,
   bandera__flags__v1__flag_definition__field_descriptors,
   bandera__flags__v1__flag_definition__field_indices_by_name,
-  1,  bandera__flags__v1__flag_definition__number_ranges,
+  2,  bandera__flags__v1__flag_definition__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__flag_definition__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__flag__field_descriptors[28] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__flag__field_descriptors[29] =
 {
   {
     "key",
@@ -4555,6 +4569,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__flag__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "number_type",
+    100,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Flag, number_type),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__flag__field_indices_by_name[] = {
   7,   /* field[7] = audience */
@@ -4569,6 +4595,7 @@ static const unsigned bandera__flags__v1__flag__field_indices_by_name[] = {
   0,   /* field[0] = key */
   21,   /* field[21] = labels */
   1,   /* field[1] = name */
+  28,   /* field[28] = number_type */
   12,   /* field[12] = off_variation */
   11,   /* field[11] = on_variation */
   27,   /* field[27] = phase */
@@ -4586,10 +4613,11 @@ static const unsigned bandera__flags__v1__flag__field_indices_by_name[] = {
   18,   /* field[18] = updated_by */
   10,   /* field[10] = variations */
 };
-static const ProtobufCIntRange bandera__flags__v1__flag__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__flag__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 28 }
+  { 100, 28 },
+  { 0, 29 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__flag__descriptor =
 {
@@ -4599,14 +4627,14 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag__descriptor =
   "Bandera__Flags__V1__Flag",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Flag),
-  28,
+  29,
   bandera__flags__v1__flag__field_descriptors,
   bandera__flags__v1__flag__field_indices_by_name,
-  1,  bandera__flags__v1__flag__number_ranges,
+  2,  bandera__flags__v1__flag__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__flag__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__flag_patch__field_descriptors[24] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__flag_patch__field_descriptors[25] =
 {
   {
     "name",
@@ -4896,6 +4924,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__flag_patch__field_desc
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "number_type",
+    100,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__FlagPatch, set_number_type_case),
+    offsetof(Bandera__Flags__V1__FlagPatch, number_type),
+    NULL,
+    &protobuf_c_empty_string,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__flag_patch__field_indices_by_name[] = {
   23,   /* field[23] = client_side */
@@ -4904,6 +4944,7 @@ static const unsigned bandera__flags__v1__flag_patch__field_indices_by_name[] = 
   2,   /* field[2] = enabled */
   10,   /* field[10] = end */
   0,   /* field[0] = name */
+  24,   /* field[24] = number_type */
   13,   /* field[13] = off_variation */
   12,   /* field[12] = on_variation */
   16,   /* field[16] = owner */
@@ -4923,10 +4964,11 @@ static const unsigned bandera__flags__v1__flag_patch__field_indices_by_name[] = 
   11,   /* field[11] = variations */
   21,   /* field[21] = weights */
 };
-static const ProtobufCIntRange bandera__flags__v1__flag_patch__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__flag_patch__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 24 }
+  { 100, 24 },
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__flag_patch__descriptor =
 {
@@ -4936,10 +4978,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_patch__descriptor =
   "Bandera__Flags__V1__FlagPatch",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__FlagPatch),
-  24,
+  25,
   bandera__flags__v1__flag_patch__field_descriptors,
   bandera__flags__v1__flag_patch__field_indices_by_name,
-  1,  bandera__flags__v1__flag_patch__number_ranges,
+  2,  bandera__flags__v1__flag_patch__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__flag_patch__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -314,6 +314,10 @@ struct  Bandera__V1__WriteRequest
    * A new flag is client-side if its definition says so, although the environment hides new flags.
    */
   protobuf_c_boolean chooses_client_side;
+  /*
+   * The author wrote a variation as a float, such as `2.0`, which a `Value` does not tell from `2`.
+   */
+  protobuf_c_boolean writes_floats;
   Bandera__V1__WriteRequest__CommandCase command_case;
   union {
     /*
@@ -451,7 +455,7 @@ struct  Bandera__V1__WriteRequest
 };
 #define BANDERA__V1__WRITE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__write_request__descriptor) \
-    , 0, 0, {0,NULL}, 0, 0, 0, BANDERA__V1__WRITE_REQUEST__COMMAND__NOT_SET, {0}, BANDERA__V1__WRITE_REQUEST__BASIS__NOT_SET, {0} }
+    , 0, 0, {0,NULL}, 0, 0, 0, 0, BANDERA__V1__WRITE_REQUEST__COMMAND__NOT_SET, {0}, BANDERA__V1__WRITE_REQUEST__BASIS__NOT_SET, {0} }
 
 
 typedef enum {
@@ -1418,10 +1422,14 @@ struct  Bandera__V1__EvaluateResponse
    * See `FlagValue`.
    */
   protobuf_c_boolean fractional;
+  /*
+   * See `FlagValue`.
+   */
+  protobuf_c_boolean targeted;
 };
 #define BANDERA__V1__EVALUATE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__evaluate_response__descriptor) \
-    , NULL, 0, 0, {0,NULL}, 0, NULL, 0, 0 }
+    , NULL, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0 }
 
 
 /*
@@ -1694,14 +1702,17 @@ struct  Bandera__V1__FlagValue
   ProtobufCBinaryData flag;
   Bandera__Flags__V1__Evaluation *evaluation;
   /*
-   * Some values of the flag have fractions, so that this one is a number with a fraction, too, for languages that
-   * tell them apart.
+   * The flag's numbers are floats, for languages that tell `2.0` from `2`.
    */
   protobuf_c_boolean fractional;
+  /*
+   * The reason is `STATIC`, but other contexts can get other values from the flag's targeting or audience.
+   */
+  protobuf_c_boolean targeted;
 };
 #define BANDERA__V1__FLAG_VALUE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__flag_value__descriptor) \
-    , {0,NULL}, NULL, 0 }
+    , {0,NULL}, NULL, 0, 0 }
 
 
 /*

@@ -499,6 +499,11 @@ struct  Bandera__Flags__V1__FlagDefinition
    * Whether browsers and mobile apps can see the flag.
    */
   protobuf_c_boolean server_only;
+  /*
+   * The type in which clients receive the numbers of the flag: `integer` or `float`.
+   * All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.
+   */
+  ProtobufCBinaryData number_type;
   Bandera__Flags__V1__FlagDefinition__StartCase start_case;
   union {
     int64_t start_ms;
@@ -510,7 +515,7 @@ struct  Bandera__Flags__V1__FlagDefinition
 };
 #define BANDERA__FLAGS__V1__FLAG_DEFINITION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__flag_definition__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, BANDERA__FLAGS__V1__FLAG_STATUS__FLAG_STATUS_UNSPECIFIED, 0, NULL, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0, BANDERA__FLAGS__V1__FLAG_DEFINITION__START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_DEFINITION__END__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, BANDERA__FLAGS__V1__FLAG_STATUS__FLAG_STATUS_UNSPECIFIED, 0, NULL, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0, {0,NULL}, BANDERA__FLAGS__V1__FLAG_DEFINITION__START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_DEFINITION__END__NOT_SET, {0} }
 
 
 typedef enum {
@@ -563,6 +568,7 @@ struct  Bandera__Flags__V1__Flag
   Bandera__Flags__V1__FlagLabels *labels;
   Bandera__Flags__V1__Targeting *targeting;
   protobuf_c_boolean server_only;
+  ProtobufCBinaryData number_type;
   /*
    * The ID of the release that controls the flag; `nil` if there is none.
    */
@@ -614,7 +620,7 @@ struct  Bandera__Flags__V1__Flag
 };
 #define BANDERA__FLAGS__V1__FLAG__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__flag__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, BANDERA__FLAGS__V1__FLAG_STATUS__FLAG_STATUS_UNSPECIFIED, 0, 0, NULL, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0, 0, NULL, 0, {0,NULL}, 0, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__FLAG__START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__END__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__RECORDED_START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__RECORDED_END__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, BANDERA__FLAGS__V1__FLAG_STATUS__FLAG_STATUS_UNSPECIFIED, 0, 0, NULL, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0, {0,NULL}, 0, NULL, 0, {0,NULL}, 0, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__FLAG__START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__END__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__RECORDED_START__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG__RECORDED_END__NOT_SET, {0} }
 
 
 typedef enum {
@@ -670,6 +676,12 @@ typedef enum {
   BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE_CLIENT_SIDE = 24
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE__CASE)
 } Bandera__Flags__V1__FlagPatch__SetClientSideCase;
+
+typedef enum {
+  BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE__NOT_SET = 0,
+  BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE_NUMBER_TYPE = 100
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE__CASE)
+} Bandera__Flags__V1__FlagPatch__SetNumberTypeCase;
 
 /*
  * A partial change of a flag: `nil` leaves a field as it is.
@@ -773,10 +785,14 @@ struct  Bandera__Flags__V1__FlagPatch
   union {
     protobuf_c_boolean client_side;
   };
+  Bandera__Flags__V1__FlagPatch__SetNumberTypeCase set_number_type_case;
+  union {
+    ProtobufCBinaryData number_type;
+  };
 };
 #define BANDERA__FLAGS__V1__FLAG_PATCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__flag_patch__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__FLAG_PATCH__SET_NAME__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_DESCRIPTION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ENABLED__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_STATUS__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ROLLOUT__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ON_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OFF_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OWNER__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE__NOT_SET, {0} }
+    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__FLAG_PATCH__SET_NAME__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_DESCRIPTION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ENABLED__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_STATUS__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ROLLOUT__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ON_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OFF_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OWNER__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE__NOT_SET, {0} }
 
 
 struct  Bandera__Flags__V1__PrerequisiteList
