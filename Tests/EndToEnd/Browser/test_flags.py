@@ -162,6 +162,26 @@ def test_selected_flags_change_together_and_rows_stay_in_place(tenant, reader):
     expect(ana.page.locator("[data-go=f] .count")).to_have_text("2")
 
 
+def test_the_playground_says_how_to_write_an_attribute(tenant, reader):
+    clause = {"attribute": "app", "operator": "semver_greater", "values": ["2.0.0"]}
+    tenant.create_flag("search", rules=[{"id": "new", "clauses": [clause], "serve": {"variation": "off"}}])
+    ana = reader(tenant.name, locale="es-MX").open("playground?flag=search&attributes=app%3Dv2.1")
+    expect(ana.main.locator(".answer .notice")).to_contain_text('sin prefijo, como "2.1.0"')
+    expect(ana.main).to_contain_text("La regla new falla")
+    ana.check("playground")
+
+
+def test_a_number_flag_declares_its_type(tenant, reader):
+    tenant.create_flag("limit", 30, 10)
+    ana = reader(tenant.name).open("flags/limit/edit")
+    ana.main.locator("summary", has_text="Variations").click()
+    ana.main.get_by_label("Number type").select_option("float")
+    ana.press("Review and save")
+    expect(ana.review).to_contain_text("from integers to floats")
+    ana.confirm()
+    assert tenant.operator.get(f"{tenant.flags}/limit").json()["number_type"] == "float"
+
+
 def test_a_segment_and_an_override_show_in_the_playground(tenant, reader):
     ana = reader(tenant.name).open("segments?new=1")
     ana.main.get_by_label("Key").fill("pilots")
