@@ -3,7 +3,8 @@ internal import Flags
 extension FlagStatus {
     /// The statuses that may follow this one.
     ///
-    /// A flag that was rolled back begins again as a draft, deliberately; a completed one stays so.
+    /// A flag that was rolled back begins again as a draft, deliberately. Only restoring a revision
+    /// undoes a completion.
     var successors: [FlagStatus] {
         switch self {
         case .draft: [.active, .rolledBack]

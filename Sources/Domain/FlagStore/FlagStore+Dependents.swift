@@ -15,15 +15,21 @@ extension FlagStore {
         affectedBy changes: [Change],
         in environment: EnvironmentID
     ) -> [FlagKey] {
-        guard let state = self.states[environment] else { return [] }
-        var reached: Set<SegmentUser> = []
-        var open: [SegmentUser] = changes.map { change in
+        let changed: [SegmentUser] = changes.map { change in
             switch change.item {
             case .flag(let flag): .flag(flag.key.rawValue)
             case .segment(let segment): .segment(segment.key)
             case .segmentRemoved(let key): .segment(key)
             }
         }
+        return self.flags(reachedFrom: changed, in: environment)
+    }
+
+    /// The flags among `changed`, and those that depend on any of it, sorted.
+    func flags(reachedFrom changed: [SegmentUser], in environment: EnvironmentID) -> [FlagKey] {
+        guard let state = self.states[environment] else { return [] }
+        var reached: Set<SegmentUser> = []
+        var open = changed
         // Ends: nothing is followed twice.
         while let next = open.popLast() {
             guard reached.insert(next).inserted else { continue }

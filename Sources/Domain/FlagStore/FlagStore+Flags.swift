@@ -3,6 +3,9 @@ internal import Flags
 internal import HashTreeCollections
 
 extension FlagStore {
+    /// Whether restoring a revision undoes the completion of a flag; earlier releases refuse that.
+    package var undoesCompletion: Bool { self.cluster.format >= FormatLevel.events }
+
     mutating func create(
         _ definition: FlagDefinition,
         in environment: EnvironmentID,
@@ -65,6 +68,7 @@ extension FlagStore {
         let reason = patch.reason.isEmpty ? stamp.reason : patch.reason
         let namesOthers = patch.prerequisites != nil || patch.rules != nil
         let keepsForced = self.cluster.format > FormatLevel.first
+        let undoesCompletion = self.undoesCompletion
         let row = try self.change(
             key,
             in: environment,
@@ -74,6 +78,9 @@ extension FlagStore {
         ) { (previous) throws(Refusal) in
             var flag = try Refusal.checking { () throws(FlagsError) in
                 try patch.applied(to: previous)
+            }
+            if undoesCompletion, previous.status == .completed, flag.status != .completed {
+                throw Refusal(code: .illegalTransition, message: .completionNeedsRollback(key))
             }
             try previous.status.checkTransition(to: flag.status)
             guard !equality.holds(flag, previous) else { return nil }
@@ -153,6 +160,7 @@ extension FlagStore {
         let time = self.time
         let equality = self.equality
         let keepsForced = self.cluster.format > FormatLevel.first
+        let undoesCompletion = self.undoesCompletion
         let reason = stamp.reason.isEmpty ? "restored from revision \(revision)" : stamp.reason
         let row = try self.change(
             key,
@@ -162,7 +170,7 @@ extension FlagStore {
             namesOthers: true,
             mayBeArchived: mayBeArchived
         ) { (previous) throws(Refusal) in
-            try previous.checkRestoring(complete, from: revision)
+            try previous.checkRestoring(complete, from: revision, undoesCompletion)
             var flag = previous
             try flag.restore(complete, stamp.authority, in: environment)
             if keepsForced {
@@ -193,9 +201,10 @@ extension Flag {
     /// Refuses to make it what it was at `revision` when its life cannot go back there.
     fileprivate func checkRestoring(
         _ complete: FlagDefinition,
-        from revision: Revision
+        from revision: Revision,
+        _ undoesCompletion: Bool
     ) throws(Refusal) {
-        guard self.status != .completed || complete.status == .completed else {
+        guard undoesCompletion || self.status != .completed || complete.status == .completed else {
             throw Refusal(code: .illegalTransition, message: .flagCompleted(self.key))
         }
         guard revision >= self.createdRevision else {
@@ -204,8 +213,8 @@ extension Flag {
                 message: .flagCreatedLater(self.key, self.createdRevision, revision)
             )
         }
-        // What was rolled back may come back as it was; else its life goes on as it must.
-        if self.status != .rolledBack {
+        // A flag that was rolled back or completed may return to any earlier status.
+        if self.status != .rolledBack, self.status != .completed {
             try self.status.checkTransition(to: complete.status)
         }
     }

@@ -130,7 +130,7 @@ import Testing
         #expect(log.apply(self.restore(good)).effects.isEmpty)
     }
 
-    @Test func aCompletedFlagStaysSo() throws {
+    @Test func aCompletedFlagStaysSoAtEarlierFormatLevels() throws {
         var log = Log.prepared()
         log.create("checkout")
         let before = try #require(log.flag("checkout"))

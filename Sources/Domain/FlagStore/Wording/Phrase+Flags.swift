@@ -39,6 +39,10 @@ extension Phrase {
         en: "flag {0} is completed and stays so: create another one",
         es: "el flag {0} está terminado de forma definitiva: crea otro"
     )
+    static let completionNeedsRollback = Phrase(
+        en: "flag {0} is completed: to undo that, roll it back to an earlier revision",
+        es: "el flag {0} está terminado: para deshacerlo, restaura una revisión anterior"
+    )
     static let flagCreatedLater = Phrase(
         en: "flag {0} was created at revision {1}, after revision {2}: name a later one",
         es: "el flag {0} se creó en la revisión {1}, después de la {2}: elige una posterior"

@@ -1,0 +1,125 @@
+package import Flags
+
+/// The users whose value of one flag differs after a change, during one period.
+///
+/// A user has the feature if the flag gives them another value than that of its off variation.
+package struct FlagImpact: Hashable, Sendable {
+    package let flag: FlagKey
+    /// `nil` if the period has begun.
+    package var from: Timestamp?
+    /// `nil` if the period has no end.
+    package var until: Timestamp?
+    /// The users who lose the feature.
+    package var loss = UserShare.nobody
+    /// The users who gain it.
+    package var gain = UserShare.nobody
+    /// The other users who get another value.
+    package var change = UserShare.nobody
+
+    private var shares: [UserShare] { [self.loss, self.gain, self.change] }
+}
+
+extension FlagImpact {
+    private enum Difference: Int {
+        case same, loss, gain, change
+    }
+
+    /// The periods between start and end dates that are compared.
+    private static let periodsMax = 6
+
+    /// Compares flags for all users, now and after each of their dates; `steps` limits the work.
+    ///
+    /// If the steps do not suffice, every flag that serves users possibly affects them.
+    static func all(
+        of keys: [FlagKey],
+        from before: FlagSource,
+        to after: FlagSource,
+        steps: Int
+    ) -> [FlagImpact] {
+        let space = UserSpace(steps: steps)
+        var (before, after) = (before, after)
+        var impacts: [FlagImpact] = []
+        // The positions of the impacts of the previous period.
+        var open: [FlagKey: Int] = [:]
+        for period in 0..<Self.periodsMax {
+            let (found, next) = space.settled { () -> ([FlagImpact], Timestamp?) in
+                let old = FlagOutcomes(of: before, in: space, comparedWith: after)
+                let new = FlagOutcomes(of: after, in: space, comparedWith: before)
+                let found = keys.map {
+                    FlagImpact($0, (before.flag($0), old), (after.flag($0), new), in: space)
+                }
+                return (found, [old.nextDate, new.nextDate].compactMap(\.self).min())
+            }
+            guard !space.diagram.isExhausted else {
+                return keys.compactMap { FlagImpact(guessing: $0, from: before, to: after) }
+            }
+            for var impact in found {
+                if let position = open[impact.flag] {
+                    guard impacts[position].shares != impact.shares else { continue }
+                    impacts[position].until = after.now
+                    open[impact.flag] = nil
+                }
+                guard impact.shares.contains(where: { $0 != .nobody }) else { continue }
+                if period > 0 { impact.from = after.now }
+                open[impact.flag] = impacts.count
+                impacts.append(impact)
+            }
+            // Different times compare the two sides of a date that has come.
+            guard let next, before.now == after.now else { break }
+            (before.now, after.now) = (next, next)
+        }
+        return impacts
+    }
+
+    private init?(guessing key: FlagKey, from before: FlagSource, to after: FlagSource) {
+        self.flag = key
+        if before.flag(key)?.isServing == true { self.loss = .possibly }
+        if after.flag(key)?.isServing == true { self.gain = .possibly }
+        if self.loss == .nobody, self.gain == .nobody { return nil }
+    }
+
+    private init(
+        _ key: FlagKey,
+        _ before: (flag: Flag?, evaluator: FlagOutcomes),
+        _ after: (flag: Flag?, evaluator: FlagOutcomes),
+        in space: UserSpace
+    ) {
+        self.flag = key
+        var old = before.evaluator.outcomes(of: before.flag)
+        var new = after.evaluator.outcomes(of: after.flag)
+        if let was = before.flag?.clientSide, let isVisible = after.flag?.clientSide,
+            was != isVisible
+        {
+            let missing = DecisionDiagram.Node.leaf(FlagOutcomes.Outcome.missing)
+            let browsers = space.diagram.when(space.unknown("browser"), missing)
+            if was { new = space.diagram.first(of: [browsers, new]) }
+            if isVisible { old = space.diagram.first(of: [browsers, old]) }
+        }
+        let differences = space.diagram.zip(old, new) {
+            Self.difference(($0, before.flag), ($1, after.flag)).rawValue
+        }
+        func share(_ difference: Difference) -> UserShare {
+            space.share(of: space.diagram.test(differences) { $0 == difference.rawValue })
+        }
+        (self.loss, self.gain, self.change) = (share(.loss), share(.gain), share(.change))
+    }
+
+    private static func difference(
+        _ before: (outcome: Int, flag: Flag?),
+        _ after: (outcome: Int, flag: Flag?)
+    ) -> Difference {
+        func result(_ outcome: Int, _ flag: Flag?) -> (value: Value?, isFeature: Bool) {
+            guard let flag, let value = FlagOutcomes.Outcome.variation(outcome, of: flag)?.value
+            else { return (nil, false) }
+            return (value, value != flag.variation(named: flag.offVariation)?.value)
+        }
+        let (old, new) = (result(before.outcome, before.flag), result(after.outcome, after.flag))
+        guard old.value != new.value else { return .same }
+        if old.isFeature != new.isFeature { return old.isFeature ? .loss : .gain }
+        // The off variation itself was changed.
+        if case .bool(let had) = old.value, case .bool = new.value { return had ? .loss : .gain }
+        // The default in the code is taken to be the off value while a flag is new or a draft.
+        let isUnused = before.flag.map { $0.status == .draft } ?? true
+        return isUnused && (old.value == nil || new.value == nil) ? .same : .change
+    }
+}

@@ -1,0 +1,212 @@
+package import Flags
+
+/// The flags and segments of an environment, at a time.
+package struct FlagSource {
+    package var now: Timestamp
+    package var flag: (FlagKey) -> Flag?
+    package var segment: (String) -> SegmentDefinition?
+
+    package init(
+        at now: Timestamp,
+        flag: @escaping (FlagKey) -> Flag?,
+        segment: @escaping (String) -> SegmentDefinition?
+    ) {
+        (self.now, self.flag, self.segment) = (now, flag, segment)
+    }
+
+    package init(_ view: EnvironmentView, at now: Timestamp) {
+        self.init(
+            at: now,
+            flag: { view.compiledFlag($0)?.flag },
+            segment: { view.compiledSegment($0)?.segment.definition }
+        )
+    }
+}
+
+/// Evaluates flags for all users at once, in the order of `CompiledFlag`.
+final class FlagOutcomes {
+    typealias Node = DecisionDiagram.Node
+
+    /// The leaves of a flag's diagram.
+    enum Outcome {
+        /// No variation: applications use their own default.
+        static let missing = 1
+        /// The off variation, which meets no prerequisite.
+        static let blocked = 2
+        /// The first variation; the others follow.
+        static let served = 3
+
+        static func variation(_ outcome: Int, of flag: Flag) -> Variation? {
+            if outcome >= Self.served { return flag.variations[outcome - Self.served] }
+            return outcome == Self.blocked ? flag.variation(named: flag.offVariation) : nil
+        }
+    }
+
+    private let source: FlagSource
+    private let space: UserSpace
+    /// The other side of a comparison.
+    private let other: FlagSource?
+    /// Whether to look into a prerequisite or a segment; if not, any user may meet it.
+    var isKnown: (SegmentUser) -> Bool = { _ in true }
+    /// The next start or end date of the flags that were evaluated.
+    private(set) var nextDate: Timestamp?
+    private var flags: [FlagKey: Node] = [:]
+    private var segments: [String: Node] = [:]
+
+    init(of source: FlagSource, in space: UserSpace, comparedWith other: FlagSource? = nil) {
+        (self.source, self.space, self.other) = (source, space, other)
+    }
+
+    /// The outcome of a flag for each user.
+    func outcomes(of flag: Flag?, depth: Int = 0) -> Node {
+        guard let flag, !flag.isArchived, self.space.diagram.spend(1) else {
+            return .leaf(Outcome.missing)
+        }
+        let now = self.source.now
+        guard flag.isServing else { return .leaf(Outcome.blocked) }
+        for case let date? in [flag.start, flag.end] where date > now {
+            self.nextDate = min(self.nextDate ?? date, date)
+        }
+        guard !flag.isEarly(at: now), !flag.hasEnded(at: now) else { return .leaf(Outcome.blocked) }
+        let released = self.space.diagram.all(
+            of: flag.targeting.prerequisites.map { self.users(meeting: $0, depth: depth) }
+        )
+        guard released != .no else { return .leaf(Outcome.blocked) }
+        let isEdited = self.other.map { $0.flag(flag.key)?.targeting != flag.targeting } ?? false
+        var steps = [(self.space.diagram.not(released), Node.leaf(Outcome.blocked))]
+        steps += self.overrides(of: flag, isEdited)
+        steps += flag.targeting.targets.map { target in
+            let users = self.space.users(target.attribute, in: target.values, isEdited: isEdited)
+            return (users, flag.leaf(target.variation))
+        }
+        steps.append((self.users(outside: flag.audience), flag.leaf(flag.offVariation)))
+        steps += flag.targeting.rules.map {
+            (self.users(meeting: $0.clauses, isEdited, depth: 0), self.result(of: $0.serve, flag))
+        }
+        steps.append((.yes, self.rollout(of: flag)))
+        return self.space.diagram.first(of: steps.map { self.space.diagram.when($0, $1) })
+    }
+
+    /// The users who meet a prerequisite of a flag that is itself `depth` prerequisites deep.
+    func users(meeting prerequisite: Prerequisite, depth: Int = 0) -> Node {
+        let key = prerequisite.flag
+        guard depth < FlagsLimits.prerequisiteDepthMax, let flag = self.source.flag(key) else {
+            return .no
+        }
+        guard self.isKnown(.flag(key.rawValue)) else {
+            return self.space.unknown("flag \(key) \(prerequisite.variations)")
+        }
+        let outcomes = self.flags[key] ?? self.outcomes(of: flag, depth: depth + 1)
+        self.flags[key] = outcomes
+        return self.space.diagram.test(outcomes) {
+            $0 >= Outcome.served
+                && prerequisite.variations.contains(flag.variations[$0 - Outcome.served].name)
+        }
+    }
+
+    /// The locked overrides from the highest level down, and then the others from the lowest up.
+    private func overrides(of flag: Flag, _ isEdited: Bool) -> [(Node, Node)] {
+        let ranks = Dictionary(grouping: flag.targeting.overrides) {
+            $0.isLocked ? $0.level.depth : 2 * OverrideLevel.user.depth - $0.level.depth
+        }
+        return ranks.sorted { $0.key < $1.key }.flatMap { _, overrides in
+            let level = overrides[0].level
+            let attribute = level == .user ? Flag.targetingKeyName : level.rawValue
+            let groups = Dictionary(grouping: overrides, by: \.variation).sorted { $0.key < $1.key }
+            return groups.map { variation, group -> (Node, Node) in
+                guard level >= .plan else { return (.yes, flag.leaf(variation)) }
+                let users = self.space.users(
+                    attribute,
+                    in: group.map(\.subject),
+                    isEdited: isEdited
+                )
+                return (users, flag.leaf(variation))
+            }
+        }
+    }
+
+    private func users(outside audience: Audience) -> Node {
+        let lists = [
+            ("plan", audience.plans), ("role", audience.roles), ("region", audience.regions),
+            ("company", audience.companies),
+        ]
+        let admitted = lists.filter { !$1.isEmpty }.map {
+            self.space.users($0, in: $1, isEdited: true)
+        }
+        return self.space.diagram.not(self.space.diagram.all(of: admitted))
+    }
+
+    private func users(meeting clauses: [Clause], _ isEdited: Bool, depth: Int) -> Node {
+        let conditions = clauses.map { clause -> Node in
+            guard clause.comparison == .segment else {
+                return self.space.users(meeting: clause, isEdited: isEdited)
+            }
+            let segments = clause.values.map { value -> Node in
+                guard case .string(let key) = value else { return .no }
+                return self.users(inSegment: key, depth: depth)
+            }
+            let members = self.space.diagram.first(of: segments)
+            return clause.isNegated ? self.space.diagram.not(members) : members
+        }
+        return self.space.diagram.all(of: conditions)
+    }
+
+    private func users(inSegment key: String, depth: Int) -> Node {
+        if let users = self.segments[key] { return users }
+        guard depth < FlagsLimits.segmentDepthMax, self.space.diagram.spend(1),
+            let segment = self.source.segment(key)
+        else { return .no }
+        guard self.isKnown(.segment(key)) else { return self.space.unknown("segment \(key)") }
+        let isEdited = self.other.map { $0.segment(key) != segment } ?? false
+        let excluded = self.space.users(segment.attribute, in: segment.excluded, isEdited: isEdited)
+        let included = self.space.users(segment.attribute, in: segment.included, isEdited: isEdited)
+        let matched = segment.rules.map { self.users(meeting: $0, isEdited, depth: depth + 1) }
+        let users = self.space.diagram.when(
+            self.space.diagram.not(excluded),
+            self.space.diagram.first(of: [included] + matched)
+        )
+        self.segments[key] = users
+        return users
+    }
+
+    private func result(of serve: Serve, _ flag: Flag) -> Node {
+        switch serve {
+        case .variation(let name): return flag.leaf(name)
+        case .split(let split):
+            let parts = flag.parts(split.weights)
+            guard !parts.isEmpty else { return .leaf(Outcome.missing) }
+            let unit = split.bucketBy.isEmpty ? flag.bucketBy : split.bucketBy
+            return self.space.split(parts, by: unit, salt: flag.salt)
+        }
+    }
+
+    private func rollout(of flag: Flag) -> Node {
+        let parts = flag.parts(flag.targeting.weights)
+        let inside =
+            parts.isEmpty
+            ? flag.leaf(flag.onVariation)
+            : self.space.split(parts, by: flag.bucketBy, salt: flag.salt, isForWeights: true)
+        let included = self.space.split(
+            [(flag.rollout.thousandths, .yes), (0, .no)],
+            by: flag.bucketBy,
+            salt: flag.salt
+        )
+        return self.space.diagram.first(
+            of: [self.space.diagram.when(included, inside), flag.leaf(flag.offVariation)]
+        )
+    }
+}
+
+extension Flag {
+    /// The outcome of users who are served a variation.
+    func leaf(_ variation: String) -> DecisionDiagram.Node {
+        let index = self.variations.firstIndex { $0.name == variation }
+        return .leaf(index.map { FlagOutcomes.Outcome.served + $0 } ?? FlagOutcomes.Outcome.missing)
+    }
+
+    fileprivate func parts(
+        _ weights: [WeightedVariation]
+    ) -> [(weight: UInt32, result: DecisionDiagram.Node)] {
+        weights.filter { $0.weight > 0 }.map { ($0.weight, self.leaf($0.variation)) }
+    }
+}

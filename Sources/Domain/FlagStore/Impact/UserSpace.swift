@@ -1,0 +1,236 @@
+package import Flags
+
+/// A part of all users.
+package enum UserShare: Hashable, Sendable {
+    case nobody
+    /// Some users or none: the analysis cannot tell.
+    case possibly
+    /// The users with certain attributes.
+    case some
+    /// The users in certain buckets, whatever their attributes.
+    case percentage(RolloutPercentage)
+}
+
+/// All possible users, as the variables of a decision diagram: their attributes and their buckets.
+///
+/// Lists of values and buckets are modeled exactly. Any other clause is a variable of its own, so a set
+/// of users can contain impossible ones, such as those older than 21 and not older than 18. It never
+/// lacks a possible one that has the attribute to bucket by.
+final class UserSpace {
+    typealias Node = DecisionDiagram.Node
+    private typealias Edge = DecisionDiagram.Edge
+
+    private enum Variable: Hashable {
+        /// The class of the value of a context's field.
+        case field(String)
+        /// Whether an attribute, which can be a list, has a value of a class.
+        case element(String, Int)
+        /// Whether an attribute has a value that `in` can compare.
+        case comparable(String)
+        case clause(OpaqueClause)
+        /// Salts are values, because those compare by bytes.
+        case bucket(String, salt: Value, isForWeights: Bool)
+
+        var attribute: String {
+            switch self {
+            case .field(let name), .element(let name, _), .comparable(let name),
+                .bucket(let name, _, _):
+                name
+            case .clause(let opaque): opaque.clause.attribute
+            }
+        }
+    }
+
+    /// A clause whose hash costs the same for any number of values.
+    private struct OpaqueClause: Hashable {
+        let clause: Clause
+
+        func hash(into hasher: inout Hasher) {
+            hasher.combine(self.clause.attribute)
+            hasher.combine(self.clause.values.first)
+        }
+    }
+
+    /// Buckets come last in the diagram, so that a set that starts with one depends on nothing else.
+    private static let firstBucket = 1 << 30
+    /// The length up to which the values of every list are told apart.
+    private static let shortListMax = 256
+    private static let fields: Set = [Flag.targetingKeyName, "company", "plan", "role", "region"]
+    /// The comparison of targets and segments, which also matches numbers by their digits.
+    private static let isUnit = ClauseOperator("")
+
+    var diagram: DecisionDiagram
+    private var variables: [Variable] = []
+    private var numbers: [Variable: Int] = [:]
+    /// For each attribute and comparison, the class of each value: no list tells its members apart.
+    private var classes: [[String]: [Value: Int]] = [:]
+    /// By class; class 0 has the values that no list contains.
+    private var classSizes = [0]
+    private var hasSplitClass = false
+
+    init(steps: Int) { self.diagram = DecisionDiagram(steps: steps) }
+
+    /// Repeats `build` if a list split a class, which outdates the sets that were built before.
+    func settled<Result>(_ build: () -> Result) -> Result {
+        while true {
+            self.hasSplitClass = false
+            let result = build()
+            if !self.hasSplitClass { return result }
+        }
+    }
+
+    /// The users whose attribute is one of `units`.
+    func users(_ attribute: String, in units: [String], isEdited: Bool) -> Node {
+        guard !units.isEmpty else { return .no }
+        let values = units.map(Value.string)
+        return self.users(
+            meeting: Clause(attribute: attribute, Self.isUnit, values),
+            isEdited: isEdited
+        )
+    }
+
+    /// The users who meet a clause; only an edited object is worth telling apart the values of a long list.
+    func users(meeting clause: Clause, isEdited: Bool) -> Node {
+        var clause = clause
+        clause.attribute = Self.name(of: clause.attribute)
+        guard self.diagram.spend(1) else { return .no }
+        guard [.isIn, Self.isUnit].contains(clause.comparison), !clause.ignoresCase,
+            isEdited || clause.values.count <= Self.shortListMax
+        else { return self.users(with: .clause(OpaqueClause(clause: clause))) }
+        guard self.diagram.spend(clause.values.count / 8) else { return .no }
+        return Self.fields.contains(clause.attribute)
+            ? self.users(withField: clause) : self.users(withElement: clause)
+    }
+
+    /// A condition about which nothing is known.
+    func unknown(_ name: String) -> Node {
+        self.users(with: .clause(OpaqueClause(clause: Clause(attribute: name, .segment))))
+    }
+
+    /// Divides users by their bucket; the last part takes the rest.
+    func split(
+        _ parts: [(weight: UInt32, result: Node)],
+        by attribute: String,
+        salt: String,
+        isForWeights: Bool = false
+    ) -> Node {
+        let name = Self.name(of: attribute)
+        let bucket = self.number(.bucket(name, salt: .string(salt), isForWeights: isForWeights))
+        var end = 0
+        let edges = parts.enumerated().map { index, part in
+            end += Int(part.weight)
+            let isLast = index == parts.count - 1 || end >= Int(WeightedVariation.total)
+            return Edge(end: isLast ? .max : end, node: part.result)
+        }
+        return self.diagram.branch(on: bucket, edges)
+    }
+
+    /// The size of a set of users.
+    func share(of users: Node) -> UserShare {
+        guard users != .no else { return .nobody }
+        let total = Int(WeightedVariation.total)
+        let size: Int? = self.diagram.fold(users) {
+            $0 * total
+        } branch: { variable, edges in
+            guard variable >= Self.firstBucket else { return nil }
+            let ends = edges.map { min($0.end, total) }
+            let parts = zip(edges, zip([0] + ends, ends)).map { ($0.summary ?? 0) * ($1.1 - $1.0) }
+            return parts.reduce(0, +) / total
+        }
+        guard let size else { return self.isInhabited(users) ? .some : .possibly }
+        return RolloutPercentage(thousandths: UInt32(max(size, 1))).map { .percentage($0) } ?? .some
+    }
+
+    /// Whether a set has users, however clauses depend on each other and wherever named units are hashed.
+    private func isInhabited(_ users: Node) -> Bool {
+        var units: Set<String> = []
+        var tests: [String: Int] = [:]
+        for variable in self.variables {
+            if case .bucket = variable {
+                units.insert(variable.attribute)
+            } else {
+                tests[variable.attribute, default: 0] += 1
+            }
+        }
+        let found: (inSomeBucket: Bool, inEveryBucket: Bool) = self.diagram.fold(users) {
+            ($0 == 1, $0 == 1)
+        } branch: { number, edges in
+            let (some, every) = (
+                edges.map(\.summary.inSomeBucket), edges.map(\.summary.inEveryBucket)
+            )
+            switch self.variables[number % Self.firstBucket] {
+            case .bucket: return (some.contains(true), !every.contains(false))
+            case .clause(let opaque) where tests[opaque.clause.attribute] != 1:
+                return (!some.contains(false), !every.contains(false))
+            case let variable where units.contains(variable.attribute):
+                return (some[0] || every.contains(true), every.contains(true))
+            default: return (some.contains(true), every.contains(true))
+            }
+        }
+        return found.inSomeBucket
+    }
+
+    private func users(withField clause: Clause) -> Node {
+        // An empty field is missing, and meets no clause, negated or not.
+        let missing = Value.string("")
+        let values = clause.values.filter { $0.kind == .string && $0 != missing }
+        let classes = self.classes(
+            of: clause.isNegated ? values + [missing] : values,
+            [clause.attribute]
+        )
+        let (inside, outside): (Node, Node) = clause.isNegated ? (.no, .yes) : (.yes, .no)
+        let edges = classes.flatMap {
+            [Edge(end: $0, node: outside), Edge(end: $0 + 1, node: inside)]
+        }
+        return self.diagram.branch(
+            on: self.number(.field(clause.attribute)),
+            edges + [Edge(end: .max, node: outside)]
+        )
+    }
+
+    private func users(withElement clause: Clause) -> Node {
+        let name = clause.attribute
+        let comparable = self.users(with: .comparable(name))
+        let classes = self.classes(of: clause.values, [name, clause.comparison.rawValue])
+        let listed = self.diagram.first(of: classes.map { self.users(with: .element(name, $0)) })
+        let met = clause.isNegated ? self.diagram.not(listed) : listed
+        return self.diagram.when(comparable, met)
+    }
+
+    private func users(with variable: Variable) -> Node {
+        self.diagram.branch(
+            on: self.number(variable),
+            [Edge(end: 1, node: .no), Edge(end: .max, node: .yes)]
+        )
+    }
+
+    /// The classes that make up a list, in order; splits those that it contains in part.
+    private func classes(of values: [Value], _ family: [String]) -> [Int] {
+        var known = self.classes.removeValue(forKey: family) ?? [:]
+        defer { self.classes[family] = known }
+        let parts = Dictionary(grouping: Set(values)) { known[$0] ?? 0 }
+        return parts.sorted { $0.key < $1.key }.map { old, part in
+            if old != 0 {
+                guard part.count < self.classSizes[old] else { return old }
+                self.classSizes[old] -= part.count
+                self.hasSplitClass = true
+            }
+            for value in part { known[value] = self.classSizes.count }
+            self.classSizes.append(part.count)
+            return self.classSizes.count - 1
+        }.sorted()
+    }
+
+    private func number(_ variable: Variable) -> Int {
+        if let number = self.numbers[variable] { return number }
+        var number = self.variables.count
+        if case .bucket = variable { number += Self.firstBucket }
+        self.numbers[variable] = number
+        self.variables.append(variable)
+        return number
+    }
+
+    private static func name(of attribute: String) -> String {
+        attribute.isEmpty ? Flag.targetingKeyName : attribute
+    }
+}

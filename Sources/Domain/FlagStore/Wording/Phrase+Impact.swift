@@ -1,0 +1,85 @@
+internal import Flags
+
+/// The impact of changes on users.
+extension Phrase {
+    static let allUsers = Phrase(en: "all users", es: "todos los usuarios")
+    static let someUsers = Phrase(en: "some users", es: "algunos usuarios")
+    static let percentOfUsers = Phrase(en: "{0} % of users", es: "{0} % de los usuarios")
+    static let usersLose = Phrase(en: "{0} lose flag {1}", es: "{0} pierden el flag {1}")
+    static let usersGain = Phrase(en: "{0} get flag {1}", es: "{0} reciben el flag {1}")
+    static let usersGetOtherValue = Phrase(
+        en: "{0} get another value of flag {1}",
+        es: "{0} reciben otro valor del flag {1}"
+    )
+    static let usersMayLose = Phrase(
+        en: "some users may lose flag {0}",
+        es: "algunos usuarios pueden perder el flag {0}"
+    )
+    static let usersMayGain = Phrase(
+        en: "some users may get flag {0}",
+        es: "algunos usuarios pueden recibir el flag {0}"
+    )
+    static let usersMayGetOtherValue = Phrase(
+        en: "some users may get another value of flag {0}",
+        es: "algunos usuarios pueden recibir otro valor del flag {0}"
+    )
+    static let fromDate = Phrase(en: "{0} from {1}", es: "{0} desde {1}")
+    static let untilDate = Phrase(en: "{0} until {1}", es: "{0} hasta {1}")
+    static let throughDependency = Phrase(
+        en: "{0}, because it depends on {1}",
+        es: "{0}, porque usa {1}"
+    )
+    static let onceApproved = Phrase(en: "once approved, {0}", es: "tras la aprobación, {0}")
+    static let moreEffects = Phrase(
+        en: "further effects that are not listed: {0}",
+        es: "otros efectos que no se muestran: {0}"
+    )
+    static let uncheckedFlags = Phrase(
+        en: "further flags that may be affected and were not checked: {0}",
+        es: "otros flags que pueden verse afectados y no se revisaron: {0}"
+    )
+    static let sameValues = Phrase(
+        en: "no user gets another value of flag {0}",
+        es: "ningún usuario recibe otro valor del flag {0}"
+    )
+    static let sameValuesOfSegment = Phrase(
+        en: "no user gets another value of the flags that use segment {0}",
+        es: "ningún usuario recibe otro valor de los flags que usan el segmento {0}"
+    )
+    static let unusedSegment = Phrase(
+        en: "segment {0} has no effect yet: no flag uses it",
+        es: "el segmento {0} aún no tiene efecto: ningún flag lo usa"
+    )
+    static let noEffectYet = Phrase(
+        en: "flag {0} has no effect yet: {1}",
+        es: "el flag {0} aún no tiene efecto: {1}"
+    )
+    static let nextReason = Phrase(en: "{0}; {1}", es: "{0}; {1}")
+    static let mustBeActivated = Phrase(
+        en: "it is a draft (activate it)",
+        es: "es un borrador (actívalo)"
+    )
+    static let mustBeActivatedDespiteDate = Phrase(
+        en: "it is a draft, and stays one after its start date (activate it)",
+        es: "es un borrador, y lo seguirá siendo tras su fecha de inicio (actívalo)"
+    )
+    static let hasStatus = Phrase(en: "it is {0}", es: "está {0}")
+    static let mustBeEnabled = Phrase(
+        en: "it is disabled (enable it)",
+        es: "está apagado (enciéndelo)"
+    )
+    static let startsLater = Phrase(en: "it starts at {0}", es: "empieza en {0}")
+    static let endedEarlier = Phrase(en: "it ended at {0}", es: "terminó en {0}")
+    static let mustBeRolledOut = Phrase(
+        en: "its rollout is 0 % (raise it)",
+        es: "su porcentaje es 0 % (auméntalo)"
+    )
+    static let isOverridden = Phrase(
+        en: "an override turns it off for all users",
+        es: "un override lo apaga para todos los usuarios"
+    )
+    static let prerequisiteUnmet = Phrase(
+        en: "no user meets its prerequisite {0}",
+        es: "ningún usuario cumple su prerrequisito {0}"
+    )
+}

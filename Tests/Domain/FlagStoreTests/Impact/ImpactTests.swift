@@ -1,0 +1,181 @@
+import FlagStore
+import Flags
+import Testing
+
+/// The sentences about the effect of writes on users, and the flags that serve one value.
+struct ImpactTests {
+    private var log = Log.prepared(isCurrent: true)
+
+    init() {
+        self.log.create("pay") { $0.rollout = .all }
+    }
+
+    private func notes(_ command: Command) -> [String] {
+        let notes = self.log.impact(of: command).notes
+        #expect(notes.allSatisfy { $0.text[.spanish] != nil })
+        return notes.map(\.text.english)
+    }
+
+    private func notes(_ key: FlagKey = "pay", _ fields: Value) throws -> [String] {
+        self.notes(.updateFlag(Log.production, key, try FlagPatch(document: fields)))
+    }
+
+    private func constant(_ key: String) -> (variation: Variation, since: Timestamp)? {
+        self.log.flag(key).flatMap {
+            self.log.store.view(of: Log.production)?.constant(
+                of: $0,
+                now: Timestamp(milliseconds: self.log.time)
+            )
+        }
+    }
+
+    private static func rule(_ clause: Clause, _ variation: String = "on") -> Rule {
+        Rule(id: "r", clauses: [clause], serve: .variation(variation))
+    }
+
+    @Test func lossesNameTheirShare() throws {
+        #expect(try self.notes("pay", ["status": "completed"]) == ["all users lose flag pay"])
+        #expect(
+            try self.notes("pay", ["rollout_percentage": 70]) == ["30 % of users lose flag pay"]
+        )
+        #expect(try self.notes("pay", ["target_plans": ["PRO"]]) == ["some users lose flag pay"])
+        #expect(try self.notes("pay", ["client_side": false]) == ["some users lose flag pay"])
+        #expect(self.notes(.archiveFlag(Log.production, "pay")) == ["all users lose flag pay"])
+        #expect(try self.notes("pay", ["name": "Payments"]).isEmpty)
+    }
+
+    @Test func datesBoundAnEffect() throws {
+        let date = "2099-01-01T00:00:00Z"
+        #expect(
+            try self.notes("pay", ["start_date": .string(date)]) == [
+                "all users lose flag pay until \(date)"
+            ]
+        )
+        #expect(
+            try self.notes("pay", ["end_date": .string(date)]) == [
+                "all users lose flag pay from \(date)"
+            ]
+        )
+    }
+
+    @Test mutating func aWriteWithoutEffectNamesWhatIsMissing() throws {
+        self.log.apply(.createFlag(Log.production, FlagDefinition(key: "new")))
+        #expect(
+            try self.notes("new", ["enabled": true]) == [
+                "flag new has no effect yet: it is a draft (activate it); its rollout is 0 % (raise it)"
+            ]
+        )
+        #expect(
+            try self.notes("new", ["start_date": "2099-01-01T00:00:00Z"])[0].contains(
+                "stays one after"
+            )
+        )
+        self.log.create("child") {
+            $0.targeting.prerequisites = [Prerequisite(flag: "new", variations: ["on"])]
+        }
+        #expect(
+            try self.notes("child", ["rollout_percentage": 100])[0].hasSuffix(
+                "its prerequisite new"
+            )
+        )
+        let override = Override(level: .user, subject: "ana", variation: "on")
+        #expect(
+            self.notes(.setOverride(Log.production, "pay", override)) == [
+                "no user gets another value of flag pay"
+            ]
+        )
+    }
+
+    @Test mutating func dependentFlagsAreFollowed() throws {
+        var segment = SegmentDefinition(key: "beta")
+        segment.attribute = "email"
+        segment.included = (0..<10_000).map { "user\($0)@example.com" }
+        self.log.apply(.putSegment(Log.production, segment))
+        self.log.create("child") {
+            $0.targeting.prerequisites = [Prerequisite(flag: "pay", variations: ["on"])]
+            $0.targeting.rules = [Self.rule(Clause(attribute: "", .segment, ["beta"]))]
+        }
+        #expect(
+            self.notes(.emergencyRollback(Log.production, "pay")) == [
+                "all users lose flag pay",
+                "some users lose flag child, because it depends on flag pay",
+            ]
+        )
+        segment.included.append("ana@example.com")
+        #expect(
+            self.notes(.putSegment(Log.production, segment)) == [
+                "some users get flag child, because it depends on segment beta"
+            ]
+        )
+    }
+
+    @Test mutating func theWorkIsLimited() throws {
+        for index in 0..<120 {
+            self.log.create("child\(index)") {
+                $0.rollout = .all
+                $0.targeting.prerequisites = [Prerequisite(flag: "pay", variations: ["on"])]
+            }
+        }
+        let notes = try self.notes("pay", ["enabled": false])
+        #expect(notes.count == 22 && notes[20].hasSuffix(": 80") && notes[21].hasSuffix(": 21"))
+        self.log.create("deep") {
+            $0.targeting.rules = (0..<400).map {
+                Rule(
+                    id: "r\($0)",
+                    clauses: [Clause(attribute: "a\($0)", .exists)],
+                    serve: .variation("on")
+                )
+            }
+        }
+        #expect(try self.notes("deep", ["enabled": false]).first == "some users may lose flag deep")
+    }
+
+    @Test mutating func aFlagIsConstantByItsValuesAndNotByItsForm() {
+        self.log.apply(.putSegment(Log.production, SegmentDefinition(key: "beta")))
+        let inBeta = Clause(attribute: "", .segment, ["beta"])
+        self.log.create("same") { ($0.rollout, $0.targeting.rules) = (.all, [Self.rule(inBeta)]) }
+        self.log.create("child") {
+            ($0.rollout, $0.audience.plans) = (.all, ["PRO"])
+            $0.targeting.prerequisites = [Prerequisite(flag: "pay", variations: ["on"])]
+        }
+        #expect(self.constant("child") == nil)
+        self.log.apply(
+            .putSegment(Log.production, SegmentDefinition(key: "beta", included: ["ana"]))
+        )
+        #expect(self.constant("same")?.since == self.log.flag("same")?.updatedAt)
+        self.log.update("pay") { $0.enabled = false }
+        #expect(self.constant("child")?.variation.name == "off")
+        #expect(self.constant("child")?.since == self.log.flag("pay")?.updatedAt)
+        let start = Timestamp(milliseconds: self.log.time + 1_000)
+        self.log.update("pay") { ($0.enabled, $0.start) = (true, .at(start)) }
+        #expect(self.constant("child") == nil, "its prerequisite is going to start")
+    }
+
+    @Test mutating func aRollbackUndoesACompletion() throws {
+        let before = try #require(self.log.flag("pay"))
+        self.log.update("pay") { $0.status = .completed }
+        #expect(self.log.update("pay") { $0.status = .active }.refusal == .illegalTransition)
+        let restore = Command.restoreFlag(
+            Log.production,
+            "pay",
+            before.definition,
+            from: before.revision
+        )
+        #expect(self.notes(restore) == ["all users get flag pay"])
+        #expect(self.log.apply(restore).refusal == nil)
+        #expect(self.log.flag("pay")?.status == .active)
+    }
+}
+
+extension Log {
+    /// The impact that a command would have now.
+    func impact(of command: Command) -> ChangeImpact {
+        let next = Revision(self.store.applied.rawValue + 1)
+        let stamp = CommandStamp(
+            revision: next,
+            time: Timestamp(milliseconds: self.time),
+            actor: "ana"
+        )
+        return self.store.impact(of: command, stamp: stamp)
+    }
+}
