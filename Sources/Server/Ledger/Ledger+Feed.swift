@@ -60,4 +60,32 @@ extension Ledger {
             return page
         }
     }
+
+    /// The segment as its first change after `revision` found it; `nil` if that change created it.
+    ///
+    /// May be called from any thread.
+    package func segment(
+        _ environment: EnvironmentID,
+        _ key: String,
+        replacedAfter revision: Revision
+    ) throws(LedgerError) -> Segment? {
+        try self.read { database in
+            // The second condition on the kind selects the partial index.
+            let old = try Row.fetchOne(
+                database,
+                sql: """
+                    SELECT * FROM release_history
+                    WHERE organization = ? AND environment = ? AND kind = 'segment' AND kind <> 'flag'
+                        AND subject = ? AND id >= ?
+                    ORDER BY id LIMIT 1
+                    """,
+                arguments: [
+                    environment.organization, environment.environment, key,
+                    Self.historyEnd(revision),
+                ]
+            )?.oldValue
+            guard let old, !old.isEmpty else { return nil }
+            return try Segment(document: try JSONReader.value(old))
+        }
+    }
 }

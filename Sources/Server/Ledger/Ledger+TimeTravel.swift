@@ -17,12 +17,13 @@ package struct PastEnvironment: Hashable, Sendable {
 extension Ledger {
     /// The flag as it was at `revision`; `nil` when it was not there yet.
     ///
-    /// Undoes its changes since, one by one. Throws `outOfOrder` when the ledger is not there yet.
-    /// May be called from any thread.
+    /// Undoes its changes since, one by one. Throws `outOfOrder` when the ledger is not there yet, and
+    /// `tooFarBack` when there are more than `limit` of them. May be called from any thread.
     package func flag(
         _ environment: EnvironmentID,
         _ key: FlagKey,
-        asOf revision: Revision
+        asOf revision: Revision,
+        limit: Int = .max
     ) throws(LedgerError) -> Flag? {
         let path = self.path
         return try self.read { database in
@@ -30,7 +31,14 @@ extension Ledger {
             if let flag = try Self.flag(database, environment, key) {
                 guard flag.revision > revision else { return flag }
                 let past = PastFlag(flag)
-                let found = try Self.flag(past, environment, key, asOf: revision, in: database)
+                let found = try self.flag(
+                    past,
+                    environment,
+                    key,
+                    asOf: revision,
+                    limit,
+                    in: database
+                )
                 if let found { return found }
             }
             // It may have been another flag of this key, which was deleted since.
@@ -48,11 +56,12 @@ extension Ledger {
                 ]
             )
             let found = try row.flatMap {
-                try Self.flag(
+                try self.flag(
                     PastFlag(deletedBy: $0),
                     environment,
                     key,
                     asOf: revision,
+                    limit,
                     in: database
                 )
             }
@@ -64,15 +73,21 @@ extension Ledger {
     }
 
     /// Takes a flag back to what it was at `revision`; `nil` when it was not there yet.
-    private static func flag(
+    private func flag(
         _ flag: PastFlag,
         _ environment: EnvironmentID,
         _ key: FlagKey,
         asOf revision: Revision,
+        _ limit: Int,
         in database: Database
     ) throws -> Flag? {
         var past = flag
+        var count = 0
         while past.revision > revision {
+            count += 1
+            guard count <= limit else {
+                throw LedgerError(.tooFarBack, .tooFarBack(self.path, limit, revision))
+            }
             let row = try Self.historyRow(database, environment, key, past.revision)
             guard let row else {
                 try HistoryCut.check(revision, of: environment.organization, database)

@@ -1,4 +1,5 @@
 package import BanderaChecksum
+internal import FlagStore
 package import Flags
 
 /// Something that channels report.
@@ -16,12 +17,16 @@ package struct NotificationEvent: Hashable, Sendable {
 
     /// The same for every attempt and on every node.
     package let id: String
-    package let subject: Subject
+    package internal(set) var subject: Subject
     package let time: Timestamp
     /// The id of the history row; 0 if there is none.
-    var row: UInt64 = 0
+    package internal(set) var row: UInt64 = 0
     var actor = ""
     var reason = ""
+    /// The segment through which a flag changed; empty if the flag itself was edited.
+    var segment = ""
+    /// The impact of a change of a flag on users; `nil` if it is not known.
+    var impact: ChangeImpact?
 
     /// An event that is not in the history.
     package init(id: String, _ subject: Subject, at time: Timestamp) {
@@ -49,7 +54,8 @@ package struct NotificationEvent: Hashable, Sendable {
                 return nil
             }
             subject = .incident(incident)
-        case nil where row.kind == "flag":
+        case .segment,
+            nil where row.kind == "flag":
             let place = EnvironmentID(organization: row.organization, environment: row.environment)
             subject = .flag(place, key: row.subject, action: row.action)
         default: return nil
@@ -61,6 +67,7 @@ package struct NotificationEvent: Hashable, Sendable {
             at: Timestamp(milliseconds: row.time)
         )
         self.row = row.id
+        if row.kind == ObjectHistoryRow.Kind.segment.rawValue { self.segment = row.subject }
         self.actor = self.incident == nil ? RecordedActor(row.actor).actor : ""
         self.reason = row.reason
     }

@@ -15,6 +15,10 @@ package enum NotificationLimits {
     package static let timeout = 10_000
     /// Events that a channel holds in memory.
     package static let pageMax = 1_000
+    /// The time for finding the impact of the changes of one page, in milliseconds.
+    package static let impactTime = 100
+    /// The later changes of a flag that are undone to find the impact of an earlier one.
+    package static let laterChangesMax = 100
     /// Changes in one request to Sentry.
     static let batchMax = 100
     /// Attempts after which a channel stores its progress.

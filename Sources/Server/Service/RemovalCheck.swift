@@ -38,12 +38,12 @@ struct RemovalCheck {
 
     /// Returns `nil` unless the flag is stale, or archived and still in the code.
     func removal(of flag: Flag) -> FlagRemoval? {
-        guard flag.isArchived || StaleFlag(flag, now: self.now, before: self.cutoff) != nil else {
-            return nil
-        }
+        guard let view = self.store.view(of: self.environment),
+            flag.isArchived || StaleFlag(flag, in: view, now: self.now, before: self.cutoff) != nil
+        else { return nil }
         let references = FlagReferences(to: flag, in: self.scans)
         guard !flag.isArchived || !references.repositories.isEmpty else { return nil }
-        let keep = self.constant(of: flag)?.variation
+        let keep = view.constant(of: flag, now: self.now)?.variation
         var blockers: [RemovalBlocker] = []
         for (id, proposed) in self.visible {
             if let kind = self.disagreement(of: flag.key, in: id, with: keep?.value) {
@@ -76,18 +76,12 @@ struct RemovalCheck {
         guard let flag = self.store.flag(environment, key)?.flag, !flag.isArchived else {
             return .missing
         }
-        guard let constant = self.constant(of: flag) else { return .varies }
+        guard let constant = self.store.view(of: environment)?.constant(of: flag, now: self.now)
+        else { return .varies }
         if let value, value != constant.variation.value { return .differs }
         if max(flag.end ?? self.now, flag.labels.temporaryUntil ?? self.now) > self.now {
             return .scheduled
         }
         return constant.since > self.cutoff ? .recent : nil
-    }
-
-    private func constant(of flag: Flag) -> (variation: Variation, since: Timestamp)? {
-        guard !flag.isArchived, let same = flag.variationOfEverybody(now: self.now) else {
-            return nil
-        }
-        return flag.variations.first { $0.name == same.variation }.map { ($0, same.since) }
     }
 }

@@ -33,7 +33,9 @@ package enum AnswerSource<Answer: Sendable> {
 /// What a request has a node do.
 package enum NodeWork: Sendable {
     /// Have a write committed. The bytes are the packed request, as they go into the log.
-    case write(WriteRequest, packed: [UInt8], warnings: [String])
+    ///
+    /// The answer only lacks its revision.
+    case write(WriteRequest, packed: [UInt8], answer: WriteResponse)
     /// Find out what a flag was, and then have it restored by this write.
     case restore(WriteRequest, @Sendable (Ledger) throws(Status) -> Flag)
     /// Run the Prometheus queries of this write, and then answer it.

@@ -18,7 +18,7 @@ extension StaleFlagsRequest: ServedRequest {
         return .computed(for: self.environment.organization) {
             let flags = view.flags(after: self.after.isEmpty ? nil : FlagKey(self.after))
             let stale = flags.compactMap { stored in
-                var stale = StaleFlag(stored.flag, now: now, before: long)
+                var stale = StaleFlag(stored.flag, in: view, now: now, before: long)
                 stale?.codeReferences = FlagReferences(to: stored.flag, in: scans).count
                 return stale
             }
@@ -40,36 +40,18 @@ extension StaleFlag {
         Timestamp(milliseconds: now.milliseconds - Int64(days) * 86_400_000)
     }
 
-    /// `nil` when the flag is still needed, as far as it says so itself.
-    init?(_ flag: Flag, now: Timestamp, before long: Timestamp) {
+    /// `nil` when the flag is still needed, as far as its dates and its values tell.
+    init?(_ flag: Flag, in view: EnvironmentView, now: Timestamp, before long: Timestamp) {
         guard flag.phase == nil else { return nil }
         let end = flag.labels.temporaryUntil.flatMap { $0 <= now ? $0 : nil }
-        let same = flag.variationOfEverybody(now: now).flatMap { $0.since <= long ? $0 : nil }
+        let same = view.constant(of: flag, now: now).flatMap { $0.since <= long ? $0 : nil }
         guard end != nil || same != nil else { return nil }
         self.init(
             key: flag.key,
             owner: flag.labels.owner,
             temporaryUntil: end,
-            variation: same?.variation ?? "",
+            variation: same?.variation.name ?? "",
             unchangedSince: same?.since
         )
-    }
-}
-
-extension Flag {
-    /// What every user gets, whoever that is, and since when at the latest; `nil` when it depends, and for
-    /// what has not begun.
-    func variationOfEverybody(
-        now: Timestamp
-    ) -> (variation: String, since: Timestamp)? {
-        guard self.status != .draft, self.release == nil, self.start ?? now <= now else {
-            return nil
-        }
-        let since = max(self.updatedAt, self.start ?? self.updatedAt)
-        if self.status != .active || !self.enabled { return (self.offVariation, since) }
-        if let end = self.end, end <= now { return (self.offVariation, max(since, end)) }
-        guard self.targeting.isEmpty else { return nil }
-        if self.rollout == .none { return (self.offVariation, since) }
-        return self.rollout == .all && self.audience.isEverybody ? (self.onVariation, since) : nil
     }
 }

@@ -1,6 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
-internal import FlagStore
+package import FlagStore
 package import Flags
 internal import Ledger
 internal import Replica
@@ -86,13 +86,19 @@ extension WriteRequest: ServedRequest {
         } catch {
             throw Status(error)
         }
-        return .node(
-            .write(
-                self,
-                packed: context.packed,
-                warnings: self.warnings(in: context).map(\.english)
-            )
+        let answer = WriteResponse(
+            revision: .zero,
+            warnings: self.warnings(in: context).map(\.english),
+            effects: self.command.mayAffectUsers ? self.effects(in: context) : []
         )
+        return .node(.write(self, packed: context.packed, answer: answer))
+    }
+
+    /// The effects that the write has on users, as far as this node's state tells.
+    private func effects(in context: ServiceContext) -> [UserEffect] {
+        let stamp = self.stamp(after: context.store, by: context.caller, at: context.now)
+        let impact = context.store.impact(of: self.command, stamp: stamp)
+        return (self.isProposal ? impact.onceApproved : impact).effects
     }
 
     private func warnings(in context: ServiceContext) -> [Phrase] {
@@ -110,8 +116,18 @@ extension WriteRequest: ServedRequest {
         return WriteResponse(
             revision: context.store.applied,
             previews: applied.effects.compactMap { WritePreview($0) },
-            warnings: self.warnings(in: context).map(\.english)
+            warnings: self.warnings(in: context).map(\.english),
+            effects: self.effects(in: context)
         )
+    }
+}
+
+extension ChangeImpact {
+    /// The notes, as answers contain them.
+    package var effects: [UserEffect] {
+        self.notes.map {
+            UserEffect(kind: $0.kind.rawValue, flag: $0.flag, message: $0.text.english)
+        }
     }
 }
 

@@ -51,6 +51,23 @@ def test_a_second_browser_follows_the_slider_and_its_undo(tenant, reader):
     assert tenant.flag("search")["name"] == "kept"
 
 
+def test_a_completion_names_its_losses_and_can_be_undone(tenant, reader):
+    tenant.create_flag("pay")
+    tenant.create_flag("wallet", prerequisites=[{"flag": "pay", "variations": ["on"]}])
+    ana = reader(tenant.name, locale="es-MX").open("flags/pay")
+    ana.main.locator(".more summary").click()
+    ana.press("Terminar…")
+    expect(ana.review.locator("[data-impact=loss]")).to_have_text(
+        ["Todos los usuarios pierden el flag pay.", "Todos los usuarios pierden el flag wallet, porque usa el flag pay."]
+    )
+    ana.confirm(typed="pay")
+
+    ana.open("flags/pay/history").press("Restaurar…")
+    expect(ana.review.locator("[data-impact=gain]")).to_have_count(2)
+    ana.confirm()
+    assert tenant.flag("pay")["status"] == "active"
+
+
 def test_a_conflict_is_merged_by_choice(tenant, reader):
     tenant.create_flag("search", rollout_percentage=10)
     ana = reader(tenant.name).open("flags/search/edit")

@@ -135,6 +135,36 @@ def test_a_rollback_reaches_every_receiver_as_text(cluster):
         assert request.headers["X-Sentry-Signature"] == hmac.new(SECRET.encode(), request.body, "sha256").hexdigest()
 
 
+def test_changes_are_reported_by_their_effect_on_users(cluster):
+    changes = cluster.channels["hook"] | {"name": "changes", "url": f"{cluster.web.url}/changes", "events": ["flag_changed"]}
+    for node in cluster.nodes:
+        cluster.reload(node, changes)
+    eventually(lambda: "changes" in [channel["name"] for channel in cluster.state(cluster.nodes[0])["channels"]])
+    key = new_name()
+    flag = cluster.create_flag("acme", key)
+    segment = f"{cluster.api}/environments/acme/production/segments/{key}"
+    rule = {"id": "beta", "clauses": [{"operator": "segment", "values": [key]}], "serve": {"variation": "on"}}
+    cluster.http.change("PUT", segment, {"included": ["ana"]})
+    cluster.http.change("PATCH", flag, {"rules": [rule]})
+    edited = cluster.http.change("PATCH", flag, {"description": "edited"})["revision"]
+    cluster.http.change("PUT", segment, {"included": ["ana"], "name": "Beta"})
+    emptied = cluster.http.change("PUT", segment, {"included": ["bob"]})["revision"]
+
+    event = cluster.event("flag_changed", "changes", flag=key, segment=key)["data"]
+    assert (event["revision"], event["affected_flags"]) == (emptied, [key])
+    assert [effect["kind"] for effect in event["effects"]] == ["loss", "gain"]
+    event = cluster.event("flag_changed", "changes", revision=edited, affects_users=False)
+    assert event["summary"].startswith("Flag edited, no effect on users")
+
+    def entries():
+        return {c["change_id"] >> 3 for r in cluster.web.requests["sentry"] for c in r.json["data"] if c["flag"] == key}
+
+    eventually(lambda: emptied in entries())
+    assert edited not in entries()
+    for node in cluster.nodes:
+        cluster.reload(node)
+
+
 def test_a_stopped_release_is_reported(cluster):
     flag = cluster.create_flag("acme", "search")
     cluster.json("release start search --steps 5%:1h,100% -e acme/production")

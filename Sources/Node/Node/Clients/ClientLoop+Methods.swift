@@ -138,8 +138,8 @@ extension ClientLoop {
         _ caller: Caller
     ) throws(Status) {
         switch work {
-        case .write(let write, let packed, let warnings):
-            self.submit(write, packed: packed, warnings, call, caller)
+        case .write(let write, let packed, let answer):
+            self.submit(write, packed: packed, answer, call, caller)
         case .restore(let write, let read):
             let organization = write.command.organization
             self.readRecords(call, of: organization) { ledger, _ throws(Status) in

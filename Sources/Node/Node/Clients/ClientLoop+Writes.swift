@@ -15,7 +15,7 @@ extension ClientLoop {
     func submit(
         _ write: WriteRequest,
         packed: [UInt8],
-        _ warnings: [String],
+        _ answer: WriteResponse,
         _ call: any ServiceCall,
         _ caller: Caller
     ) {
@@ -25,7 +25,7 @@ extension ClientLoop {
             of: write.question(own: .platform).organization,
             at: self.store.cluster.format
         )
-        self.ask(.write(call, attempt, warnings: warnings)) { id in
+        self.ask(.write(call, attempt, answer: answer)) { id in
             .submit(surroundings.submission(id, of: write, body: packed, in: caller))
         }
     }

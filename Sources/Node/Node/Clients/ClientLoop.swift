@@ -48,7 +48,7 @@ final class ClientLoop: DoorHost {
 
     /// What a call waits for.
     enum PendingCall {
-        case write(any ServiceCall, CallCount, warnings: [String])
+        case write(any ServiceCall, CallCount, answer: WriteResponse)
         case routed(any ServiceCall, EvaluateRequest)
         /// How the nodes are, and what is done with that.
         case nodes((any ServiceCall)?, (NodesReport) -> Void)
@@ -230,8 +230,9 @@ final class ClientLoop: DoorHost {
             if case .judged = reply.result, self.surroundings.usage.hasBacklog {
                 self.postUsage(.backlog)
             }
-        case (.write(let call, _, let warnings), .judged(.done(let revision))):
-            call.answer(WriteResponse(revision: revision, warnings: warnings))
+        case (.write(let call, _, var answer), .judged(.done(let revision))):
+            answer.revision = revision
+            call.answer(answer)
         case (.write(let call, let attempt, _), .judged(.refused(let refusal))):
             if refusal.code == .permissionDenied { self.surroundings.usage.denied(attempt) }
             call.refuse(self.status(refusal, of: call))

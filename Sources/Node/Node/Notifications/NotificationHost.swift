@@ -1,3 +1,4 @@
+internal import FlagStore
 internal import Flags
 internal import Ledger
 internal import Logging
@@ -39,10 +40,15 @@ struct NotificationHost: Sendable {
         after cursor: UInt64,
         through revision: Revision
     ) async -> FeedPage<NotificationEvent>? {
-        await Self.wait(otherwise: nil) { done in
-            let read = LedgerThread.Read(atLeast: revision) { ledger in
+        let store: FlagStore? = await Self.wait(otherwise: nil) { done in
+            self.loop.eventLoop.execute { done(self.loop.value.store) }
+        }
+        guard let store else { return nil }
+        return await Self.wait(otherwise: nil) { done in
+            let read = LedgerThread.Read(atLeast: store.applied) { ledger in
+                guard let ledger else { return done(nil) }
                 do {
-                    let page = try ledger?.feed(
+                    let page = try ledger.feed(
                         kinds: filter.rowKinds,
                         after: cursor,
                         through: revision,
@@ -50,7 +56,7 @@ struct NotificationHost: Sendable {
                     ) { row in
                         NotificationEvent(row).flatMap { filter.matches($0) ? $0 : nil }
                     }
-                    done(page)
+                    done(page.withImpacts(store, ledger))
                 } catch {
                     self.node.logger.error(
                         "cannot read the history for notifications",
@@ -126,5 +132,27 @@ struct NotificationHost: Sendable {
         start { continuation.yield($0) }
         for await found in stream { return found }
         return fallback
+    }
+}
+
+extension FeedPage<NotificationEvent> {
+    /// Adds the impact on users to the changes; ends the page early if that takes long.
+    fileprivate func withImpacts(_ store: FlagStore, _ ledger: Ledger) -> Self {
+        let deadline = ContinuousClock.now + .milliseconds(NotificationLimits.impactTime)
+        var page = self
+        page.items = []
+        for event in self.items {
+            let described = event.withImpact(in: store) {
+                try ledger.flag($0, $1, asOf: $2, limit: NotificationLimits.laterChangesMax)
+            } pastSegment: {
+                try ledger.segment($0, $1, replacedAfter: $2)
+            }
+            if let described { page.items.append(described) }
+            if deadline < .now {
+                (page.end, page.hasMore) = (event.row, true)
+                break
+            }
+        }
+        return page
     }
 }

@@ -970,17 +970,25 @@ package struct WriteResponse: Hashable, Sendable {
     package var previews: [WritePreview]
     /// Names in the change that reach nobody, such as that of an unknown plan.
     package var warnings: [String]
+    /// The effects on the values that users receive, the most important first.
+    package var effects: [UserEffect]
 
-    package init(revision: Revision, previews: [WritePreview] = [], warnings: [String] = []) {
+    package init(
+        revision: Revision,
+        previews: [WritePreview] = [],
+        warnings: [String] = [],
+        effects: [UserEffect] = []
+    ) {
         self.revision = revision
         self.previews = previews
         self.warnings = warnings
+        self.effects = effects
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.revision == rhs.revision && lhs.previews == rhs.previews
-            && lhs.warnings.isSame(as: rhs.warnings)
+            && lhs.warnings.isSame(as: rhs.warnings) && lhs.effects == rhs.effects
     }
 }
 
@@ -995,6 +1003,8 @@ extension WriteResponse: WireStruct {
         message.previews = arena.messages(self.previews)
         message.n_warnings = self.warnings.count
         message.warnings = arena.strings(self.warnings)
+        message.n_effects = self.effects.count
+        message.effects = arena.messages(self.effects)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__WriteResponse>) throws(WireError) {
@@ -1007,7 +1017,13 @@ extension WriteResponse: WireStruct {
                 max: ListMax.writePreview,
                 "previews"
             ),
-            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 4096, "warnings")
+            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 4096, "warnings"),
+            effects: try readMessages(
+                raw.n_effects,
+                raw.effects,
+                max: ListMax.userEffect,
+                "effects"
+            )
         )
     }
 }
@@ -1024,6 +1040,49 @@ extension WriteResponse: WireMessage {
         try arena.unpack(bytes, with: bandera__v1__write_response__unpack) {
             (message) throws(WireError) -> WriteResponse in try WriteResponse(message)
         }
+    }
+}
+
+/// An effect of a write on the values that users receive.
+package struct UserEffect: Hashable, Sendable {
+    /// `loss`, `gain`, `change` (another value), `pending` (no effect yet) or `unchanged`.
+    package var kind: String
+    /// The key of the flag; empty if the effect is not about one flag.
+    package var flag: String
+    /// A sentence for people.
+    package var message: String
+
+    package init(kind: String, flag: String = "", message: String) {
+        self.kind = kind
+        self.flag = flag
+        self.message = message
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.kind.isSame(as: rhs.kind) && lhs.flag.isSame(as: rhs.flag)
+            && lhs.message.isSame(as: rhs.message)
+    }
+}
+
+extension UserEffect: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__UserEffect>?) {
+        bandera__v1__user_effect__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__UserEffect, in arena: Arena) {
+        message.kind = arena.bytes(self.kind)
+        message.flag = arena.bytes(self.flag)
+        message.message = arena.bytes(self.message)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__UserEffect>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            kind: try raw.kind.identifier("kind"),
+            flag: try raw.flag.identifier("flag"),
+            message: try raw.message.text("message")
+        )
     }
 }
 

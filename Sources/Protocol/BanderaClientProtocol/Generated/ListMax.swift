@@ -55,6 +55,7 @@ enum ListMax {
     static let steeringDecision = 1_024
     static let disruption = 1_024
     static let experiment = 16_384
+    static let userEffect = 64
     static let writePreview = 4_096
     static let flagValue = 20_000
     static let nodeStatus = 1_024

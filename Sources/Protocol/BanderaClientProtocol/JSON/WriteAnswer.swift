@@ -16,6 +16,7 @@ package struct WriteAnswer: JSONAnswer {
     package let differences: [Difference]?
     /// Whether the change waits for approvals: the revision is the proposal's ID.
     package let isProposal: Bool
+    package let effects: [UserEffect]
 
     package init(
         _ command: Command,
@@ -27,6 +28,7 @@ package struct WriteAnswer: JSONAnswer {
         (self.action, self.kind, self.name) = command.summary
         self.environment = command.place
         self.revision = response.revision
+        self.effects = response.effects
         self.differences = isDryRun ? response.differences : nil
     }
 
@@ -42,6 +44,7 @@ package struct WriteAnswer: JSONAnswer {
             json.member("dry_run", true)
             json.member("revision", self.revision.rawValue)
             json.member("changes", differences)
+            self.effects.writeMember(to: &json)
         } else {
             self.writeMembers(to: &json)
         }
@@ -57,6 +60,25 @@ package struct WriteAnswer: JSONAnswer {
         json.member(self.kind == "flag" ? "key" : "id", self.name)
         json.member("revision", self.revision.rawValue)
         if self.isProposal { json.member("proposal", self.revision.rawValue) }
+        self.effects.writeMember(to: &json)
+    }
+}
+
+extension [UserEffect] {
+    /// Writes the member `effects`, if there are any.
+    package func writeMember(to json: inout JSONWriter) {
+        if !self.isEmpty { json.member("effects", self.document) }
+    }
+
+    package var document: Value {
+        .array(
+            self.map {
+                .document([
+                    "kind": .string($0.kind), "flag": .text($0.flag),
+                    "message": .string($0.message),
+                ])
+            }
+        )
     }
 }
 

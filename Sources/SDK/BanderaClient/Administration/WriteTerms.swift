@@ -14,6 +14,8 @@ package struct WriteTerms: Hashable, Sendable {
     package var choosesClientSide: Bool
     /// Whether a variation was written as a float, such as `2.0`.
     package var writesFloats = false
+    /// Whether the command line asks before users lose a feature; the cluster is not told.
+    package var asksBeforeLoss = false
 
     /// Terms; by default there are none.
     package init(

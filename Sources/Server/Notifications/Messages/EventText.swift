@@ -12,6 +12,8 @@ struct EventText {
             self.event.flag.map { "\($0.key) \(self.say("in", "en")) \($0.environment)" } ?? ""
         return switch self.event.subject {
         case .alert(let alert): "\(alert.heading.text(in: self.language)): \(flag)"
+        case .flag where self.event.impact?.affectsUsers == false:
+            "\(self.say("Flag edited, no effect on users", "Flag editado, sin efecto en los usuarios")): \(flag)"
         case .flag: "\(self.say("Flag changed", "Flag modificado")): \(flag)"
         case .incident(let incident): self.title(of: incident)
         case .test(let node):
@@ -32,7 +34,12 @@ struct EventText {
             if self.language == .english {
                 facts.append((self.say("Details", "Detalles"), alert.message))
             }
-        case .flag(_, _, let action): facts.append((self.say("Action", "Acción"), action))
+        case .flag(_, _, let action):
+            facts.append((self.say("Action", "Acción"), action))
+            facts.append((self.say("Segment", "Segmento"), self.event.segment))
+            for note in self.event.impact?.notes ?? [] where note.kind != .unchanged {
+                facts.append((self.say("Effect", "Efecto"), note.text.text(in: self.language)))
+            }
         case .incident(let incident) where !incident.isResolved:
             facts.append((self.say("Expiry", "Vencimiento"), incident.expiresAt?.rfc3339 ?? ""))
         default: break

@@ -1,8 +1,11 @@
+internal import FlagStore
 internal import Flags
 
 /// The JSON that each type of receiver expects.
 extension MessageWriter {
     private static let sentryActorScalarsMax = 100
+    /// Further flags of a change get ids above those of history rows, and within the precision of JSON.
+    private static let sentryIDStride: UInt64 = 1 << 46
 
     func webhook(_ event: NotificationEvent) -> Value {
         let change = Value.document([
@@ -13,7 +16,7 @@ extension MessageWriter {
         let data: Value =
             switch event.subject {
             case .alert(let alert): .document(flag, and: ["message": .string(alert.message)])
-            case .flag(_, _, let action): .document(flag, and: ["action": .string(action)])
+            case .flag(_, _, let action): .document(flag, and: self.change(event, action))
             case .incident(let incident): incident.document
             case .test(let node): ["node": .whole(node)]
             }
@@ -22,6 +25,25 @@ extension MessageWriter {
             "cluster": .string(self.cluster), "severity": .string(event.severity),
             "summary": .string(self.text(event).title), "url": .text(self.link ?? ""), "data": data,
         ])
+    }
+
+    private func change(_ event: NotificationEvent, _ action: String) -> Value {
+        let change = Value.document(["action": .string(action), "segment": .text(event.segment)])
+        guard let impact = event.impact else { return change }
+        let effects = impact.notes.map { note in
+            Value.document([
+                "kind": .string(note.kind.rawValue), "flag": .text(note.flag),
+                "message": .string(note.text.text(in: self.channel.language)),
+            ])
+        }
+        return .document(
+            change,
+            and: [
+                "affects_users": .bool(impact.affectsUsers),
+                "affected_flags": .texts(event.affectedFlags),
+                "effects": .array(effects),
+            ]
+        )
     }
 
     func slack(_ event: NotificationEvent) -> Value {
@@ -68,20 +90,30 @@ extension MessageWriter {
         ])
     }
 
-    /// `nil` for a test, which must not record a change.
-    func sentry(_ event: NotificationEvent) -> Value? {
-        guard case .flag(_, let key, let action) = event.subject else { return nil }
-        let verb: Value =
-            switch HistoryAction(rawValue: action) {
+    /// An entry for each flag that a change affects; none for a test.
+    ///
+    /// Sentry suspects changes of causing errors, so edits without an effect on users are left out.
+    func sentry(_ event: NotificationEvent) -> [Value] {
+        guard case .flag(_, let key, let name) = event.subject else { return [] }
+        let action = HistoryAction(rawValue: name)
+        let verb =
+            switch action {
             case .create: "created"
             case .archive, .remove: "deleted"
             default: "updated"
             }
+        if verb == "updated", action != .emergencyRollback, event.impact?.affectsUsers == false {
+            return []
+        }
         let actor = String(event.actor.unicodeScalars.suffix(Self.sentryActorScalarsMax))
-        return [
-            "action": verb, "change_id": .whole(event.row), "created_at": .moment(event.time),
-            "created_by": ["id": .string(actor), "type": "name"], "flag": .string(key),
-        ]
+        return ([key] + event.affectedFlags.filter { $0 != key }).enumerated().map { index, flag in
+            [
+                "action": .string(index == 0 ? verb : "updated"),
+                "change_id": .whole(event.row + UInt64(index) * Self.sentryIDStride),
+                "created_at": .moment(event.time),
+                "created_by": ["id": .string(actor), "type": "name"], "flag": .string(flag),
+            ]
+        }
     }
 
     private func place(of event: NotificationEvent) -> Value {

@@ -43,7 +43,7 @@ package struct MessageWriter: Sendable {
             return self.post(Value.array(batch.events.map(self.alertmanager)).json, to: url)
         case .sentry(let url, let key):
             let body = Value.document([
-                "data": .array(batch.events.compactMap(self.sentry)), "meta": ["version": 1],
+                "data": .array(batch.events.flatMap(self.sentry)), "meta": ["version": 1],
             ]).json
             let signature = SHA256.hmac(Array(body.utf8), key: key)
             return self.post(

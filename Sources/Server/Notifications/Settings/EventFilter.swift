@@ -13,6 +13,7 @@ package struct EventFilter: Hashable, Sendable {
             NodeIncident.Kind.allCases.map(\.rawValue)
         ),
         (NotificationEvent.flagChanged, "flag", [NotificationEvent.flagChanged]),
+        (NotificationEvent.flagChanged, "segment", [NotificationEvent.flagChanged]),
     ]
 
     private var topics: Set<String> = []

@@ -189,6 +189,27 @@ extension CallerView {
         self.store(.readFlags, in: environment)?.flags(affectedBy: changes, in: environment) ?? []
     }
 
+    /// The impact on users of the writes that were rehearsed on this view since it was `before`.
+    package func impact(
+        of previews: [WritePreview],
+        since before: CallerView,
+        in environment: EnvironmentID
+    ) -> ChangeImpact {
+        guard let old = before.view(of: environment), let new = self.view(of: environment) else {
+            return ChangeImpact()
+        }
+        return self.store.impact(
+            flags: previews.filter { $0.kind == "flag" }.map { FlagKey($0.subject) },
+            segments: previews.filter { $0.kind == "segment" }.map(\.subject),
+            in: environment,
+            from: FlagSource(old, at: self.now),
+            to: FlagSource(new, at: self.now)
+        )
+    }
+
+    /// Whether restoring a revision undoes the completion of a flag.
+    package var undoesCompletion: Bool { self.store.undoesCompletion }
+
     package func segments(in environment: EnvironmentID) -> [Segment] {
         self.view(of: environment)?.segments() ?? []
     }

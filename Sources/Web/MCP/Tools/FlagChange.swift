@@ -40,6 +40,7 @@ struct FlagChange {
         let details = Value.document([
             "changes": ToolResult.fitting(.array(changes)),
             "warnings": ToolResult.fitting(.texts(preview.warnings)),
+            "effects": ToolResult.fitting(preview.effects.document),
         ])
         return ToolResult(data: .document(outcome, and: details))
     }

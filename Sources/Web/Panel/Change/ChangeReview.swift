@@ -3,6 +3,7 @@ internal import BanderaCrypto
 internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Shows what a change would do, and asks for the reason and the confirmation.
 struct ChangeReview: PanelView {
@@ -11,6 +12,7 @@ struct ChangeReview: PanelView {
     private let run: DryRun
     private let form: PanelForm
     private let difference: HTML
+    private let notes: [ChangeImpact.Note]
 
     init(_ context: PanelContext, _ change: PanelChange, _ run: DryRun, _ form: PanelForm) {
         self.context = context
@@ -18,13 +20,21 @@ struct ChangeReview: PanelView {
         self.run = run
         self.form = form
         self.difference = change.summary ?? DifferenceView(context: context).html(run.previews)
+        let impact = run.store.impact(
+            of: run.previews,
+            since: context.store,
+            in: context.environment
+        )
+        self.notes = (run.needsApproval ? impact.onceApproved : impact).notes
     }
+
+    private var losses: [String] { self.notes.filter { $0.kind == .loss }.map(\.text.english) }
 
     /// Identifies what the reader has seen.
     private var fingerprint: String {
         SHA256.hex(
             Array(
-                "\(self.run.needsApproval) \(self.run.writes.count) \(self.difference.text)\(self.change.effect)"
+                "\(self.run.needsApproval) \(self.run.writes.count) \(self.difference.text)\(self.change.effect)\(self.losses)"
                     .utf8
             )
         )
@@ -62,7 +72,7 @@ struct ChangeReview: PanelView {
             self.run.needsApproval
             ? self.here("Request approval", "Solicitar aprobación") : self.change.verb
         let button: HTML =
-            "<button class=\"button \(self.change.isDestructive ? "stop" : "go")\">\(verb)</button>"
+            "<button class=\"button \(self.change.isDestructive || !self.losses.isEmpty ? "stop" : "go")\">\(verb)</button>"
         let reason = self.say("Reason, for the history", "Motivo, para el historial")
         return ChangeStep(
             title: self.change.title,
@@ -73,6 +83,7 @@ struct ChangeReview: PanelView {
                 \(if: !objection.isEmpty, .notice(.warn, "\(objection)"))
                 <div data-effect>\(self.difference)
                 \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")
+                \(each: self.notes, { self.html($0) })
                 \(ReachView(context: self.context).effect(of: self.run))\(self.sentences)
                 \(each: FlagCautions(context: self.context, run: self.run).all, { .notice(.warn, "\($0)") })
                 \(each: self.run.warnings, { .notice(.warn, .message($0, in: self.format.language)) })</div>
@@ -84,6 +95,13 @@ struct ChangeReview: PanelView {
                 <div class="acts">\(back)\(if: !self.run.writes.isEmpty, button)</div></form>
                 """
         )
+    }
+
+    private func html(_ note: ChangeImpact.Note) -> HTML {
+        let text = HTML.message(note.text, in: self.format.language)
+        let isWarning = note.kind == .loss || note.kind == .pending
+        return
+            "<p data-impact=\"\(note.kind.rawValue)\">\(if: isWarning, "<b>\(text).</b>")\(if: !isWarning, "\(text).")</p>"
     }
 
     private var sentences: HTML {

@@ -75,10 +75,11 @@ struct FlagHistoryPage: PanelPage {
                 ? self.undoButton(self.flag.key, row.revision)
                 : "<span class=\"any\">\(self.say("current", "actual"))</span>"
         }
-        // Only a rollback leads back to a draft, and nothing leads back from completion.
+        // Only a rollback or a completion leads back to a draft.
         let status = self.flag.status
         guard
             row.after.status == status || status == .rolledBack
+                || status == .completed && self.store.undoesCompletion
                 || (status != .completed && row.after.status != .draft)
         else { return "" }
         let fields = [("key", self.flag.key.rawValue), ("revision", row.revision.description)]

@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Pauses, completes, reopens, archives or deletes a flag.
 struct FlagLifecycleAction: PanelAction {
@@ -95,6 +96,12 @@ struct FlagLifecycleAction: PanelAction {
         return switch move {
         case .pause, .reopen, .unarchive: off
         case .resume: ""
+        case .complete where self.store.undoesCompletion:
+            off
+                + self.say(
+                    " To undo it, restore a revision.",
+                    " Para deshacerlo, restaura una revisión."
+                )
         case .complete: off + final
         case .archive:
             self.say(

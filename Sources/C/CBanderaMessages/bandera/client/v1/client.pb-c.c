@@ -1852,6 +1852,51 @@ void   bandera__v1__write_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__write_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__user_effect__init
+                     (Bandera__V1__UserEffect         *message)
+{
+  static const Bandera__V1__UserEffect init_value = BANDERA__V1__USER_EFFECT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__user_effect__get_packed_size
+                     (const Bandera__V1__UserEffect *message)
+{
+  assert(message->base.descriptor == &bandera__v1__user_effect__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__user_effect__pack
+                     (const Bandera__V1__UserEffect *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__user_effect__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__user_effect__pack_to_buffer
+                     (const Bandera__V1__UserEffect *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__user_effect__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__UserEffect *
+       bandera__v1__user_effect__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__UserEffect *)
+     protobuf_c_message_unpack (&bandera__v1__user_effect__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__user_effect__free_unpacked
+                     (Bandera__V1__UserEffect *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__user_effect__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__write_preview__init
                      (Bandera__V1__WritePreview         *message)
 {
@@ -9195,7 +9240,7 @@ const ProtobufCMessageDescriptor bandera__v1__advance_release__descriptor =
   (ProtobufCMessageInit) bandera__v1__advance_release__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__write_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__write_response__field_descriptors[4] =
 {
   {
     "revision",
@@ -9233,16 +9278,30 @@ static const ProtobufCFieldDescriptor bandera__v1__write_response__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "effects",
+    90,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__WriteResponse, n_effects),
+    offsetof(Bandera__V1__WriteResponse, effects),
+    &bandera__v1__user_effect__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__write_response__field_indices_by_name[] = {
+  3,   /* field[3] = effects */
   1,   /* field[1] = previews */
   0,   /* field[0] = revision */
   2,   /* field[2] = warnings */
 };
-static const ProtobufCIntRange bandera__v1__write_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__write_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 90, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__write_response__descriptor =
 {
@@ -9252,11 +9311,75 @@ const ProtobufCMessageDescriptor bandera__v1__write_response__descriptor =
   "Bandera__V1__WriteResponse",
   "bandera.v1",
   sizeof(Bandera__V1__WriteResponse),
-  3,
+  4,
   bandera__v1__write_response__field_descriptors,
   bandera__v1__write_response__field_indices_by_name,
-  1,  bandera__v1__write_response__number_ranges,
+  2,  bandera__v1__write_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__write_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__user_effect__field_descriptors[3] =
+{
+  {
+    "kind",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UserEffect, kind),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flag",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UserEffect, flag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "message",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__UserEffect, message),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__user_effect__field_indices_by_name[] = {
+  1,   /* field[1] = flag */
+  0,   /* field[0] = kind */
+  2,   /* field[2] = message */
+};
+static const ProtobufCIntRange bandera__v1__user_effect__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__user_effect__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.UserEffect",
+  "UserEffect",
+  "Bandera__V1__UserEffect",
+  "bandera.v1",
+  sizeof(Bandera__V1__UserEffect),
+  3,
+  bandera__v1__user_effect__field_descriptors,
+  bandera__v1__user_effect__field_indices_by_name,
+  1,  bandera__v1__user_effect__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__user_effect__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__write_preview__field_descriptors[4] =

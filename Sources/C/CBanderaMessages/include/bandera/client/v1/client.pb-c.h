@@ -59,6 +59,7 @@ typedef struct Bandera__V1__AcknowledgeAlert Bandera__V1__AcknowledgeAlert;
 typedef struct Bandera__V1__RecordSchedule Bandera__V1__RecordSchedule;
 typedef struct Bandera__V1__AdvanceRelease Bandera__V1__AdvanceRelease;
 typedef struct Bandera__V1__WriteResponse Bandera__V1__WriteResponse;
+typedef struct Bandera__V1__UserEffect Bandera__V1__UserEffect;
 typedef struct Bandera__V1__WritePreview Bandera__V1__WritePreview;
 typedef struct Bandera__V1__GetFlagRequest Bandera__V1__GetFlagRequest;
 typedef struct Bandera__V1__GetFlagResponse Bandera__V1__GetFlagResponse;
@@ -1118,10 +1119,39 @@ struct  Bandera__V1__WriteResponse
    */
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
+  /*
+   * The effects on the values that users receive, the most important first.
+   */
+  size_t n_effects;
+  Bandera__V1__UserEffect **effects;
 };
 #define BANDERA__V1__WRITE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__write_response__descriptor) \
-    , 0, 0,NULL, 0,NULL }
+    , 0, 0,NULL, 0,NULL, 0,NULL }
+
+
+/*
+ * An effect of a write on the values that users receive.
+ */
+struct  Bandera__V1__UserEffect
+{
+  ProtobufCMessage base;
+  /*
+   * `loss`, `gain`, `change` (another value), `pending` (no effect yet) or `unchanged`.
+   */
+  ProtobufCBinaryData kind;
+  /*
+   * The key of the flag; empty if the effect is not about one flag.
+   */
+  ProtobufCBinaryData flag;
+  /*
+   * A sentence for people.
+   */
+  ProtobufCBinaryData message;
+};
+#define BANDERA__V1__USER_EFFECT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__user_effect__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 /*
@@ -4678,6 +4708,25 @@ Bandera__V1__WriteResponse *
 void   bandera__v1__write_response__free_unpacked
                      (Bandera__V1__WriteResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__UserEffect methods */
+void   bandera__v1__user_effect__init
+                     (Bandera__V1__UserEffect         *message);
+size_t bandera__v1__user_effect__get_packed_size
+                     (const Bandera__V1__UserEffect   *message);
+size_t bandera__v1__user_effect__pack
+                     (const Bandera__V1__UserEffect   *message,
+                      uint8_t             *out);
+size_t bandera__v1__user_effect__pack_to_buffer
+                     (const Bandera__V1__UserEffect   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__UserEffect *
+       bandera__v1__user_effect__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__user_effect__free_unpacked
+                     (Bandera__V1__UserEffect *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__WritePreview methods */
 void   bandera__v1__write_preview__init
                      (Bandera__V1__WritePreview         *message);
@@ -6703,6 +6752,9 @@ typedef void (*Bandera__V1__AdvanceRelease_Closure)
 typedef void (*Bandera__V1__WriteResponse_Closure)
                  (const Bandera__V1__WriteResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__UserEffect_Closure)
+                 (const Bandera__V1__UserEffect *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__WritePreview_Closure)
                  (const Bandera__V1__WritePreview *message,
                   void *closure_data);
@@ -7472,6 +7524,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__acknowledge_alert__descript
 extern const ProtobufCMessageDescriptor bandera__v1__record_schedule__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__advance_release__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__write_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__user_effect__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__write_preview__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__get_flag_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__get_flag_response__descriptor;
