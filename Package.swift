@@ -175,8 +175,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
             BanderaReleases BanderaTLS BanderaUsage BanderaValues DrillRunner Drills Experiments
-            FlagStore Flags LocalCluster Logging MCP Markup Node ServiceLifecycle Spreadsheets
-            TimeZones UnixSignals Yams
+            FlagStore Flags LocalCluster Logging MCP Markup Node Service ServiceLifecycle
+            Spreadsheets TimeZones UnixSignals Yams
             """,
             embeds: "drills"
         ),

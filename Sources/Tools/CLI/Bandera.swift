@@ -38,6 +38,11 @@ struct Bandera: AsyncParsableCommand {
     fileprivate static func runAndExit() async {
         do {
             var command = try Self.parseAsRoot()
+            try RepeatedOptions.check(
+                Array(CommandLine.arguments.dropFirst()),
+                of: type(of: command),
+                isInteractive: Confirmation.isPossible
+            ).forEach(StandardStreams.warn)
             if var asynchronous = command as? any AsyncParsableCommand {
                 try await asynchronous.run()
             } else {

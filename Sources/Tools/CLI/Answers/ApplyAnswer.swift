@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import Flags
 
 /// The steps of `apply`.
@@ -5,6 +6,7 @@ struct ApplyAnswer: JSONAnswer {
     let steps: [ApplyStep]
     /// The revisions that the steps ended with; `nil` for a dry run.
     let revisions: [Revision]?
+    let effects: [UserEffect]
 
     func write(to json: inout JSONWriter) {
         json.beginObject()
@@ -20,6 +22,7 @@ struct ApplyAnswer: JSONAnswer {
             json.member("differences", step.difference.entries)
             json.endObject()
         }
+        self.effects.writeMember(to: &json)
         json.endObject()
     }
 }

@@ -15,17 +15,17 @@ extension ApplyPlan {
                 before: .null,
                 after: wanted.document
             )
-            return [
-                ApplyStep(
-                    .create,
-                    difference,
-                    of: place.organization,
-                    in: place,
-                    basis: .zero,
-                    self.creation(of: wanted, in: place),
-                    needs: self.needs(of: wanted, in: place)
-                )
-            ]
+            var step = ApplyStep(
+                .create,
+                difference,
+                of: place.organization,
+                in: place,
+                basis: .zero,
+                self.creation(of: wanted, in: place),
+                needs: self.needs(of: wanted, in: place)
+            )
+            step.definition = wanted
+            return [step]
         }
         let present = FlagDefinition(known)
         var wanted = item.definition
@@ -65,6 +65,7 @@ extension ApplyPlan {
             needs: self.needs(of: wanted, in: place)
         )
         step.referred = self.needs(of: present, in: place)
+        step.definition = wanted
         return [step]
     }
 

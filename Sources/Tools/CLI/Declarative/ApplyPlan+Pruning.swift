@@ -15,10 +15,10 @@ extension ApplyPlan {
         var steps: [ApplyStep] = []
         for place in desired.places {
             let flags = (current.flags[place] ?? [:]).values
-            if desired.listsFlags {
+            if desired.flagPlaces.contains(place) {
                 steps += try self.flagPruning(flags.filter { !$0.isArchived }, kept, in: place)
             }
-            guard desired.listsSegments else { continue }
+            guard desired.segmentPlaces.contains(place) else { continue }
             let segments = (current.segments[place] ?? [:]).values
             steps += try self.segmentPruning(Array(segments), flags, kept, in: place)
         }

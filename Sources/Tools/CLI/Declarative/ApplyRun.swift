@@ -8,6 +8,8 @@ struct ApplyRun: Sendable {
     let reason: String
     /// The number of steps that are sent before the first one is acknowledged.
     let inFlight: Int
+    /// The effects of all steps on users.
+    var effects: [UserEffect] = []
 
     /// The steps of `plan`; an organization with a quota of changes gets no more at a time.
     init(_ plan: [ApplyStep], reason: String, on current: CurrentState) {
@@ -39,6 +41,7 @@ struct ApplyRun: Sendable {
                     self.steps,
                     at: revisions,
                     in: subject,
+                    effects: self.effects,
                     isVerbose: isVerbose
                 )
             )

@@ -27,6 +27,8 @@ struct ApplyStep: Sendable {
     var referred: [String] = []
     /// Names that only one object can have, such as the host of an organization.
     var claims: [String] = []
+    /// The flag after a step that creates or updates one.
+    var definition: FlagDefinition?
 
     init(
         _ action: Action,

@@ -26,11 +26,11 @@ struct DesiredState: Sendable {
     var segments: [PlacedSegment] = []
     var flags: [PlacedFlag] = []
 
-    /// The environment of empty lists of segments and flags.
-    var emptied: EnvironmentID?
-    /// Whether the file lists them: pruning concerns only what it does.
-    var listsFlags = false
-    var listsSegments = false
+    /// The environments whose flags, or segments, the file lists: pruning concerns only these.
+    var flagPlaces: Set<EnvironmentID> = []
+    var segmentPlaces: Set<EnvironmentID> = []
+    /// The line of each object, by its full name.
+    var lines: [String: Int] = [:]
 
     /// The organization and the environment at the top of the file.
     var declaredOrganization: String?
@@ -43,8 +43,9 @@ struct DesiredState: Sendable {
     /// The environments in the file.
     var places: [EnvironmentID] {
         let all = self.segments.map(\.environment) + self.flags.map(\.environment)
-        guard !all.isEmpty else { return self.emptied.map { [$0] } ?? [] }
-        return Set(all).sorted { $0.description < $1.description }
+        return self.flagPlaces.union(self.segmentPlaces).union(all).sorted {
+            $0.description < $1.description
+        }
     }
 
     /// The organizations in the file.
@@ -76,6 +77,12 @@ struct DesiredState: Sendable {
         }
         guard reader.problems.isEmpty else { throw .file(reader.problems) }
         self = reader.state
+        // Empty lists are about the default environment.
+        let places = Set(
+            self.places.isEmpty ? [reader.environment].compactMap(\.self) : self.places
+        )
+        if members.contains(where: { $0.name == "flags" }) { self.flagPlaces = places }
+        if members.contains(where: { $0.name == "segments" }) { self.segmentPlaces = places }
     }
 
     /// The members at the top of a file.
@@ -93,7 +100,6 @@ private struct Reader {
     var environment: EnvironmentID?
     var organization: String?
     var state = DesiredState()
-    private var seen: Set<String> = []
     /// All that is wrong with the file.
     private(set) var problems: [FileProblem] = []
     /// Where the item that is being read is, such as `flags[2]`.
@@ -181,14 +187,8 @@ private struct Reader {
                 try reader.checkIsFirst(node, "company \(item.organization)/\(item.id)")
                 reader.state.companies.append(item)
             }
-        case "segments":
-            self.state.emptied = self.environment
-            self.state.listsSegments = true
-            try self.each(member, Self.readSegment)
-        case "flags":
-            self.state.emptied = self.environment
-            self.state.listsFlags = true
-            try self.each(member, Self.readFlag)
+        case "segments": try self.each(member, Self.readSegment)
+        case "flags": try self.each(member, Self.readFlag)
         default:
             throw self.file.failure(
                 at: member.line,
@@ -280,7 +280,7 @@ private struct Reader {
         _ node: FileNode,
         _ name: String
     ) throws(CommandFailure) {
-        guard self.seen.insert(name).inserted else {
+        guard self.state.lines.updateValue(node.line ?? 1, forKey: name) == nil else {
             throw self.failure(at: node.line, "the file has \(name) twice")
         }
     }

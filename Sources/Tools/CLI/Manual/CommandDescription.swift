@@ -64,7 +64,10 @@ struct CommandDescription: Decodable {
     }
 
     /// The whole program.
-    static func program() throws -> CommandDescription {
-        try JSONDecoder().decode(Export.self, from: Data(Bandera._dumpHelp().utf8)).command
+    static func program() throws -> CommandDescription { try self.of(Bandera.self) }
+
+    /// A command and its subcommands.
+    static func of(_ command: any ParsableCommand.Type) throws -> CommandDescription {
+        try JSONDecoder().decode(Export.self, from: Data(command._dumpHelp().utf8)).command
     }
 }

@@ -24,6 +24,12 @@ struct TrialOption: ParsableArguments {
     var isDryRun = false
 }
 
+/// The option of commands that ask before users lose a feature.
+struct YesOption: ParsableArguments {
+    @ArgumentParser.Flag(help: "Do not ask or warn before users lose a feature.")
+    var yes = false
+}
+
 /// The options of commands that could overwrite somebody else's change.
 struct ChangeOptions: ParsableArguments {
     @OptionGroup var why: ReasonOptions
@@ -46,9 +52,12 @@ struct ChangeOptions: ParsableArguments {
     )
     var isProposal = false
 
+    @OptionGroup var confirmation: YesOption
+
     /// The terms that the options describe.
     var terms: WriteTerms {
         var terms = self.why.terms
+        terms.asksBeforeLoss = !self.confirmation.yes
         terms.isProposal = self.isProposal
         terms.basedOn = self.ifRevision.map { Revision($0) }
         return terms

@@ -52,7 +52,7 @@ enum AlertRendering {
                     [node.region, String(node.id), "", "", "not confirmed"]
                 }
         )
-        let done = WriteRendering.sentence(answer.change)
+        let done = WriteRendering.sentence(answer.change) + answer.change.effects.lines
         return Document(text: "\(done)\n\(table.text)", json: answer)
     }
 

@@ -95,6 +95,7 @@ enum ApplyRendering {
         _ steps: [ApplyStep],
         at revisions: [Revision]?,
         in subject: String,
+        effects: [UserEffect] = [],
         isVerbose: Bool = true
     ) -> Document {
         var lines: [String] = []
@@ -103,8 +104,9 @@ enum ApplyRendering {
         } else if isVerbose || steps.count <= ProgramLimits.changesPrintedMax {
             lines = steps.enumerated().map { self.lines($1, at: revisions?[$0])[0] }
         }
+        lines += effects.map(\.line)
         lines.append(self.summary(steps.count, in: subject, isDryRun: revisions == nil))
-        let answer = ApplyAnswer(steps: steps, revisions: revisions)
+        let answer = ApplyAnswer(steps: steps, revisions: revisions, effects: effects)
         return Document(text: lines.joined(separator: "\n"), json: answer)
     }
 }

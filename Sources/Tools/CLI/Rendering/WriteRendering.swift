@@ -8,10 +8,11 @@ enum WriteRendering {
     /// A sentence; for a dry run, the changes and the revision that they were checked at.
     static func document(_ answer: WriteAnswer) -> Document {
         guard let differences = answer.differences else {
-            return Document(text: self.sentence(answer), json: answer)
+            return Document(text: self.sentence(answer) + answer.effects.lines, json: answer)
         }
         let note = "dry run: nothing was changed; checked at revision \(answer.revision)"
-        return Document(text: "\(DifferenceRendering.text(differences))\n\(note)", json: answer)
+        let text = DifferenceRendering.text(differences) + answer.effects.lines
+        return Document(text: "\(text)\n\(note)", json: answer)
     }
 
     /// A new token and its secret.

@@ -1,3 +1,6 @@
+internal import BanderaClientProtocol
+internal import FlagStore
+
 /// Asks a person before a change that cannot easily be undone.
 enum Confirmation {
     /// Whether somebody can answer.
@@ -9,6 +12,13 @@ enum Confirmation {
     static func ask(_ question: String) -> Bool {
         StandardStreams.error("\(question) [y/N] ")
         return self.isYes(readLine() ?? "")
+    }
+
+    /// Asks on the terminal if users would lose a feature.
+    static func confirm(_ effects: [UserEffect], _ action: String) throws(CommandFailure) {
+        guard !effects.losses.isEmpty else { return }
+        effects.losses.forEach(StandardStreams.warn)
+        guard self.ask("\(action)?") else { throw .usage("cancelled: nothing was changed") }
     }
 
     /// Whether `name` was given with --confirm, or is typed on the terminal after the warning.
@@ -33,4 +43,19 @@ enum Confirmation {
     static func isYes(_ answer: String) -> Bool {
         ["y", "yes", "s", "si", "sí"].contains(answer.filter { !$0.isWhitespace }.lowercased())
     }
+}
+
+extension [UserEffect] {
+    /// The sentences about users who lose a feature.
+    var losses: [String] {
+        self.filter { $0.kind == ChangeImpact.Note.Kind.loss.rawValue }.map(\.message)
+    }
+
+    /// One line for each effect, each after a line break.
+    var lines: String { self.map { "\n" + $0.line }.joined() }
+}
+
+extension UserEffect {
+    /// The effect in the output for people.
+    var line: String { "effect: \(self.message)" }
 }

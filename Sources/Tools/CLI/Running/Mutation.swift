@@ -98,9 +98,21 @@ struct Mutation: Sendable {
         }
         var terms = terms
         terms.basedOn = terms.basedOn ?? self.basis
+        let mayLose =
+            terms.asksBeforeLoss && !terms.isDryRun && !terms.isProposal && self.environment != nil
+        if mayLose, Confirmation.isPossible {
+            var trial = terms
+            trial.isDryRun = true
+            // The write itself reports a refusal.
+            let effects = (try? await session.client.write(self.command, on: trial))?.effects ?? []
+            try Confirmation.confirm(effects, "\(self.action) \(self.kind) \(self.name)")
+        }
         do throws(BanderaError) {
             let response = try await session.client.write(self.command, on: terms)
             response.warnings.forEach(StandardStreams.warn)
+            if mayLose, !Confirmation.isPossible {
+                response.effects.losses.forEach(StandardStreams.warn)
+            }
             return response
         } catch {
             guard error.code == .stale, !self.isTriedAgain, let basis = terms.basedOn else {

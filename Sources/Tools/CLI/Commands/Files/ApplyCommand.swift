@@ -25,19 +25,21 @@ struct ApplyCommand: AsyncParsableCommand {
             status transitions, except for changes that depend on earlier ones.
 
             With --prune, an empty list of flags archives all flags of the environment, and an empty \
-            list of segments removes all segments. The command asks first. Without a terminal it \
-            prints a warning and continues; --yes skips both.
+            list of segments removes all segments. The command asks first, as it does before users \
+            lose a feature. Without a terminal it prints a warning and continues; --yes skips both.
 
             After Ctrl-C, apply the file again to continue: finished changes are not repeated.
 
             JSON fields: applied (action, kind, environment, subject, revision, differences); with \
-            --dry-run revision is null.
+            --dry-run revision is null. effects (kind, flag, message).
             """
     )
 
     @OptionGroup var source: FileOption
 
-    @ArgumentParser.Flag(help: "With --prune, archive and remove objects without asking.")
+    @ArgumentParser.Flag(
+        help: "Do not ask or warn before users lose a feature or --prune removes objects."
+    )
     var yes = false
 
     @ArgumentParser.Flag(
@@ -49,34 +51,46 @@ struct ApplyCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let doing = Texts.cannot("apply", self.source.file)
+        let doing = Texts.cannot("apply", self.source.names)
         try await ClusterSession.run(self.connection, doing: doing) { session in
             let plan = try await self.source.plan(session, self.connection)
             let subject = plan.desired.subject
-            try await ApplyRun(plan.steps, reason: self.why.reason, on: plan.current).carryOut(
+            var run = ApplyRun(plan.steps, reason: self.why.reason, on: plan.current)
+            run.effects = plan.current.effects(of: plan.steps, now: SystemClock.now)
+            try await run.carryOut(
                 in: session,
                 on: subject,
                 isVerbose: self.verbose,
                 isDryRun: self.why.trial.isDryRun,
-                check: { try await self.checkLaterChanges(plan.steps, plan.desired, in: session) },
-                confirm: { try self.confirm(plan.steps.filter(\.isRemoval), in: subject) }
+                check: { try await self.checkLaterChanges(plan, in: session) },
+                confirm: { try self.confirm(run, in: subject) }
             )
         }
     }
 
-    /// Refuses to change back what others changed after the file was exported.
-    private func checkLaterChanges(
-        _ steps: [ApplyStep],
-        _ desired: DesiredState,
-        in session: ClusterSession
-    ) async throws {
-        let changes = try await LaterChanges(of: steps, since: desired.exported, in: session)
-        if let failure = changes.failure(self.source.file, desired.exported) { throw failure }
+    /// Refuses to change back what others changed after a file was exported.
+    private func checkLaterChanges(_ plan: FileOption.Plan, in session: ClusterSession) async throws
+    {
+        for file in plan.files {
+            guard let origin = file.state.exported else { continue }
+            let changes = try await LaterChanges(
+                of: plan.steps.filter(file.causes),
+                since: origin,
+                in: session
+            )
+            if let failure = changes.failure(file.path, origin) { throw failure }
+        }
     }
 
-    /// Asks before --prune archives and removes objects; warns if nobody can answer.
-    private func confirm(_ removals: [ApplyStep], in subject: String) throws(CommandFailure) {
-        guard !removals.isEmpty, !self.yes else { return }
+    /// Asks before users lose a feature or --prune removes objects; warns if nobody can answer.
+    private func confirm(_ run: ApplyRun, in subject: String) throws(CommandFailure) {
+        guard !self.yes else { return }
+        let removals = run.steps.filter(\.isRemoval)
+        if removals.isEmpty, Confirmation.isPossible {
+            return try Confirmation.confirm(run.effects, "apply \(self.source.names)")
+        }
+        run.effects.losses.forEach(StandardStreams.warn)
+        guard !removals.isEmpty else { return }
         let summary = ApplySummary(steps: removals)
         guard Confirmation.isPossible else {
             StandardStreams.warn("--prune in \(subject): \(summary.text)")

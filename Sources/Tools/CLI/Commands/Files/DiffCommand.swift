@@ -18,7 +18,7 @@ struct DiffCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        let doing = Texts.cannot("compare", self.source.file)
+        let doing = Texts.cannot("compare", self.source.names)
         try await Comparison.run(self.connection, doing: doing) { session in
             let plan = try await self.source.plan(session, self.connection)
             return (

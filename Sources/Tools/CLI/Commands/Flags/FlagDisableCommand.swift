@@ -17,11 +17,14 @@ struct FlagDisableCommand: AsyncParsableCommand {
         let key = try self.flag.checked()
         var patch = FlagPatch()
         patch.enabled = false
+        // A kill switch never waits for an answer.
+        var terms = self.change.terms
+        terms.asksBeforeLoss = false
         try await FlagChange.run(
             self.connection,
             "disable",
             key,
-            on: self.change.terms
+            on: terms
         ) { .updateFlag($0, key, patch) }
     }
 }

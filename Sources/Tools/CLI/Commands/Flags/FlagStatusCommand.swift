@@ -82,7 +82,8 @@ enum StatusMoves {
 
     enum Complete: StatusMove {
         static let name = "complete"
-        static let abstract = "Mark a flag as completed. All users get the off variation."
+        static let abstract =
+            "Mark a flag as completed. All users get the off variation; 'flag rollback' undoes it."
         static let status = FlagStatus.completed
     }
 

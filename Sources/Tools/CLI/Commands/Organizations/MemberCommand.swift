@@ -19,7 +19,7 @@ struct MemberCommand: AsyncParsableCommand {
         in session: ClusterSession,
         on terms: WriteTerms
     ) async throws {
-        guard Confirmation.isPossible, !terms.isDryRun else { return }
+        guard Confirmation.isPossible, terms.asksBeforeLoss, !terms.isDryRun else { return }
         let trial = try await session.client.write(command, on: WriteTerms(isDryRun: true))
         guard let warning = trial.warnings.first else { return }
         guard Confirmation.ask("\(warning). Continue?") else {

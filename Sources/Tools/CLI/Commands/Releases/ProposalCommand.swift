@@ -100,12 +100,15 @@ struct ProposalCommand: AsyncParsableCommand {
 
         @OptionGroup var proposal: ProposalArgument
         @OptionGroup var why: ReasonOptions
+        @OptionGroup var confirmation: YesOption
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
             let id = self.proposal.revision
             let doing = Texts.cannot(Decision.name, "proposal \(self.proposal.id)")
-            try await Mutation.run(self.connection, doing: doing, on: self.why.terms) { session in
+            var terms = self.why.terms
+            terms.asksBeforeLoss = !self.confirmation.yes
+            try await Mutation.run(self.connection, doing: doing, on: terms) { session in
                 let environment = try session.settings.requiredEnvironment()
                 let kind = TenancyCommand.Kind.decideProposal(
                     environment,

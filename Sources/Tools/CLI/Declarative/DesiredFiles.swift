@@ -1,0 +1,75 @@
+internal import Flags
+
+/// The files of `apply` and `diff`, and the state that they describe together.
+struct DesiredFiles {
+    /// One file.
+    struct Part {
+        let path: String
+        let state: DesiredState
+    }
+
+    let parts: [Part]
+    let merged: DesiredState
+    /// About objects that several files define in the same way, as exports of one organization do.
+    let warnings: [String]
+
+    /// Merges the files; refuses objects that two of them define differently.
+    init(_ parts: [Part]) throws(CommandFailure) {
+        self.parts = parts
+        var merged = DesiredState()
+        var warnings: [String] = []
+        var problems: [FileProblem] = []
+        func merge<Item: Equatable>(
+            _ list: WritableKeyPath<DesiredState, [Item]>,
+            _ name: (Item) -> String
+        ) {
+            var first: [String: (path: String, item: Item)] = [:]
+            for part in parts {
+                for item in part.state[keyPath: list] {
+                    let name = name(item)
+                    guard let other = first[name] else {
+                        first[name] = (part.path, item)
+                        merged[keyPath: list].append(item)
+                        continue
+                    }
+                    if other.item == item {
+                        warnings.append("\(name) is in both \(other.path) and \(part.path)")
+                    } else {
+                        let message = "\(name) is also in \(other.path), with other values"
+                        let line = part.state.lines[name]
+                        problems.append(
+                            FileProblem(file: part.path, line: line, member: "", message: message)
+                        )
+                    }
+                }
+            }
+        }
+        merge(\.organizations) { "organization \($0.id)" }
+        merge(\.environments) { "environment \($0.id)" }
+        merge(\.plans) { "plan \($0.organization)/\($0.id)" }
+        merge(\.companies) { "company \($0.organization)/\($0.id)" }
+        merge(\.segments) { "segment \($0.environment)/\($0.definition.key)" }
+        merge(\.flags) { "flag \($0.environment)/\($0.definition.key)" }
+        guard problems.isEmpty else { throw .file(problems) }
+        for part in parts {
+            merged.flagPlaces.formUnion(part.state.flagPlaces)
+            merged.segmentPlaces.formUnion(part.state.segmentPlaces)
+            merged.zoned.formUnion(part.state.zoned)
+        }
+        let listed = warnings.prefix(ProgramLimits.fileProblemsShownMax)
+        let rest = warnings.count - listed.count
+        self.merged = merged
+        self.warnings = listed + (rest > 0 ? ["\(rest) more objects are in several files"] : [])
+    }
+}
+
+extension DesiredFiles.Part {
+    /// Whether the file asks for a step: it has the object, or lists the others of its environment.
+    func causes(_ step: ApplyStep) -> Bool {
+        guard step.isRemoval, let place = step.environment else {
+            return self.state.lines[step.fullName] != nil
+        }
+        return (step.action == .archive ? self.state.flagPlaces : self.state.segmentPlaces)
+            .contains(place)
+    }
+}
