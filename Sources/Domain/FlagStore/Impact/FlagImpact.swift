@@ -114,7 +114,11 @@ extension FlagImpact {
             return (value, value != flag.variation(named: flag.offVariation)?.value)
         }
         let (old, new) = (result(before.outcome, before.flag), result(after.outcome, after.flag))
-        guard old.value != new.value else { return .same }
+        guard old.value != new.value else {
+            // Typed clients tell 2 from 2.0.
+            let keepsType = before.flag?.definition.servedType == after.flag?.definition.servedType
+            return keepsType || old.value == nil ? .same : .change
+        }
         if old.isFeature != new.isFeature { return old.isFeature ? .loss : .gain }
         // The off variation itself was changed.
         if case .bool(let had) = old.value, case .bool = new.value { return had ? .loss : .gain }

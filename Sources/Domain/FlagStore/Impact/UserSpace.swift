@@ -95,7 +95,8 @@ final class UserSpace {
         clause.attribute = Self.name(of: clause.attribute)
         guard self.diagram.spend(1) else { return .no }
         guard [.isIn, Self.isUnit].contains(clause.comparison), !clause.ignoresCase,
-            isEdited || clause.values.count <= Self.shortListMax
+            isEdited || clause.values.count <= Self.shortListMax,
+            !clause.values.contains(where: Self.matchesDigits)
         else { return self.users(with: .clause(OpaqueClause(clause: clause))) }
         guard self.diagram.spend(clause.values.count / 8) else { return .no }
         return Self.fields.contains(clause.attribute)
@@ -228,6 +229,15 @@ final class UserSpace {
         self.numbers[variable] = number
         self.variables.append(variable)
         return number
+    }
+
+    /// Whether a value is a number so long that it also matches strings.
+    private static func matchesDigits(_ value: Value) -> Bool {
+        if case .number(let number) = value {
+            number.magnitude >= Value.wholeNumberMax
+        } else {
+            false
+        }
     }
 
     private static func name(of attribute: String) -> String {
