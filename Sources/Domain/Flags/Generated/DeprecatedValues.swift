@@ -2415,7 +2415,9 @@ public struct VariationMetrics: Hashable, Sendable {
     public var variation: String
     /// Whether it is a variation of the flag other than the off variation.
     public var hasFeature: Bool
+    /// The number of evaluations that gave it.
     public var evaluations: UInt64
+    /// The number of errors that its users had.
     public var errors: UInt64
     /// Errors among evaluations, 0 through 1; `nil` without any of either.
     public var errorRate: Double?

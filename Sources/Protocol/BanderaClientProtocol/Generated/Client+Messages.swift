@@ -6074,7 +6074,7 @@ package struct UnitEvent: Hashable, Sendable {
     ///
     /// 0 = unknown.
     package var time: Timestamp
-    /// An object of up to 4 KiB as JSON. Nodes validate it, and do not store it.
+    /// A JSON object of up to 4 KiB, which nodes validate and do not store.
     package var metadata: Value?
 
     package init(

@@ -3696,7 +3696,7 @@ struct  Bandera__V1__UnitEvent
    */
   int64_t time_ms;
   /*
-   * An object of up to 4 KiB as JSON. Nodes validate it, and do not store it.
+   * A JSON object of up to 4 KiB, which nodes validate and do not store.
    */
   Bandera__Flags__V1__Value *metadata;
 };

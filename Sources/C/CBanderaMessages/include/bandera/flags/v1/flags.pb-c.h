@@ -2817,7 +2817,13 @@ struct  Bandera__Flags__V1__VariationMetrics
    * Whether it is a variation of the flag other than the off variation.
    */
   protobuf_c_boolean has_feature;
+  /*
+   * The number of evaluations that gave it.
+   */
   uint64_t evaluations;
+  /*
+   * The number of errors that its users had.
+   */
   uint64_t errors;
   Bandera__Flags__V1__VariationMetrics__RateCase rate_case;
   union {
