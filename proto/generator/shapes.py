@@ -13,6 +13,7 @@ Schema = TypedDict(
         "enum": list[str],
         "minimum": int,
         "maximum": int,
+        "maxLength": int,
         "items": "Schema",
         "properties": dict[str, "Schema"],
         "required": list[str],
