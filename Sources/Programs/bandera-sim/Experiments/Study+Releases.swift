@@ -134,7 +134,8 @@ extension Study {
                 }
                 experiment.decisions.append(decision)
                 if decision.cause == .passed { continue steps }
-                if decision.cause == .predictedBreach, outcome.warnedAt == nil {
+                // The step at 100 % has no control group, and here does not know that earlier ones passed.
+                if decision.cause == .predictedBreach, !decision.isBlind, outcome.warnedAt == nil {
                     outcome.warnedAt = outcome.users
                 }
                 outcome.isRolledBack = decision.action == .rollback
