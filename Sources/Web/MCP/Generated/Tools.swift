@@ -104,7 +104,7 @@ extension Tool {
             switches: [],
             place: "flag",
             listing:
-                #"{"name":"get_metrics","description":"Get usage, error rate, latency impact and adoption of flags, in all and by variation; with from, also for that period.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string","description":"Empty = all that were ever used"},"after":{"type":"string","description":"Flags after this one"},"from":{"type":["string","null"],"format":"date-time"},"to":{"type":["string","null"],"format":"date-time"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"get_metrics","description":"Get usage, errors, latency and adoption by flag and variation; with from, also in a period.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string","description":"Empty = all that were ever used"},"after":{"type":"string","description":"Flags after this one"},"from":{"type":["string","null"],"format":"date-time"},"to":{"type":["string","null"],"format":"date-time"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "POST",
