@@ -32,8 +32,7 @@ extension EvaluateResponse {
             routed: routed,
             explanation: explanation,
             isStale: isStale,
-            isFractional: compiled?.flag.isFractional(evaluation) == true,
-            isTargeted: compiled?.flag.isTargeted(evaluation) == true
+            isFractional: compiled?.flag.isFractional(evaluation) == true
         )
     }
 }

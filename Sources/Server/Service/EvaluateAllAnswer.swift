@@ -25,8 +25,7 @@ extension EvaluateAllRequest: ServedRequest {
                     WatchEvent.Values.FlagValue(
                         flag: flag.key,
                         evaluation: evaluation,
-                        isFractional: flag.isFractional(evaluation),
-                        isTargeted: flag.isTargeted(evaluation)
+                        isFractional: flag.isFractional(evaluation)
                     )
                 )
             }

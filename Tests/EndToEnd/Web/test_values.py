@@ -70,11 +70,6 @@ def test_long_id_keeps_its_digits(organization, client, shop, expected):
         assert assistant.data("explain_flag", environment=environment, key=key, context={"shop": shop})["value"] is expected
 
 
-def test_value_that_depends_on_the_context_is_not_static(organization, client):
-    organization.create_flag("ruled", **rule("seats", "in", 40))
-    assert ofrep(client, "ruled", seats=1)["reason"] == "UNKNOWN"
-
-
 def test_written_floats_stay_floats(organization, client):
     organization.create_flag("by-api", 2.0, 1.0)
     run(organization, "flag", "create", "by-command", "--variation", "a=3.0", "--variation", "b=2.0")

@@ -75,11 +75,6 @@ extension Flag {
     package func isFractional(_ evaluation: Evaluation) -> Bool {
         evaluation.value?.kind == .number && self.definition.servedType == .float
     }
-
-    /// Whether `evaluation` has the reason `STATIC`, although it depends on the context.
-    package func isTargeted(_ evaluation: Evaluation) -> Bool {
-        evaluation.reason == .static && !(self.targeting.isEmpty && self.audience.isEverybody)
-    }
 }
 
 extension Value {

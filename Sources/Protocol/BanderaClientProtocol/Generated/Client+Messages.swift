@@ -1659,8 +1659,6 @@ package struct EvaluateResponse: Hashable, Sendable {
     package var isStale: Bool
     /// See `FlagValue`.
     package var isFractional: Bool
-    /// See `FlagValue`.
-    package var isTargeted: Bool
 
     package init(
         evaluation: Evaluation,
@@ -1670,8 +1668,7 @@ package struct EvaluateResponse: Hashable, Sendable {
         routed: Bool,
         explanation: Explanation? = nil,
         isStale: Bool = false,
-        isFractional: Bool = false,
-        isTargeted: Bool = false
+        isFractional: Bool = false
     ) {
         self.evaluation = evaluation
         self.revision = revision
@@ -1681,7 +1678,6 @@ package struct EvaluateResponse: Hashable, Sendable {
         self.explanation = explanation
         self.isStale = isStale
         self.isFractional = isFractional
-        self.isTargeted = isTargeted
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1689,7 +1685,7 @@ package struct EvaluateResponse: Hashable, Sendable {
         lhs.evaluation == rhs.evaluation && lhs.revision == rhs.revision && lhs.node == rhs.node
             && lhs.region.isSame(as: rhs.region) && lhs.routed == rhs.routed
             && lhs.explanation == rhs.explanation && lhs.isStale == rhs.isStale
-            && lhs.isFractional == rhs.isFractional && lhs.isTargeted == rhs.isTargeted
+            && lhs.isFractional == rhs.isFractional
     }
 }
 
@@ -1707,7 +1703,6 @@ extension EvaluateResponse: WireStruct {
         message.explanation = self.explanation?.build(in: arena)
         message.stale = self.isStale ? 1 : 0
         message.fractional = self.isFractional ? 1 : 0
-        message.targeted = self.isTargeted ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__EvaluateResponse>) throws(WireError) {
@@ -1720,8 +1715,7 @@ extension EvaluateResponse: WireStruct {
             routed: raw.routed != 0,
             explanation: try readMessageIfAny(raw.explanation),
             isStale: raw.stale != 0,
-            isFractional: raw.fractional != 0,
-            isTargeted: raw.targeted != 0
+            isFractional: raw.fractional != 0
         )
     }
 }
@@ -2266,20 +2260,11 @@ extension WatchEvent.Values {
         package var evaluation: Evaluation
         /// The flag's numbers are floats, for languages that tell `2.0` from `2`.
         package var isFractional: Bool
-        /// The reason is `STATIC`, but other contexts can get other values from the flag's
-        /// targeting or audience.
-        package var isTargeted: Bool
 
-        package init(
-            flag: FlagKey,
-            evaluation: Evaluation,
-            isFractional: Bool = false,
-            isTargeted: Bool = false
-        ) {
+        package init(flag: FlagKey, evaluation: Evaluation, isFractional: Bool = false) {
             self.flag = flag
             self.evaluation = evaluation
             self.isFractional = isFractional
-            self.isTargeted = isTargeted
         }
     }
 }
@@ -2293,7 +2278,6 @@ extension WatchEvent.Values.FlagValue: WireStruct {
         message.flag = arena.bytes(self.flag.rawValue)
         message.evaluation = self.evaluation.build(in: arena)
         message.fractional = self.isFractional ? 1 : 0
-        message.targeted = self.isTargeted ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__FlagValue>) throws(WireError) {
@@ -2301,8 +2285,7 @@ extension WatchEvent.Values.FlagValue: WireStruct {
         self.init(
             flag: try FlagKey(raw.flag.identifier("flag")),
             evaluation: try readMessage(raw.evaluation, "evaluation"),
-            isFractional: raw.fractional != 0,
-            isTargeted: raw.targeted != 0
+            isFractional: raw.fractional != 0
         )
     }
 }

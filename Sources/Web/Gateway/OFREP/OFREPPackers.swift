@@ -16,7 +16,6 @@ struct SinglePacker: AnswerPacker {
             response.evaluation,
             of: self.key,
             isFractional: response.isFractional,
-            isTargeted: response.isTargeted,
             revision: response.revision
         )
         var packed = PackedAnswer(body: json.bytes)
@@ -45,7 +44,6 @@ struct BulkPacker: AnswerPacker {
                 one.evaluation,
                 of: one.flag.rawValue,
                 isFractional: one.isFractional,
-                isTargeted: one.isTargeted,
                 revision: nil
             )
         }
@@ -87,7 +85,6 @@ extension JSONWriter {
         _ evaluation: Evaluation,
         of key: String,
         isFractional: Bool,
-        isTargeted: Bool,
         revision: Revision?
     ) {
         self.beginObject()
@@ -101,8 +98,7 @@ extension JSONWriter {
                 self.name("value")
                 self.value(value, isFractional: isFractional)
             }
-            // In OpenFeature, STATIC promises the same value for every context.
-            self.member("reason", (isTargeted ? .default : evaluation.reason).inOFREP)
+            self.member("reason", evaluation.reason.inOFREP)
             self.member("variant", evaluation.variation ?? "")
             if let revision {
                 self.name("metadata")

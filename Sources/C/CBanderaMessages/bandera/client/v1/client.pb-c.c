@@ -10089,7 +10089,7 @@ const ProtobufCMessageDescriptor bandera__v1__evaluate_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__evaluate_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__evaluate_response__field_descriptors[9] =
+static const ProtobufCFieldDescriptor bandera__v1__evaluate_response__field_descriptors[8] =
 {
   {
     "evaluation",
@@ -10187,18 +10187,6 @@ static const ProtobufCFieldDescriptor bandera__v1__evaluate_response__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    "targeted",
-    100,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Bandera__V1__EvaluateResponse, targeted),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const unsigned bandera__v1__evaluate_response__field_indices_by_name[] = {
   0,   /* field[0] = evaluation */
@@ -10209,13 +10197,11 @@ static const unsigned bandera__v1__evaluate_response__field_indices_by_name[] = 
   1,   /* field[1] = revision */
   4,   /* field[4] = routed */
   6,   /* field[6] = stale */
-  8,   /* field[8] = targeted */
 };
-static const ProtobufCIntRange bandera__v1__evaluate_response__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__v1__evaluate_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 100, 8 },
-  { 0, 9 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__v1__evaluate_response__descriptor =
 {
@@ -10225,10 +10211,10 @@ const ProtobufCMessageDescriptor bandera__v1__evaluate_response__descriptor =
   "Bandera__V1__EvaluateResponse",
   "bandera.v1",
   sizeof(Bandera__V1__EvaluateResponse),
-  9,
+  8,
   bandera__v1__evaluate_response__field_descriptors,
   bandera__v1__evaluate_response__field_indices_by_name,
-  2,  bandera__v1__evaluate_response__number_ranges,
+  1,  bandera__v1__evaluate_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__evaluate_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -10963,7 +10949,7 @@ const ProtobufCMessageDescriptor bandera__v1__watch_values__descriptor =
   (ProtobufCMessageInit) bandera__v1__watch_values__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__flag_value__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__flag_value__field_descriptors[3] =
 {
   {
     "flag",
@@ -11001,30 +10987,16 @@ static const ProtobufCFieldDescriptor bandera__v1__flag_value__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    "targeted",
-    100,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Bandera__V1__FlagValue, targeted),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const unsigned bandera__v1__flag_value__field_indices_by_name[] = {
   1,   /* field[1] = evaluation */
   0,   /* field[0] = flag */
   2,   /* field[2] = fractional */
-  3,   /* field[3] = targeted */
 };
-static const ProtobufCIntRange bandera__v1__flag_value__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__v1__flag_value__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 100, 3 },
-  { 0, 4 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor bandera__v1__flag_value__descriptor =
 {
@@ -11034,10 +11006,10 @@ const ProtobufCMessageDescriptor bandera__v1__flag_value__descriptor =
   "Bandera__V1__FlagValue",
   "bandera.v1",
   sizeof(Bandera__V1__FlagValue),
-  4,
+  3,
   bandera__v1__flag_value__field_descriptors,
   bandera__v1__flag_value__field_indices_by_name,
-  2,  bandera__v1__flag_value__number_ranges,
+  1,  bandera__v1__flag_value__number_ranges,
   (ProtobufCMessageInit) bandera__v1__flag_value__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

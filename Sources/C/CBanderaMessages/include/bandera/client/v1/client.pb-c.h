@@ -1452,14 +1452,10 @@ struct  Bandera__V1__EvaluateResponse
    * See `FlagValue`.
    */
   protobuf_c_boolean fractional;
-  /*
-   * See `FlagValue`.
-   */
-  protobuf_c_boolean targeted;
 };
 #define BANDERA__V1__EVALUATE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__evaluate_response__descriptor) \
-    , NULL, 0, 0, {0,NULL}, 0, NULL, 0, 0, 0 }
+    , NULL, 0, 0, {0,NULL}, 0, NULL, 0, 0 }
 
 
 /*
@@ -1735,14 +1731,10 @@ struct  Bandera__V1__FlagValue
    * The flag's numbers are floats, for languages that tell `2.0` from `2`.
    */
   protobuf_c_boolean fractional;
-  /*
-   * The reason is `STATIC`, but other contexts can get other values from the flag's targeting or audience.
-   */
-  protobuf_c_boolean targeted;
 };
 #define BANDERA__V1__FLAG_VALUE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__flag_value__descriptor) \
-    , {0,NULL}, NULL, 0, 0 }
+    , {0,NULL}, NULL, 0 }
 
 
 /*
