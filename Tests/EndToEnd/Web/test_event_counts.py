@@ -67,3 +67,20 @@ def test_a_page_moves_no_hidden_flag_and_no_release_for_servers(organization):
     assert metrics(organization, page, "hidden")["metrics"] == []
     (release,) = organization.operator.get(f"{organization.environment}/releases").json()["releases"]
     assert (release["state"], release["evaluations_before"]) == ("running", 5000)
+
+
+def test_evaluations_of_an_earlier_step_hide_no_exposures(organization, client):
+    on_all_nodes(organization, organization.create_flag("stepped", rollout_percentage=0))
+    place = {"BANDERA_ENVIRONMENT": f"{organization.name}/production"}
+    names = [f"u{n}" for n in range(10)]
+
+    def release(*arguments):
+        bandera("release", *arguments, **place)
+        on_all_nodes(organization, max(commit(client, organization, node)["revision"] for node in NODES))
+
+    release("start", "stepped", "--steps", "10%:1h, 50%:1h, 100%", "--guardrail", "error_rate max=2%")
+    for name in names:
+        assert client.post("/ofrep/v1/evaluate/flags/stepped", json={"context": {"targetingKey": name}}).ok
+    release("skip", "stepped")
+    commit(client, organization, NODES[0], units=[user(name, "stepped") for name in names])
+    assert metrics(organization, client, "stepped")["metrics"][0]["usage_count"] == 20

@@ -9,8 +9,8 @@ extension Phrase {
         es: "Al contexto le falta la unidad del experimento, como company."
     )
     static let eventOfUnknownVariant = Phrase(
-        en: "The variant is not in the experiment, or not that of the page's user.",
-        es: "La variante no está en el experimento o no es la del usuario de la página."
+        en: "The variant is not in the flag or experiment, or not that of the page's user.",
+        es: "La variante no está en el flag o el experimento, o no es la del usuario de la página."
     )
     static let eventInOverload = Phrase(
         en: "The queue of a node or an SDK was full.",

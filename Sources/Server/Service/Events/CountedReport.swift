@@ -9,7 +9,7 @@ package import Flags
 /// They stay apart from those of other reports, because only the commit shows whether another node has
 /// counted them.
 package struct CountedReport: Sendable {
-    /// Built-in events of one kind, flag and user.
+    /// Built-in events of one kind, flag, variant and user.
     struct Event: Sendable {
         let kind: BuiltInEvent
         var total: EventTotal
@@ -20,6 +20,8 @@ package struct CountedReport: Sendable {
         /// The key of the events' tally.
         let tally: UInt64
         let route: EventRoute
+        /// The arm that the flag assigns to the user.
+        let arm: Int?
         /// `nil` if no experiment counts the events.
         let observation: Observation?
     }

@@ -83,12 +83,14 @@ struct EventDraft {
         var rows: [Row: (counts: UsageCounts, users: [UInt16])] = [:]
         var buffer = ObservationBuffer(capacity: .max)
         for event in self.newEvents(of: report) {
+            if var observation = event.observation {
+                observation.setTotal(event.total)
+                buffer.add(observation, in: environment)
+            }
+            guard event.total.count > 0 else { continue }
             let row = Row(key: event.key, minute: event.minute)
             rows[row, default: (UsageCounts(), [])].counts.add(UsageCounts(event.kind, event.total))
             if let user = event.user { rows[row]?.users.append(user.sparse) }
-            guard var observation = event.observation else { continue }
-            observation.setTotal(event.total)
-            buffer.add(observation, in: environment)
         }
         for (row, sum) in rows {
             self.add(row, sum.counts, in: environment)
@@ -107,6 +109,8 @@ struct EventDraft {
     }
 
     /// The events of a report that no other route has delivered.
+    ///
+    /// A repeated exposure stays, with a count of 0: its arm or its time may be new, and both are idempotent.
     private mutating func newEvents(of report: CountedReport) -> [CountedReport.Event] {
         let place = Place(organization: report.environment.organization, table: report.eventTable)
         let committed = self.committed(place)
@@ -122,7 +126,7 @@ struct EventDraft {
                 marks[event.tally] = tally.mark
             }
             repeated = repeated.addingCapped(all - new)
-            guard new > 0 else { continue }
+            guard new > 0 || event.kind == .evaluation && event.observation != nil else { continue }
             if new < all {
                 let mean = event.total.sum / Int64(clamping: all)
                 event.total = EventTotal(count: new, sum: mean * Int64(clamping: new))

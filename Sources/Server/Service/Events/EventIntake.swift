@@ -34,8 +34,10 @@ package struct EventIntake {
         guard var intake = Self(report.environment, caller, store, now) else { return nil }
         intake.countsUnits = report.countsUnits
         if report.client != 0 {
+            // Applications choose their ids, such as 1. Those of an SDK are random, and outlive its token.
+            let sender = report.countsUnits ? caller.actor : ""
             let id = "\(report.environment.environment) \(report.client) \(report.number)"
-            intake.report.id = HyperLogLog.hash(id)
+            intake.report.id = HyperLogLog.hash("\(id) \(sender)")
         }
         intake.addTotals(of: report)
         for unit in report.units { intake.add(unit) }
@@ -87,11 +89,11 @@ package struct EventIntake {
     /// Counts events by their cause.
     ///
     /// A public token learns only of unknown flags: other causes would show what is measured.
-    private mutating func reject(_ count: UInt64, _ cause: UncountedCause) {
+    private mutating func reject(_ count: UInt64, _ cause: UncountedCause, isDropped: Bool = true) {
         self.report.uncounted.add(count, cause)
         guard cause == .unknownFlag || !self.isPublic && cause != .unmeasured else { return }
         self.report.receipt.uncounted.add(count, cause)
-        guard cause != .late else { return }
+        guard isDropped, cause != .late else { return }
         self.report.receipt.dropped = self.report.receipt.dropped.addingCapped(count)
     }
 
@@ -166,16 +168,28 @@ extension EventIntake {
             variation = self.variants[event.flag] ?? assignment.evaluation.variation ?? ""
         }
         var observation: Observation?
+        var cause: UncountedCause?
         // The application has used its default value. A server's outcomes may still follow an exposure.
         let isDefault = route == .totaled && variation.isEmpty
         if !isDefault || !(event.isExposure || self.isPublic) {
-            var cause: UncountedCause?
             observation = self.observe(event, of: unit, in: flag, assignment, &cause)
-            if let cause { self.reject(event.count, cause) }
+        }
+        let name = flag.countedName(of: variation)
+        if let cause {
+            self.reject(event.count, cause)
+        } else if name != variation {
+            self.reject(event.count, .unknownVariant, isDropped: false)
         }
         let context = unit.context
         let user = HyperLogLog.hash(context.targetingKey)
-        var tally = context.targetingKey.isEmpty ? HyperLogLog.hash(context.company, seed: 1) : user
+        // Events are equal only in the same phase and unit, which the observation's hash stands for. So an
+        // event that no experiment counts never hides one that it does.
+        var tally = HyperLogLog.hash(context.company, seed: user &+ (observation?.unit ?? 0))
+        let isNamed = !name.isEmpty && name != UsageRow.others
+        tally = HyperLogLog.hash(
+            isNamed ? name : assignment.evaluation.variation ?? "",
+            seed: tally
+        )
         tally = HyperLogLog.hash(self.caller.actor, seed: tally)
         tally = HyperLogLog.hash(self.report.environment.environment, seed: tally)
         tally = HyperLogLog.hash(event.name, seed: HyperLogLog.hash(event.flag, seed: tally))
@@ -183,11 +197,12 @@ extension EventIntake {
             CountedReport.Event(
                 kind: kind,
                 total: event.total,
-                key: UsageKey(flag.flag.key, flag.countedName(of: variation), context),
+                key: UsageKey(flag.flag.key, name, context),
                 minute: self.minute(of: event, unit),
                 user: context.targetingKey.isEmpty ? nil : HyperLogLog.Position(hash: user),
                 tally: tally,
                 route: route,
+                arm: assignment.arm,
                 observation: observation
             )
         )

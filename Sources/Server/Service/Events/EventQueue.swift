@@ -148,8 +148,7 @@ package final class EventQueue: Sendable {
 extension CountedReport.Event {
     /// Whether events with the same tally count in the same rows, phase and arm.
     fileprivate func isLike(_ other: Self) -> Bool {
-        self.minute == other.minute && self.key == other.key
+        self.minute == other.minute && self.key == other.key && self.arm == other.arm
             && self.observation?.phase === other.observation?.phase
-            && self.observation?.unit == other.observation?.unit
     }
 }

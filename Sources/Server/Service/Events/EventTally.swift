@@ -11,7 +11,7 @@ package enum EventRoute: Int, Sendable, CaseIterable {
     case listed
 }
 
-/// The number of events of one kind, flag, user and token that have arrived by each route.
+/// The number of equal events that have arrived by each route.
 ///
 /// An application that uses several routes describes the same events on each, in any order and at any nodes.
 /// The largest of the numbers is therefore the true one, not their sum. A tally is the value of a mark: 20 bits

@@ -57,6 +57,77 @@ struct EventBatcherTests {
         #expect(self.cluster.store.metrics(EventCluster.production, "menu")?.users == 2)
     }
 
+    @Test mutating func evaluationsBeforeAPhaseHideNoneInIt() throws {
+        let users = (0..<20).map { "u\($0)" }
+        for user in users { self.cluster.serve(user) }
+        self.cluster.settle()
+        self.cluster.startRelease()
+        for user in users {
+            let exposure = self.cluster.events("evaluation", 1, of: user)
+            try self.cluster.send(self.cluster.report(of: user, events: [exposure]))
+        }
+        self.cluster.settle()
+        #expect(self.cluster.usage.evaluations == 40 && self.cluster.measured("evaluation") == 20)
+        #expect(Set(self.cluster.arms) == [1, 2])
+    }
+
+    @Test(arguments: [false, true])
+    func evaluationsInAnotherCompanyAddUp(isMeasured: Bool) throws {
+        var cluster = EventCluster { $0.bucketBy = "company" }
+        if isMeasured { cluster.startRelease() }
+        cluster.serve("ana", of: "globex")
+        var report = cluster.report(of: "ana", events: [UnitEvent(exposureTo: "menu")])
+        report.units[0].context.company = "initech"
+        try cluster.send(report)
+        cluster.settle()
+        #expect(cluster.usage.evaluations == 2 && cluster.arms.count == (isMeasured ? 2 : 0))
+    }
+
+    @Test(arguments: [false, true])
+    func anExposureToTheOtherArmIsAMultipleExposure(isAtOnce: Bool) throws {
+        var cluster = self.cluster
+        cluster.startRelease()
+        cluster.serve("ana")
+        if !isAtOnce { cluster.settle() }
+        var exposure = cluster.events("evaluation", 1, of: "ana")
+        exposure.variant = exposure.variant == "on" ? "off" : "on"
+        try cluster.send(cluster.report(of: "ana", events: [exposure]))
+        cluster.settle()
+        #expect(cluster.arms == [3] && cluster.usage.evaluations == 2)
+    }
+
+    @Test mutating func aRepeatedExposureKeepsItsArmAndItsTime() throws {
+        self.cluster.startRelease()
+        var exposure = self.cluster.events("evaluation", 1, of: "ana")
+        exposure.time = self.cluster.now.advanced(by: 1_000)
+        self.cluster.wait(minutes: 1)
+        self.cluster.serve("ana")
+        self.cluster.settle()
+        let report = self.cluster.report(of: "ana", events: [exposure])
+        try self.cluster.send(report)
+        try self.cluster.send(report, to: 1)
+        let batch = self.cluster.batchers[1].next(self.cluster.store, now: self.cluster.now)
+        let record = try #require(batch.observations.first?.rows.first?.record)
+        #expect(record.arm != nil && record.timeline.exposedAt == exposure.time)
+        #expect(batch.rows.isEmpty && record.eventCount == 0)
+        self.cluster.race([0])
+        #expect(self.cluster.batchers[0].isEmpty && self.cluster.measured("evaluation") == 1)
+    }
+
+    @Test(arguments: [false, true])
+    func onlyTheIDsOfAnSDKHoldAcrossTokens(isSDK: Bool) throws {
+        var cluster = self.cluster
+        var report = cluster.report(of: "ana", id: 1)
+        let view = UsageCounts(.view, EventTotal(count: 1))
+        report.entries = [UsageReport.Entry(UsageKey(flag: "menu", variation: "on"), view)]
+        report.countsUnits = !isSDK
+        for name in ["shop", "mail", "shop"] {
+            try cluster.send(report, by: EventCluster.caller(name, .serverSDK))
+        }
+        cluster.settle()
+        #expect(cluster.usage.views == (isSDK ? 1 : 2))
+    }
+
     @Test mutating func aRouteThatIsNoLongerUsedHidesNothingForLong() throws {
         let counts = [self.cluster.events("evaluation", 1_000, of: "ana")]
         try self.cluster.send(self.cluster.report(of: "ana", counts: counts))

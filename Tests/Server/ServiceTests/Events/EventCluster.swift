@@ -64,11 +64,16 @@ struct EventCluster {
 
     // MARK: Sending
 
-    func serve(_ user: String, at node: Int = 0, by caller: Caller = Self.server) {
+    func serve(
+        _ user: String,
+        of company: String = "",
+        at node: Int = 0,
+        by caller: Caller = Self.server
+    ) {
         let request = EvaluateRequest(
             environment: Self.production,
             key: "menu",
-            context: EvaluationContext(targetingKey: user)
+            context: EvaluationContext(targetingKey: user, company: company)
         )
         guard let report = EventIntake.read(request, from: caller, self.store, now: self.now) else {
             return
@@ -163,6 +168,13 @@ struct EventCluster {
         var count: UInt64 = 0
         self.data?.forEachUnit { count += $1[index].count }
         return count
+    }
+
+    /// The arms of each unit of the release, as bits.
+    var arms: [UInt16] {
+        var arms: [UInt16] = []
+        self.data?.forEachUnit { arms.append($1.arms) }
+        return arms
     }
 
     func uncounted(_ cause: UncountedCause) -> UInt64 {

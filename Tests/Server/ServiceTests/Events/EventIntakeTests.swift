@@ -33,6 +33,17 @@ struct EventIntakeTests {
         #expect([timeline.exposedAt] + timeline.entries.map(\.time) == events.map(\.time))
     }
 
+    @Test func anOutcomeCountsForTheVariantThatItNames() throws {
+        var cluster = EventCluster()
+        let errors = ["on", "True"].map {
+            UnitEvent("error", EventTotal(count: 1), flag: "menu", variant: $0)
+        }
+        let receipt = try cluster.send(cluster.report(of: "ana", events: errors))
+        #expect(receipt.dropped == 0 && receipt.uncounted.map(\.cause) == ["unknown_variant"])
+        let rows = cluster.batchers[0].next(cluster.store, now: cluster.now).rows
+        #expect(Set(rows.map(\.variation)) == ["on", UsageRow.others])
+    }
+
     @Test func droppedAndLateEventsAreCountedByCause() throws {
         var cluster = EventCluster { $0.bucketBy = "company" }
         cluster.startRelease()
