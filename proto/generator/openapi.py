@@ -315,7 +315,7 @@ def rows(required: str, **properties: Schema) -> Schema:
     return {"type": "array", "items": row}
 
 
-OUTCOMES = rows("name", name=TEXT, flag=TEXT, value={"type": "number"}, time=MOMENT, metadata=OBJECT)
+OUTCOMES = rows("name", name=TEXT, flag=TEXT, variant=TEXT, value={"type": "number"}, time=MOMENT, metadata=OBJECT)
 EXPOSURES = rows("flag", flag=TEXT, variant=TEXT, time=MOMENT, metadata=OBJECT)
 UNITS = rows("context", context=CONTEXT, exposures=EXPOSURES, events=OUTCOMES)
 BATCH: dict[str, Schema] = {
@@ -340,7 +340,7 @@ BY_HAND: Paths = {
         "post": written(
             "reportUsage",
             "Report the usage of one user. The cluster counts a report that is repeated with the same id once.",
-            PLACE,
+            [*PLACE, parameter("Bandera-Context-Signature", "header", TEXT, False, "The same as the member signature.")],
             {
                 "type": "object",
                 "additionalProperties": False,

@@ -380,7 +380,7 @@ export function createClient(options) {
       else console.warn("Bandera cannot track", event, amount);
     },
     trackMetric(name, value = 0) {
-      if (/^(view|click|error|conversion|latency|feedback|evaluation)$/.test(name) || !(Math.abs(value) <= 1e12)) {
+      if (/^(view|click|error|conversion|latency|feedback|evaluation|)$/.test(name) || !(Math.abs(value) <= 1e12)) {
         console.warn("Bandera cannot track", name, value);
       } else if (options.usage !== false) usage.count(session, { name: `${name}`, value: +value });
     },

@@ -36,23 +36,24 @@ extension UsageReport: ServedRequest {
                 message: "a client_sdk token reports one user at a time: use a server_sdk token"
             )
         }
-        for unit in self.units {
-            for event in unit.events + unit.counts { try event.checkMetadata() }
+        for (index, unit) in self.units.enumerated() {
+            for event in unit.events + unit.counts { try event.checkMetadata(ofUnit: index) }
         }
         return .node(.count(self))
     }
 }
 
 extension UnitEvent {
-    fileprivate func checkMetadata() throws(Status) {
+    fileprivate func checkMetadata(ofUnit index: Int) throws(Status) {
         guard let metadata = self.metadata else { return }
         var json = JSONWriter()
         json.value(metadata)
         guard case .object = metadata, json.bytes.count <= UsageLimits.metadataBytesMax else {
             throw Status(
                 code: .invalidArgument,
-                message: "the metadata of the event \(self.name) must be an object of at most "
-                    + "\(UsageLimits.metadataBytesMax) bytes"
+                message:
+                    "the metadata of the event \(self.name) of unit \(index) must be an object "
+                    + "of at most \(UsageLimits.metadataBytesMax) bytes"
             )
         }
     }

@@ -9,22 +9,24 @@ extension APIRoute {
         [.word("environments"), .pair("environment"), .word("observations")],
         body: .members,
         names: UsageReport.headNames + ["units"]
-    ) { reader throws(FlagsError) in
-        var report = try UsageReport(head: reader)
+    ) { reader throws(FlagsError) in try .report(reader, UsageReport.init(ofUnits:)) }
+}
+
+extension UsageReport {
+    fileprivate init(ofUnits reader: DocumentReader) throws(FlagsError) {
+        try self.init(head: reader)
         try checkLimit(try reader.values("units").count, GatewayLimits.unitsMax, of: "units")
         for unit in try reader.parts("units", ["context", "exposures", "events"]) {
             var events: [UnitEvent] = []
-            for exposure in try unit.parts("exposures", ["flag", "variant"] + UnitEvent.details) {
-                let variant = try exposure.text("variant", default: "")
-                let event = UnitEvent(exposureTo: try exposure.text("flag"), variant: variant)
+            for exposure in try unit.parts("exposures", UnitEvent.details) {
+                let event = UnitEvent(exposureTo: try exposure.text("flag"))
                 events.append(try event.detailed(by: exposure))
             }
             events += try UnitEvent.outcomes(in: unit)
-            report.units.append(
-                UnitActivity(context: try unit.item("context"), start: report.start, events: events)
+            self.units.append(
+                UnitActivity(context: try unit.item("context"), start: self.start, events: events)
             )
         }
-        return .read(report, MethodCall.reportUsage)
     }
 }
 
@@ -40,40 +42,44 @@ extension APIRouter {
 
 extension UnitEvent {
     /// The members that exposures and outcomes share.
-    fileprivate static let details = ["time", "metadata"]
+    fileprivate static let details = ["flag", "variant", "time", "metadata"]
 
     fileprivate func detailed(by reader: DocumentReader) throws(FlagsError) -> UnitEvent {
         var event = self
-        event.time = try reader.momentIfAny("time") ?? event.time
+        event.variant = try reader.text("variant", default: "")
+        event.time = try reader.eventTime("time") ?? event.time
         if reader.has("metadata") { event.metadata = reader.value("metadata") }
         return event
     }
 
     /// Reads the member `events`.
     static func outcomes(in reader: DocumentReader) throws(FlagsError) -> [UnitEvent] {
-        try checkLimit(try reader.values("events").count, UnitActivity.eventsMax, of: "events")
-        return try reader.parts("events", ["name", "flag", "value"] + Self.details).map {
-            part throws(FlagsError) in
-            let (name, flag) = (try part.text("name"), try part.text("flag", default: ""))
-            let value = try part.numberIfAny("value")
-            return try part.within("name") { () throws(FlagsError) in
-                try UnitEvent(outcome: name, flag: flag, value: value)
-            }.detailed(by: part)
+        let count = try reader.values("events").count
+        try reader.within("events") { () throws(FlagsError) in
+            try checkLimit(count, UnitActivity.eventsMax, of: "events")
+        }
+        return try reader.parts("events", ["name", "value"] + Self.details).map {
+            part throws(FlagsError) in try UnitEvent(outcome: part).detailed(by: part)
         }
     }
 
-    private init(outcome name: String, flag: String, value: Double?) throws(FlagsError) {
-        func invalid(_ problem: String) -> FlagsError { FlagsError(.invalidDocument, problem) }
+    private init(outcome part: DocumentReader) throws(FlagsError) {
+        let (name, flag) = (try part.text("name"), try part.text("flag", default: ""))
+        let value = try part.numberIfAny("value")
         guard let total = EventTotal(value: value ?? 0) else {
-            throw invalid("a value must be within ±\(Int64(ExperimentLimits.valueMax))")
+            try part.refuse("value", "a value must be within ±\(Int64(ExperimentLimits.valueMax))")
+        }
+        if name.isEmpty { try part.refuse("name", "an event needs a name") }
+        if flag.isEmpty, try !part.text("variant", default: "").isEmpty {
+            try part.refuse("variant", "a variant needs a flag")
         }
         switch BuiltInEvent(rawValue: name) {
-        case .evaluation: throw invalid("report evaluations as exposures, not as events")
-        case .some where flag.isEmpty: throw invalid("the event \(name) needs a flag")
+        case .evaluation: try part.refuse("name", "report evaluations as exposures, not as events")
+        case .some where flag.isEmpty: try part.refuse("name", "the event \(name) needs a flag")
         case .latency where value ?? -1 < 0:
-            throw invalid("a latency needs a value of 0 or more milliseconds")
+            try part.refuse("value", "a latency needs a value of 0 or more milliseconds")
         case .feedback where !(0...5).contains(value ?? -1):
-            throw invalid("feedback needs a value from 0 to 5")
+            try part.refuse("value", "feedback needs a value from 0 to 5")
         default: self.init(name, total, flag: flag)
         }
     }

@@ -10,7 +10,46 @@ extension APIRoute {
         [.word("environments"), .pair("environment"), .word("usage")],
         body: .members,
         names: UsageReport.headNames + ["context", "signature", "flags", "events"]
-    ) { reader throws(FlagsError) in .read(try UsageReport(ofUser: reader), MethodCall.reportUsage)
+    ) { reader throws(FlagsError) in try .report(reader, UsageReport.init(ofUser:)) }
+}
+
+extension APICall {
+    /// Reads a report; an error names the unit, row and event that it is about.
+    static func report(
+        _ reader: DocumentReader,
+        _ read: (DocumentReader) throws(FlagsError) -> UsageReport
+    ) throws(FlagsError) -> APICall {
+        do {
+            return .read(try read(reader), MethodCall.reportUsage)
+        } catch {
+            let places = error.member.split(separator: "/")
+                .filter { $0.hasSuffix("]") && !error.message.hasPrefix($0) }
+            let message = places.map { "\($0): " }.joined() + error.message
+            throw FlagsError(error.code, message, member: error.member)
+        }
+    }
+}
+
+extension DocumentReader {
+    /// The time of events; `nil` when it is missing.
+    func eventTime(_ name: String) throws(FlagsError) -> Timestamp? {
+        do {
+            return try self.momentIfAny(name)
+        } catch {
+            guard case .number = self.value(name) else { throw error }
+            try self.refuse(
+                name,
+                "write a time as whole milliseconds since 1970, not seconds, or as a text such as "
+                    + "2026-01-31T09:30:00Z"
+            )
+        }
+    }
+
+    /// Throws an error about a member.
+    func refuse(_ name: String, _ problem: String) throws(FlagsError) -> Never {
+        try self.within(name) { () throws(FlagsError) -> Never in
+            throw FlagsError(.invalidDocument, problem)
+        }
     }
 }
 
@@ -23,7 +62,7 @@ extension UsageReport {
         // A page that closes sends reports concurrently, so each one counts as a client of its own.
         self.init(
             environment: try reader.environment("environment"),
-            start: try reader.momentIfAny("start") ?? Timestamp(milliseconds: 0),
+            start: try reader.eventTime("start") ?? Timestamp(milliseconds: 0),
             client: try Self.id(in: reader),
             number: 1
         )
@@ -51,8 +90,7 @@ extension UsageReport {
         )
         try checkLimit(try reader.values("flags").count, GatewayLimits.usageRowsMax, of: "flags")
         for row in try reader.parts("flags", ["key", "variant", "counts"]) {
-            let counts: UsageCounts = try row.item("counts")
-            try counts.checkLimits()
+            let counts = try UsageCounts(in: row)
             let (key, variant) = (try row.text("key"), try row.text("variant", default: ""))
             user.counts += counts.eventTotals.map {
                 UnitEvent($0.name, $0.total, flag: key, variant: variant)
@@ -63,8 +101,29 @@ extension UsageReport {
 }
 
 extension UsageCounts {
+    /// Reads the member `counts`.
+    fileprivate init(in row: DocumentReader) throws(FlagsError) {
+        for field in try row.members("counts") {
+            switch field.value {
+            case .null: continue
+            case .number(let number) where UInt64(exactly: number) != nil: continue
+            case .string(let text) where UInt64(text) != nil: continue
+            default: try row.refuse("counts", "\(field.name) must be a whole number, 0 or more")
+            }
+        }
+        let counts: UsageCounts = try row.item("counts")
+        if counts.latencies == 0, counts.latencyMicroseconds > 0 {
+            try row.refuse("counts", "the sum latency_microseconds needs its count, latencies")
+        }
+        if counts.feedbacks == 0, counts.feedbackThousandths > 0 {
+            try row.refuse("counts", "the sum feedback_thousandths needs its count, feedbacks")
+        }
+        try row.within("counts") { () throws(FlagsError) in try counts.checkLimits() }
+        self = counts
+    }
+
     /// Rejects counts that one user cannot produce, and sums that do not fit their counts.
-    fileprivate func checkLimits() throws(FlagsError) {
+    private func checkLimits() throws(FlagsError) {
         let counts = [
             ("evaluations", self.evaluations), ("views", self.views), ("clicks", self.clicks),
             ("errors", self.errors), ("conversions", self.conversions),

@@ -57,6 +57,11 @@ package enum APIRouter {
                 watch.continue(from: place)
             }
             return Found(packer: call.packer, asked: .watch(watch))
+        case .read(.reportUsage(var report)):
+            if report.units.count == 1, report.units[0].signature.isEmpty {
+                report.units[0].signature = request.header("bandera-context-signature") ?? ""
+            }
+            return Found(packer: call.packer, asked: .reportUsage(report))
         case .read(let asked):
             return Found(packer: call.packer, asked: asked)
         case .administer(let action):

@@ -4984,6 +4984,9 @@ enum APIDocuments {
         "flag": {
         "type": "string"
         },
+        "variant": {
+        "type": "string"
+        },
         "value": {
         "type": "number"
         },
@@ -6441,6 +6444,15 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         }
+        },
+        {
+        "name": "Bandera-Context-Signature",
+        "in": "header",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The same as the member signature."
         }
         ],
         "responses": {
@@ -6555,6 +6567,9 @@ enum APIDocuments {
         "type": "string"
         },
         "flag": {
+        "type": "string"
+        },
+        "variant": {
         "type": "string"
         },
         "value": {
@@ -11357,7 +11372,7 @@ enum APIDocuments {
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Remove a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/stale-flags</code></summary><p>Flags that have probably done their work, sorted by key.</p><table><tr><td><code>days</code></td><td>query</td><td>For how many days a flag must have given everybody the same.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>What was used when.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>from</code></td><td>query</td><td>Inclusive.</td></tr><tr><td><code>to</code></td><td>query</td><td>Exclusive.</td></tr><tr><td><code>resolution</code></td><td>query</td><td></td></tr><tr><td><code>dimension</code></td><td>query</td><td></td></tr><tr><td><code>value</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Report the usage of one user. The cluster counts a report that is repeated with the same id once.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>flags</code></td><td>body</td><td></td></tr><tr><td><code>events</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Report the usage of one user. The cluster counts a report that is repeated with the same id once.</p><table><tr><td><code>Bandera-Context-Signature</code></td><td>header</td><td>The same as the member signature.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>flags</code></td><td>body</td><td></td></tr><tr><td><code>events</code></td><td>body</td><td></td></tr></table></details>
         <h2>History</h2>
         <details><summary><b>GET</b> <code>/api/v1/history</code></summary><p>Rows of history exactly as they are recorded and chained.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = the platform&#x27;s own rows.</td></tr><tr><td><code>environment</code></td><td>query</td><td>Empty = all, and what belongs to none.</td></tr><tr><td><code>kind</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>subject</code></td><td>query</td><td>The key or id of one thing; empty means all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Rows after this one.</td></tr><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only what this actor did: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive. 0 = from the first on.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive. 0 = to the last.</td></tr><tr><td><code>newest_first</code></td><td>query</td><td>Start with the newest row. To continue, set `before` to the id of the last row of the answer.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this one. 0 = up to the newest.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/history/verification</code></summary><p>Checks the chain in this node&#x27;s own records.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = the platform&#x27;s own.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>through</code></td><td>query</td><td>All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest.</td></tr></table></details>
