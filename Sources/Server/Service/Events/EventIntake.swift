@@ -31,7 +31,8 @@ package struct EventIntake {
         _ store: FlagStore,
         now: Timestamp
     ) -> CountedReport? {
-        guard var intake = Self(report.environment, caller, store, now) else { return nil }
+        guard let view = store.view(of: report.environment) else { return nil }
+        var intake = Self(report.environment, view, caller, store, now)
         intake.countsUnits = report.countsUnits
         if report.client != 0 {
             // Applications choose their ids, such as 1. Those of an SDK are random, and outlive its token.
@@ -52,9 +53,9 @@ package struct EventIntake {
         _ store: FlagStore,
         now: Timestamp
     ) -> CountedReport? {
-        guard var intake = Self(request.environment, caller, store, now),
-            let flag = intake.flag(request.key), !flag.flag.isArchived
-        else { return nil }
+        guard let view = store.view(of: request.environment) else { return nil }
+        var intake = Self(request.environment, view, caller, store, now)
+        guard let flag = intake.flag(request.key), !flag.flag.isArchived else { return nil }
         let assignment = flag.assign(request.context, now: now, in: intake.view)
         let unit = UnitActivity(context: request.context)
         let event = UnitEvent(exposureTo: request.key.rawValue)
@@ -62,13 +63,13 @@ package struct EventIntake {
         return intake.report
     }
 
-    private init?(
+    private init(
         _ environment: EnvironmentID,
+        _ view: EnvironmentView,
         _ caller: Caller,
         _ store: FlagStore,
         _ now: Timestamp
     ) {
-        guard let view = store.view(of: environment) else { return nil }
         (self.store, self.view, self.caller, self.now) = (store, view, caller, now)
         self.report = CountedReport(
             environment: environment,
