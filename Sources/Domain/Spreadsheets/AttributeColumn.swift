@@ -21,8 +21,14 @@ package struct AttributeColumn: Sendable {
 
     /// Decides by all cells of the column, so that its values can be compared with each other.
     ///
-    /// - Parameter wasNumber: whether companies already have the attribute as a number.
-    init(_ cells: [String], decimalSign: DecimalSign?, wasNumber: Bool = false) {
+    /// `wasNumber` says that companies already have the attribute as a number, and `isVersion` that the
+    /// heading names a version.
+    init(
+        _ cells: [String],
+        decimalSign: DecimalSign?,
+        wasNumber: Bool = false,
+        isVersion: Bool = false
+    ) {
         let cells = cells.filter { !$0.isEmpty }
         // A cell that cannot be read counts as a number, and is reported with its row.
         let values = cells.map {
@@ -42,13 +48,19 @@ package struct AttributeColumn: Sendable {
             self.init(.text, warning: .columnHasCurrencies(currencies[0], currencies[1]))
         } else if let (one, other) = Self.versions(in: numbers, onlyEqual: wasNumber) {
             self.init(.text, warning: .columnHasVersions(one, other))
+        } else if isVersion,
+            let cell = Self.decimals(in: numbers).first(where: { $0.cell.last == "0" })?.cell
+        {
+            self.init(.text, warning: .columnHasVersion(cell.prefix(40)))
         } else {
             self.init(booleans == 0 ? .number : numbers.isEmpty ? .boolean : .numberOrBoolean)
-            // The cell may be a phone number or a code, and its currency is not stored.
-            self.warning = zip(cells, values).first { cell, value in
-                value.kind == .number
-                    && !SheetValue.unguarded(cell).allSatisfy { $0.isDigit || ".,-".contains($0) }
-            }.flatMap { cell, _ in
+            // The cell may be a version, a phone number or a code, and its currency is not stored.
+            let doubtful =
+                Self.versions(in: numbers, onlyEqual: false)?.0
+                ?? numbers.first { cell in
+                    !SheetValue.unguarded(cell).allSatisfy { $0.isDigit || ".,-".contains($0) }
+                }
+            self.warning = doubtful.flatMap { cell in
                 (try? SheetValue.value(cell, decimalSign: decimalSign)).map {
                     .columnIsFormatted(cell, $0)
                 }
@@ -61,13 +73,7 @@ package struct AttributeColumn: Sendable {
     /// A spreadsheet shows the numbers of a column with equally many decimals, or without last zeros.
     /// With `onlyEqual`, they count only if they would be the same number.
     private static func versions(in cells: [String], onlyEqual: Bool) -> (String, String)? {
-        let decimals = cells.compactMap { cell -> (cell: String, count: Int)? in
-            let parts = cell.split(omittingEmptySubsequences: false) { $0 == "." || $0 == "," }
-            guard parts.count == 2, parts.allSatisfy({ $0.allSatisfy(\.isDigit) }) else {
-                return nil
-            }
-            return (cell, parts[1].count)
-        }
+        let decimals = self.decimals(in: cells)
         let all = Set(decimals.map(\.cell))
         let padded = decimals.filter { $0.count == 2 && $0.cell.last == "0" }.map(\.cell)
         if let cell = padded.first(where: { all.contains(String($0.dropLast())) }) {
@@ -77,6 +83,17 @@ package struct AttributeColumn: Sendable {
             let short = decimals.first(where: { $0.count == 1 })
         else { return nil }
         return (cell, short.cell)
+    }
+
+    /// The cells that are digits around one separator, with their number of decimals.
+    private static func decimals(in cells: [String]) -> [(cell: String, count: Int)] {
+        cells.compactMap { cell -> (cell: String, count: Int)? in
+            let parts = cell.split(omittingEmptySubsequences: false) { $0 == "." || $0 == "," }
+            guard parts.count == 2, parts.allSatisfy({ $0.allSatisfy(\.isDigit) }) else {
+                return nil
+            }
+            return (cell, parts[1].count)
+        }
     }
 
     /// The name of the type.

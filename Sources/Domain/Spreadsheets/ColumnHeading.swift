@@ -21,4 +21,11 @@ struct ColumnHeading {
             (self.name, self.isQuoted) = (name, false)
         }
     }
+
+    /// Whether the name is that of a version, such as `build` or `appVersion`, but not `conversion`.
+    var namesVersion: Bool {
+        let words = self.name.split { !$0.isLetter }.map { SheetColumn.folded(String($0)) }
+        return self.name.contains("Version") || words.contains("version")
+            || ["ver", "build", "release", "firmware"].contains(words.last ?? "")
+    }
 }

@@ -140,14 +140,20 @@ package struct CompanySheet: Sendable {
     /// The type of a column: the one that was chosen, that companies have, or that its cells suggest.
     private func column(_ index: Int, known: Set<Value.Kind?>?) -> AttributeColumn {
         let (sheet, uses, decimalSign) = self.source
-        let stated = ColumnHeading(sheet.headings[index].text).type
+        let heading = ColumnHeading(sheet.headings[index].text)
+        let stated = heading.type
         switch uses[index].isField ? stated ?? uses[index] : uses[index] {
         case .json: return AttributeColumn(.json)
         case .text: return AttributeColumn(stated == .text ? .exactText : .text)
         case .number where !uses[index].isField: return AttributeColumn(.number)
         case .attribute where known != [.string]:
             let cells = sheet.rows.map { $0.cells[index] }
-            return AttributeColumn(cells, decimalSign: decimalSign, wasNumber: known == [.number])
+            return AttributeColumn(
+                cells,
+                decimalSign: decimalSign,
+                wasNumber: known == [.number],
+                isVersion: heading.namesVersion
+            )
         default: return AttributeColumn(.text)
         }
     }

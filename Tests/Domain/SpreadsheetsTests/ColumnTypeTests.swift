@@ -65,6 +65,29 @@ struct ColumnTypeTests {
         }
     }
 
+    @Test(arguments: ["version", "build", "Versión", "app_version", "appVersion"])
+    func aVersionKeepsItsLastZero(heading: String) throws {
+        var company = Company(new: "a", of: "acme")
+        company.attributes = [Value.Field(name: heading, value: 2.9)]
+        for cells in [["2.10"], ["17.10", "17.20"], ["2.10", "2.9"]] {
+            for companies in [[], [company]] {
+                var sheet = try self.sheet(cells, heading: heading)
+                sheet.resolve(plans: [], companies: companies)
+                #expect(self.values(sheet) == cells.map(Value.string))
+                #expect(sheet.types[1]?.warning != nil)
+            }
+        }
+        #expect(self.values(try self.sheet(["2.10"], heading: "conversion")) == [2.1])
+    }
+
+    @Test func knownNumbersThatLookLikeVersionsAreWarnedOf() throws {
+        var company = Company(new: "a", of: "acme")
+        company.attributes = [Value.Field(name: "x", value: 2.9)]
+        var sheet = try self.sheet(["2.10", "2.9"])
+        sheet.resolve(plans: [], companies: [company])
+        #expect(sheet.types[1]?.warning?.english == "read as numbers: '2.10' becomes 2.1")
+    }
+
     @Test func aDownloadOfErrorsAddsNoAttributes() throws {
         let sheet = try CompanySheet(Array("row,id,seats,error\n7,a,3,Wrong.".utf8))
         #expect(sheet.attributes == ["seats"])

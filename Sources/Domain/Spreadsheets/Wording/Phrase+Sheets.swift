@@ -31,6 +31,10 @@ extension Phrase {
         en: "read as text, because '{0}' and '{1}' look like versions",
         es: "se lee como texto, porque '{0}' y '{1}' parecen versiones"
     )
+    static let columnHasVersion = Phrase(
+        en: "read as text, because the version '{0}' would lose its last zero as a number",
+        es: "se lee como texto, porque la versión '{0}' perdería su último cero como número"
+    )
     static let columnIsFormatted = Phrase(
         en: "read as numbers: '{0}' becomes {1}",
         es: "se lee como números: '{0}' se convierte en {1}"
