@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import Flags
 
 /// The effect of a change of flags and segments on the values that users receive.
@@ -80,8 +81,10 @@ package struct ChangeImpact: Hashable, Sendable {
         let affected = Set(self.impacts.map(\.flag))
         for key in flags.prefix(limit) where !affected.contains(key) {
             let reasons = after.flag(key)?.obstacles(since: before.flag(key), in: after) ?? []
-            let text: Phrase =
-                reasons.isEmpty ? .sameValues(key) : .noEffectYet(key, Phrase.list(reasons))
+            let kept = after.flag(key)?.valueLeftOn(since: before.flag(key))
+            let same: Phrase =
+                kept.map { .stillServed(key, $0.description.prefix(40)) } ?? .sameValues(key)
+            let text: Phrase = reasons.isEmpty ? same : .noEffectYet(key, Phrase.list(reasons))
             let kind: Note.Kind = reasons.isEmpty ? .unchanged : .pending
             self.allNotes.append(Note(kind: kind, flag: key.rawValue, text: text))
         }
@@ -119,6 +122,55 @@ package struct ChangeImpact: Hashable, Sendable {
     }
 }
 
+extension ChangeImpact {
+    /// Adds the losses in a state between two writes of one change; returns the flags that have one.
+    package mutating func addPassingLosses(
+        of keys: [FlagKey],
+        from before: FlagSource,
+        to between: FlagSource
+    ) -> [FlagKey] {
+        let keys = Array(keys.prefix(Self.flagsMax))
+        let impacts = FlagImpact.all(of: keys, from: before, to: between, steps: Self.stepsMax)
+        let losses = impacts.filter { $0.from == nil && $0.loss != .nobody }
+        for loss in losses { self.add(loss) { .betweenWrites($0) } }
+        return losses.map(\.flag)
+    }
+
+    /// Adds the losses at the steps that a running release has yet to begin.
+    mutating func addLaterLosses(of release: Release, in source: FlagSource) {
+        guard release.state == .running, var flag = source.flag(release.flag) else { return }
+        var narrowing: [(number: Int, before: Flag, after: Flag)] = []
+        for (index, step) in release.plan.steps.enumerated().dropFirst(Int(release.step) + 1) {
+            let before = flag
+            StepEffect(step).apply(to: &flag)
+            if flag.audience != before.audience
+                || flag.rollout.thousandths < before.rollout.thousandths
+            {
+                narrowing.append((index + 1, before, flag))
+            }
+        }
+        for step in narrowing {
+            let impacts = FlagImpact.all(
+                of: [release.flag],
+                from: source.replacing(step.before),
+                to: source.replacing(step.after),
+                steps: Self.stepsMax / narrowing.count
+            )
+            guard let loss = impacts.first(where: { $0.loss != .nobody }) else { continue }
+            self.add(loss) { .atReleaseStep($0, step.number) }
+        }
+    }
+
+    /// Adds a loss whose time `when` names, and withdraws the notes that contradict it.
+    private mutating func add(_ impact: FlagImpact, when: (Phrase) -> Phrase) {
+        let key = impact.flag.rawValue
+        self.allNotes.removeAll { $0.kind == .unchanged && ($0.flag == key || $0.flag.isEmpty) }
+        self.allNotes += FlagImpact(flag: impact.flag, loss: impact.loss).notes(through: nil).map {
+            Note(kind: .loss, flag: key, text: when($0.text))
+        }
+    }
+}
+
 extension FlagImpact {
     fileprivate func notes(through cause: Phrase?) -> [ChangeImpact.Note] {
         let parts: [(ChangeImpact.Note.Kind, UserShare, certain: Phrase, possible: Phrase)] = [
@@ -144,20 +196,29 @@ extension FlagImpact {
 }
 
 extension Flag {
+    private var isStopped: Bool { self.status != .active && self.status != .draft }
+
+    private func isTurnedOff(since before: Flag) -> Bool {
+        before.enabled && !self.enabled || before.status != self.status && self.isStopped
+    }
+
+    /// The off value of a flag that was turned off, if it leaves the feature on.
+    fileprivate func valueLeftOn(since before: Flag?) -> Value? {
+        guard let before, !self.isArchived, self.isTurnedOff(since: before),
+            let value = self.variation(named: self.offVariation)?.value,
+            value == .bool(true) || value == self.variation(named: self.onVariation)?.value
+        else { return nil }
+        return value
+    }
+
     /// The reasons why nobody has the feature; none after a change that was meant to turn it off.
     fileprivate func obstacles(since before: Flag?, in source: FlagSource) -> [Phrase] {
-        let isStopped = self.status != .active && self.status != .draft
-        if let before,
-            self.isArchived || before.enabled && !self.enabled
-                || before.status != self.status && isStopped
-        {
-            return []
-        }
+        if let before, self.isArchived || self.isTurnedOff(since: before) { return [] }
         var reasons: [Phrase] = []
         if self.status == .draft {
             reasons.append(self.start == nil ? .mustBeActivated : .mustBeActivatedDespiteDate)
         }
-        if isStopped { reasons.append(.hasStatus(self.status.phrase)) }
+        if self.isStopped { reasons.append(.hasStatus(self.status.phrase)) }
         if !self.enabled { reasons.append(.mustBeEnabled) }
         if let start = self.start, source.now < start {
             reasons.append(.startsLater(start.rfc3339))

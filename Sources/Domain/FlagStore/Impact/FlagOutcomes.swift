@@ -21,6 +21,15 @@ package struct FlagSource {
             segment: { view.compiledSegment($0)?.segment.definition }
         )
     }
+
+    /// The same source with another state of one flag.
+    package func replacing(_ flag: Flag) -> FlagSource {
+        FlagSource(
+            at: self.now,
+            flag: { $0 == flag.key ? flag : self.flag($0) },
+            segment: self.segment
+        )
+    }
 }
 
 /// Evaluates flags for all users at once, in the order of `CompiledFlag`.

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import Flags
 
 extension FlagStore {
@@ -11,61 +12,83 @@ extension FlagStore {
         }
         let before = FlagSource(view, at: now)
         var after = before
-        switch self.result(of: command, stamp, at: now) {
+        var impact = ChangeImpact()
+        let (item, release) = self.result(of: command, stamp, at: now)
+        switch item {
         case .flag(let flag):
-            after.flag = { $0 == flag.key ? flag : before.flag($0) }
-            return self.impact(flags: [flag.key], in: environment, from: before, to: after)
+            after = before.replacing(flag)
+            impact = self.impact(flags: [flag.key], in: environment, from: before, to: after)
         case .segment(let segment):
             after.segment = { $0 == segment.key ? segment.definition : before.segment($0) }
-            return self.impact(segments: [segment.key], in: environment, from: before, to: after)
-        case .segmentRemoved, nil: return ChangeImpact()
+            impact = self.impact(segments: [segment.key], in: environment, from: before, to: after)
+        case .segmentRemoved, nil: break
         }
+        if let release { impact.addLaterLosses(of: release, in: after) }
+        return impact
     }
 
     /// The impact of edits on their flags, and on the flags that depend on them in this store.
+    ///
+    /// `releases` are those that the edits started or moved on.
     package func impact(
         flags: [FlagKey] = [],
         segments: [String] = [],
+        releases: [Revision] = [],
         in environment: EnvironmentID,
         from before: FlagSource,
         to after: FlagSource
     ) -> ChangeImpact {
         let edited = flags.map { SegmentUser.flag($0.rawValue) } + segments.map { .segment($0) }
-        return ChangeImpact(
+        var impact = ChangeImpact(
             flags: flags,
             segments: segments,
             dependents: self.flags(reachedFrom: edited, in: environment),
             from: before,
             to: after
         )
+        for id in releases {
+            guard let release = self.release(id, of: environment.organization) else { continue }
+            impact.addLaterLosses(of: release, in: after)
+        }
+        return impact
     }
 
-    /// The flag or segment as a command would leave it.
+    /// The flag or segment, and the release, as a command would leave them.
     private func result(
         of command: Command,
         _ stamp: CommandStamp,
         at now: Timestamp
-    ) -> Change.Item? {
+    ) -> (Change.Item?, Release?) {
         switch command {
         case .createFlag(_, let definition):
-            return (try? definition.validated()).map {
-                .flag(Flag(creating: $0, time: now, actor: stamp.actor, revision: stamp.revision))
-            }
+            guard let valid = try? definition.validated() else { return (nil, nil) }
+            let flag = Flag(
+                creating: valid,
+                time: now,
+                actor: stamp.actor,
+                revision: stamp.revision
+            )
+            return (.flag(flag), nil)
         case .updateFlag(let environment, let key, let patch):
-            guard var flag = self.flag(environment, key)?.flag else { return nil }
+            guard var flag = self.flag(environment, key)?.flag else { return (nil, nil) }
             patch.fill(&flag.definition)
-            return .flag(flag)
+            return (.flag(flag), nil)
         default:
-            guard command.mayAffectUsers else { return nil }
+            guard command.mayAffectUsers else { return (nil, nil) }
             // The other commands are rare, and their result takes the state machine.
             var trial = self
             trial.time = now
-            return (try? trial.effects(of: command, stamp))?.lazy.compactMap(\.item).first
+            let effects = (try? trial.effects(of: command, stamp)) ?? []
+            return (effects.compactMap(\.item).first, effects.compactMap(\.changedRelease).first)
         }
     }
 }
 
 extension Effect {
+    fileprivate var changedRelease: Release? {
+        if case .release(let release) = self { release } else { nil }
+    }
+
     fileprivate var item: Change.Item? {
         switch self {
         case .flag(let row): .flag(row.after)

@@ -35,7 +35,7 @@ extension ReferenceIndex where Name == String, User == SegmentUser {
 }
 
 /// What can name a segment: the rules of a flag, or another segment.
-enum SegmentUser: Hashable, Comparable, Sendable {
+package enum SegmentUser: Hashable, Comparable, Sendable {
     case flag(String)
     case segment(String)
 

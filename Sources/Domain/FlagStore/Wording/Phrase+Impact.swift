@@ -30,6 +30,19 @@ extension Phrase {
         es: "{0}, porque usa {1}"
     )
     static let onceApproved = Phrase(en: "once approved, {0}", es: "tras la aprobación, {0}")
+    static let atReleaseStep = Phrase(
+        en: "{0} at step {1} of the release",
+        es: "{0} en el paso {1} del lanzamiento"
+    )
+    static let betweenWrites = Phrase(
+        en: "{0} for a moment, while the changes are made",
+        es: "{0} por un momento, mientras se hacen los cambios"
+    )
+    static let stillServed = Phrase(
+        en: "all users still get {1} from flag {0}, because that is the value of its off variation",
+        es:
+            "todos los usuarios siguen recibiendo {1} del flag {0}, porque es el valor de su variación de apagado"
+    )
     static let moreEffects = Phrase(
         en: "further effects that are not listed: {0}",
         es: "otros efectos que no se muestran: {0}"

@@ -201,6 +201,9 @@ extension CallerView {
         return self.store.impact(
             flags: previews.filter { $0.kind == "flag" }.map { FlagKey($0.subject) },
             segments: previews.filter { $0.kind == "segment" }.map(\.subject),
+            releases: previews.filter { $0.kind == "release" }.compactMap {
+                UInt64($0.subject).map { Revision($0) }
+            },
             in: environment,
             from: FlagSource(old, at: self.now),
             to: FlagSource(new, at: self.now)

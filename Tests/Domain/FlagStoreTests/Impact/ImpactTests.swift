@@ -109,6 +109,32 @@ struct ImpactTests {
         )
     }
 
+    @Test mutating func laterStepsOfAReleaseNameTheirLosses() {
+        let steps = [
+            ReleaseStep(rollout: .all, holdMilliseconds: 2_000),
+            ReleaseStep(audience: Audience(plans: ["PRO"]), holdMilliseconds: 2_000),
+            ReleaseStep(audience: Audience(plans: ["PRO", "FREE"]), holdMilliseconds: 2_000),
+            ReleaseStep(rollout: RolloutPercentage.none),
+        ]
+        let start = Command.startRelease(Log.production, "pay", ReleasePlan(steps: steps))
+        let losses = [2, 4].map { "some users lose flag pay at step \($0) of the release" }
+        #expect(self.notes(start) == losses)
+        #expect(self.log.apply(start).refusal == nil)
+        let pause = Command.controlRelease(Log.production, "pay", .pause, step: 0)
+        #expect(self.notes(pause).isEmpty)
+        self.log.apply(pause)
+        #expect(self.notes(.controlRelease(Log.production, "pay", .resume, step: 0)) == losses)
+    }
+
+    @Test mutating func turningOffNamesAValueThatStaysOn() throws {
+        self.log.update("pay") { $0.offVariation = "on" }
+        let still = [
+            "all users still get true from flag pay, because that is the value of its off variation"
+        ]
+        #expect(self.notes(.emergencyRollback(Log.production, "pay")) == still)
+        #expect(try self.notes("pay", ["enabled": false]) == still)
+    }
+
     @Test mutating func theWorkIsLimited() throws {
         for index in 0..<120 {
             self.log.create("child\(index)") {
