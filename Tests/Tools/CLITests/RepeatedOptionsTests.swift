@@ -1,3 +1,4 @@
+import ArgumentParser
 import Testing
 
 @testable import CLI
@@ -45,6 +46,13 @@ import Testing
         )
         #expect(try check("k -o json --output table", isInteractive: true).count == 1)
         #expect(try check("--goal a -- --goal b", isInteractive: true).isEmpty)
+    }
+
+    @Test func anEmergencyIsNotRefused() throws {
+        let arguments = ["k", "--yes", "--wait", "2s", "--wait", "5s"]
+        let command = FlagEmergencyRollbackCommand.self
+        #expect(try command.parse(arguments).yes)
+        #expect(try RepeatedOptions.check(arguments, of: command, isInteractive: true).count == 1)
     }
 
     @Test func aFlagAndItsInverseConflict() throws {

@@ -8,10 +8,18 @@ enum RepeatedOptions {
         "--output", "--reason",
     ]
 
+    /// Commands that stop a feature in an emergency, where a refusal does more harm than either value.
+    private static let urgent: [any ParsableCommand.Type] = [
+        FlagEmergencyRollbackCommand.self, FlagDisableCommand.self,
+        FlagStatusCommand<StatusMoves.Pause>.self,
+        ReleaseControlCommand<ReleaseControls.Pause>.self,
+        ReleaseControlCommand<ReleaseControls.Abort>.self,
+    ]
+
     /// The warnings about the arguments of a command.
     ///
-    /// - Throws: at a terminal, unless the option is meant to be overridden. Scripts go on, because
-    ///   earlier releases accepted them.
+    /// - Throws: at a terminal, unless the option is meant to be overridden or the command is urgent.
+    ///   Scripts go on, because earlier releases accepted them.
     static func check(
         _ arguments: [String],
         of command: any ParsableCommand.Type,
@@ -19,7 +27,9 @@ enum RepeatedOptions {
     ) throws -> [String] {
         guard self.mayRepeat(arguments) else { return [] }
         let names = self.find(in: arguments, of: try CommandDescription.of(command))
-        if isInteractive, let name = names.first(where: { !self.overridable.contains($0) }) {
+        if isInteractive, !self.urgent.contains(where: { $0 == command }),
+            let name = names.first(where: { !self.overridable.contains($0) })
+        {
             throw CommandFailure.usage(
                 "\(name) is given more than once, with different values",
                 next: "give it once"

@@ -28,6 +28,9 @@ struct FlagEmergencyRollbackCommand: AsyncParsableCommand {
 
     @OptionGroup var flag: FlagArgument
 
+    @ArgumentParser.Flag(help: "Has no effect: this command never asks.")
+    var yes = false
+
     @OptionGroup var waiting: WaitOption
     @OptionGroup var why: ReasonOptions
     @OptionGroup var connection: ConnectionOptions
