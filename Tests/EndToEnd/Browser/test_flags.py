@@ -304,3 +304,11 @@ def test_the_save_bar_leaves_the_slider_visible(tenant, reader):
     ana.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
     expect(bar).to_be_in_viewport(ratio=0.95)
     assert slider.bounding_box()["y"] + box["height"] <= bar.bounding_box()["y"]
+
+
+def test_a_later_loss_names_its_date_in_words(tenant, reader):
+    tenant.create_flag("pay", end_date="2099-03-05T12:00:00Z", rollout_percentage=50)
+    ana = reader(tenant.name, locale="es-MX").open("flags/pay")
+    ana.main.locator(".more summary").click()
+    ana.press("Terminar…")
+    expect(ana.review.locator("[data-impact=loss]")).to_contain_text(["hasta 5 "])

@@ -13,6 +13,8 @@ struct ChangeReview: PanelView {
     private let form: PanelForm
     private let difference: HTML
     private let notes: [ChangeImpact.Note]
+    /// The dates that the notes name.
+    private let dates: Set<Timestamp>
 
     init(_ context: PanelContext, _ change: PanelChange, _ run: DryRun, _ form: PanelForm) {
         self.context = context
@@ -26,6 +28,7 @@ struct ChangeReview: PanelView {
             in: context.environment
         )
         self.notes = (run.needsApproval ? impact.onceApproved : impact).notes
+        self.dates = Set(impact.impacts.flatMap { [$0.from, $0.until] }.compactMap(\.self))
     }
 
     private var losses: [String] { self.notes.filter { $0.kind == .loss }.map(\.text.english) }
@@ -98,7 +101,11 @@ struct ChangeReview: PanelView {
     }
 
     private func html(_ note: ChangeImpact.Note) -> HTML {
-        let text = HTML.message(note.text, in: self.format.language)
+        let language = self.format.language
+        let sentence = self.dates.reduce(note.text[language] ?? note.text.english) {
+            $0.replacing($1.rfc3339, with: self.format.moment($1))
+        }
+        let text = HTML.message(.verbatim(sentence), in: language)
         let isWarning = note.kind == .loss || note.kind == .pending
         return
             "<p data-impact=\"\(note.kind.rawValue)\">\(if: isWarning, "<b>\(text).</b>")\(if: !isWarning, "\(text).")</p>"

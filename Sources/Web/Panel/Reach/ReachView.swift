@@ -111,7 +111,7 @@ struct ReachView: PanelView {
             }
         return """
             <p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\
-            \(if: changed.isEmpty, self.tell("Nobody in the sample gets a different result.", "Nadie de la muestra recibe otro resultado."))
+            \(if: changed.isEmpty, self.tell("For now, nobody in the sample gets a different result.", "Por ahora, nadie de la muestra recibe otro resultado."))
             \(if: gain.users > 0, "\(self.say("Will also get it", "También lo recibirán")): \(self.words(gain)).")
             \(if: loss.users > 0, "<span class=\"loses\">\(self.say("Will lose it", "Lo perderán")): \(self.words(loss)).</span>")
             \(if: other.users > 0, "\(self.say("Will get another value", "Recibirán otro valor")): \(self.words(other)).")</p>
