@@ -41,7 +41,7 @@ struct Bandera: AsyncParsableCommand {
             try RepeatedOptions.check(
                 Array(CommandLine.arguments.dropFirst()),
                 of: type(of: command),
-                isInteractive: Confirmation.isPossible
+                isInteractive: Confirmation.isPossible && StandardStreams.isErrorTerminal
             ).forEach(StandardStreams.warn)
             if var asynchronous = command as? any AsyncParsableCommand {
                 try await asynchronous.run()

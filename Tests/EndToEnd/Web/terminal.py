@@ -11,14 +11,14 @@ from cluster import wait_until
 
 
 class Terminal:
-    def __init__(self, *arguments):
+    def __init__(self, *arguments, **redirected):
         self.master, self.slave = os.openpty()
         self.mode = termios.tcgetattr(self.slave)
         self.screen = pyte.Screen(80, 24)
         self.stream = pyte.ByteStream(self.screen)
         self.output = b""
         self.resize(24, 80)
-        streams = dict.fromkeys(("stdin", "stdout", "stderr"), self.slave)
+        streams = dict.fromkeys(("stdin", "stdout", "stderr"), self.slave) | redirected
         environment = os.environ | {"TERM": "xterm"}
         self.process = subprocess.Popen(["bandera", *arguments], env=environment, process_group=0, **streams)
 

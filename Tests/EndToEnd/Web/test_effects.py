@@ -54,14 +54,14 @@ def test_a_script_is_warned_and_can_undo_a_completion(shop):
 def test_a_terminal_asks(shop, answer, status):
     assert value(shop)
     with Terminal("flag", "complete", "pay", *shop.place) as terminal:
-        terminal.shows("complete flag pay? [y/N]")
+        terminal.shows("Continue? [y/N]")
         assert "all users lose flag pay" in terminal.text()
         terminal.press(answer)
         assert terminal.process.wait(60) == status
     assert value(shop) == (status != 0)
 
 
-@pytest.mark.parametrize("command", ["disable pay", "emergency-rollback pay --reason test", "pause pay --yes"])
+@pytest.mark.parametrize("command", ["disable pay", "emergency-rollback pay --reason test", "pause pay --yes", "emergency-rollback pay --yes --wait 20s --wait 30s"])
 def test_kill_switches_do_not_ask(shop, command):
     with Terminal("flag", *command.split(), *shop.place) as terminal:
         terminal.shows("effect: all users lose flag pay")
@@ -81,6 +81,53 @@ def test_files_are_merged_and_their_effects_told(shop, tmp_path):
         assert terminal.process.wait(60) == 2
     for options in (["--dry-run"], []):
         assert [effect["kind"] for effect in bandera("apply", *files, *options, *shop.place)["effects"]] == ["loss", "pending"]
+
+
+def test_a_terminal_asks_without_standard_error(shop):
+    assert value(shop)
+    with Terminal("flag", "complete", "pay", *shop.place, stderr=subprocess.DEVNULL) as terminal:
+        terminal.shows("Continue? [y/N]")
+        assert "all users lose flag pay" in terminal.text()
+
+
+def test_warnings_come_once_and_before_the_question(shop):
+    bandera("plan", "put", "PREMIUM", *shop.place)
+    assert value(shop)
+    with Terminal("flag", "update", "pay", "--target-plans", "premium", *shop.place) as terminal:
+        terminal.shows("Continue? [y/N]")
+        assert b"did you mean" in terminal.output
+        terminal.press(b"y\n")
+        terminal.shows("effect:")
+        assert terminal.output.count(b"did you mean") == 1
+
+
+def test_a_file_is_refused_before_the_question(shop, tmp_path):
+    assert value(shop)
+    (file := tmp_path / "flags.json").write_text(json.dumps({"flags": [{"key": "pay"}]}))
+    with Terminal("apply", "-f", str(file), *shop.place) as terminal:
+        assert terminal.process.wait(60) == 1
+        terminal.text()
+        assert b"cannot become draft" in terminal.output and b"[y/N]" not in terminal.output
+
+
+def test_losses_between_the_writes_of_a_file_are_told(shop, tmp_path):
+    def apply(members, **flag):
+        segments = [{"key": key, "included": [user]} for key, user in zip("ab", members)]
+        flags = [{"key": "beta", "status": "active", "enabled": True, **flag}]
+        (file := tmp_path / "flags.json").write_text(json.dumps({"segments": segments, "flags": flags}))
+        answer = bandera("apply", "-f", str(file), *shop.place)
+        bandera("flag", "get", "beta", "--linearizable", *shop.place)
+        return messages(answer)
+
+    def rules(segment):
+        return [{"id": "r", "clauses": [{"operator": "segment", "values": [segment]}], "serve": {"variation": "on"}}]
+
+    passing = ["some users lose flag beta for a moment, while the changes are made"]
+    apply(["ana", "luis"], rules=rules("a"))
+    assert apply(["luis", "ana"], rules=rules("b")) == passing
+    override = {"level": "user", "subject": "ana", "variation": "on"}
+    assert apply(["luis", "ana"], overrides=[override]) == passing
+    assert apply(["luis", "ana"], rules=rules("b")) == passing
 
 
 def test_a_repeated_option_is_named(shop):

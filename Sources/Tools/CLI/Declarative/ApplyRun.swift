@@ -10,6 +10,8 @@ struct ApplyRun: Sendable {
     let inFlight: Int
     /// The effects of all steps on users.
     var effects: [UserEffect] = []
+    /// Whether a person is going to be asked, who must see refusals and warnings first.
+    var isJudgedFirst = false
 
     /// The steps of `plan`; an organization with a quota of changes gets no more at a time.
     init(_ plan: [ApplyStep], reason: String, on current: CurrentState) {
@@ -49,19 +51,23 @@ struct ApplyRun: Sendable {
         guard !isDryRun else {
             answer(at: nil)
             try await check()
-            try await self.judge(in: session)
+            _ = try await self.judge(in: session)
             return
         }
         try await check()
         if session.format == .table, !self.steps.isEmpty {
             session.answer(ApplyRendering.changes(self.steps, isVerbose: isVerbose))
         }
+        let warnings = self.isJudgedFirst ? try await self.judge(in: session) : []
         try confirm()
-        answer(at: try await self.make(in: session))
+        answer(at: try await self.make(in: session, shown: warnings))
     }
 
     /// Makes the changes; returns the last revision of each step.
-    private func make(in session: ClusterSession) async throws(CommandFailure) -> [Revision] {
+    private func make(
+        in session: ClusterSession,
+        shown: Set<String>
+    ) async throws(CommandFailure) -> [Revision] {
         Interruption.endsCommand()
         defer { Interruption.endsProgram() }
         var revisions = [Revision](repeating: .zero, count: self.steps.count)
@@ -75,7 +81,7 @@ struct ApplyRun: Sendable {
                     progress.show(done + count)
                     return !Interruption.isRequested
                 },
-                { index in try await self.make(self.steps[index], in: session) }
+                { index in try await self.make(self.steps[index], in: session, shown: shown) }
             )
             for (index, revision) in outcome.results { revisions[index] = revision }
             done += outcome.results.count
@@ -93,32 +99,39 @@ struct ApplyRun: Sendable {
         return revisions
     }
 
-    /// Lets the cluster check the steps that do not depend on others; throws the first error.
-    private func judge(in session: ClusterSession) async throws(CommandFailure) {
+    /// Lets the cluster check the steps that do not depend on others; returns the warnings that it printed.
+    private func judge(in session: ClusterSession) async throws(CommandFailure) -> Set<String> {
         let steps = self.steps.judgeable
         let outcome = await Concurrently.run(Array(steps.indices), limit: self.inFlight) { index in
+            var warnings: [String] = []
             for command in steps[index].judgedAlone {
                 let terms = WriteTerms(
                     reason: self.reason,
                     basedOn: steps[index].basis,
                     isDryRun: true
                 )
-                _ = try await steps[index].mutation(command).write(in: session, on: terms)
+                let mutation = steps[index].mutation(command)
+                warnings += try await mutation.write(in: session, on: terms).warnings
             }
+            return warnings
         }
         if let first = outcome.errors.first {
             throw Self.failure(first.error, doing: steps[first.index].name)
         }
+        return Set(outcome.results.flatMap { $0.1 })
     }
 
     private func make(
         _ step: ApplyStep,
-        in session: ClusterSession
+        in session: ClusterSession,
+        shown: Set<String>
     ) async throws -> Revision {
         var basis = step.basis
         for command in step.commands {
             let terms = WriteTerms(reason: self.reason, basedOn: basis, choosesClientSide: true)
-            basis = try await step.mutation(command).write(in: session, on: terms).revision
+            var mutation = step.mutation(command)
+            mutation.shownWarnings = shown
+            basis = try await mutation.write(in: session, on: terms).revision
         }
         return basis
     }

@@ -21,56 +21,147 @@ extension CurrentState {
         in place: EnvironmentID,
         now: Timestamp
     ) -> ChangeImpact {
-        let oldFlags = self.flags[place] ?? [:]
-        let oldSegments = (self.segments[place] ?? [:]).mapValues(\.definition)
-        var (flags, segments) = (oldFlags, oldSegments)
-        var edited: (flags: [FlagKey], segments: [String]) = ([], [])
+        let old = Objects(
+            now: now,
+            flags: self.flags[place] ?? [:],
+            segments: (self.segments[place] ?? [:]).mapValues(\.definition)
+        )
+        var new = Objects(now: now)
+        for step in steps { new.take(step, over: old.source()) }
+        let uses = Uses(in: [old, new])
+        let flags = steps.filter { $0.difference.kind == "flag" }.map {
+            FlagKey($0.difference.subject)
+        }
+        var impact = ChangeImpact(
+            flags: flags,
+            segments: steps.map(\.difference).filter {
+                $0.kind == "segment" && new.segments[$0.subject] != nil
+            }.map(\.subject),
+            dependents: uses.flags(reachedFrom: steps),
+            from: old.source(),
+            to: new.source(over: old.source()),
+            limit: .max
+        )
+        Self.addPassingLosses(of: steps, to: &impact, from: old, uses)
+        return impact
+    }
+
+    /// Adds the losses between the writes, for flags that take several and lose nobody in the end.
+    private static func addPassingLosses(
+        of steps: [ApplyStep],
+        to impact: inout ChangeImpact,
+        from old: Objects,
+        _ uses: Uses
+    ) {
+        var writes: [FlagKey: Int] = [:]
         for step in steps {
-            let key = FlagKey(step.difference.subject)
-            if case .putSegment(_, let definition) = step.commands.first {
-                segments[definition.key] = definition
-                edited.segments.append(definition.key)
-            } else if let definition = step.definition {
-                flags[key] = Flag(creating: definition, time: now, actor: "", revision: .zero)
-                edited.flags.append(key)
-            } else if step.action == .archive {
-                flags[key]?.isArchived = true
-                edited.flags.append(key)
+            for key in uses.flags(reachedFrom: [step]) where old.flags[key]?.enabled == true {
+                writes[key, default: 0] += step.commands.count
             }
         }
-        return ChangeImpact(
-            flags: edited.flags,
-            segments: edited.segments,
-            dependents: Self.dependents(of: edited, flags, segments),
-            from: FlagSource(at: now, flag: { oldFlags[$0] }, segment: { oldSegments[$0] }),
-            to: FlagSource(at: now, flag: { flags[$0] }, segment: { segments[$0] }),
-            limit: .max
+        var open = Set(writes.filter { $0.value > 1 }.keys)
+        open.subtract(impact.impacts.filter { $0.loss != .nobody && $0.from == nil }.map(\.flag))
+        func check(_ between: FlagSource, after steps: [ApplyStep]) {
+            let keys = uses.flags(reachedFrom: steps).filter(open.contains)
+            guard !keys.isEmpty else { return }
+            open.subtract(impact.addPassingLosses(of: keys, from: old.source(), to: between))
+        }
+        var done = Objects(now: old.now)
+        for wave in steps.waves where !open.isEmpty {
+            let (wave, start) = (wave.map { steps[$0] }, done.source(over: old.source()))
+            // Any step of a wave can be the first.
+            for step in wave {
+                var alone = Objects(now: old.now)
+                alone.take(step, over: start)
+                done.take(step, over: start)
+                for flag in step.passingFlags(from: start) {
+                    check(start.replacing(flag), after: [step])
+                }
+                check(alone.source(over: start), after: [step])
+            }
+            if wave.count > 1 { check(done.source(over: old.source()), after: wave) }
+        }
+    }
+}
+
+/// Some flags and segments of an environment.
+private struct Objects {
+    let now: Timestamp
+    var flags: [FlagKey: Flag] = [:]
+    var segments: [String: SegmentDefinition] = [:]
+
+    /// These objects, and all others from `base`.
+    func source(over base: FlagSource? = nil) -> FlagSource {
+        FlagSource(
+            at: self.now,
+            flag: { self.flags[$0] ?? base?.flag($0) },
+            segment: { self.segments[$0] ?? base?.segment($0) }
         )
     }
 
-    /// The flags that use an edited flag or segment, directly or not.
-    private static func dependents(
-        of edited: (flags: [FlagKey], segments: [String]),
-        _ flags: [FlagKey: Flag],
-        _ segments: [String: SegmentDefinition]
-    ) -> [FlagKey] {
-        var users: [String: [String]] = [:]
-        for flag in flags.values {
-            let used =
-                flag.targeting.prerequisites.map { "flag \($0.flag)" }
-                + flag.targeting.segmentKeys.map { "segment \($0)" }
-            for name in used { users[name, default: []].append("flag \(flag.key)") }
+    /// Adds the object of a step as the step leaves it.
+    mutating func take(_ step: ApplyStep, over base: FlagSource) {
+        let key = FlagKey(step.difference.subject)
+        if case .putSegment(_, let definition) = step.commands.first {
+            self.segments[definition.key] = definition
+        } else if let definition = step.definition {
+            self.flags[key] = Flag(creating: definition, time: self.now, actor: "", revision: .zero)
+        } else if step.action == .archive {
+            self.flags[key] = base.flag(key)
+            self.flags[key]?.isArchived = true
         }
-        for segment in segments.values {
+    }
+}
+
+/// The flags and segments that use each flag or segment.
+private struct Uses {
+    private var users: [SegmentUser: Set<SegmentUser>] = [:]
+
+    init(in states: [Objects]) {
+        for flag in states.flatMap(\.flags.values) {
+            let used =
+                flag.targeting.prerequisites.map { SegmentUser.flag($0.flag.rawValue) }
+                + flag.targeting.segmentKeys.map { SegmentUser.segment($0) }
+            for name in used { self.users[name, default: []].insert(.flag(flag.key.rawValue)) }
+        }
+        for segment in states.flatMap(\.segments.values) {
             for key in segment.segmentKeys {
-                users["segment \(key)", default: []].append("segment \(segment.key)")
+                self.users[.segment(key), default: []].insert(.segment(segment.key))
             }
         }
-        var reached: Set<String> = []
-        var open = edited.flags.map { "flag \($0)" } + edited.segments.map { "segment \($0)" }
-        while let name = open.popLast() {
-            if reached.insert(name).inserted { open += users[name] ?? [] }
+    }
+
+    /// The flags that the steps edit, and those that use an edited flag or segment, directly or not.
+    func flags(reachedFrom steps: [ApplyStep]) -> [FlagKey] {
+        var reached: Set<SegmentUser> = []
+        var open = steps.map(\.difference).compactMap { edit -> SegmentUser? in
+            switch edit.kind {
+            case "flag": .flag(edit.subject)
+            case "segment": .segment(edit.subject)
+            default: nil
+            }
         }
-        return flags.keys.filter { reached.contains("flag \($0)") }.sorted()
+        while let name = open.popLast() {
+            if reached.insert(name).inserted { open += self.users[name] ?? [] }
+        }
+        return reached.compactMap { if case .flag(let key) = $0 { FlagKey(key) } else { nil } }
+            .sorted()
+    }
+}
+
+extension ApplyStep {
+    /// The flag once its overrides are removed, and once it is patched but lacks the new overrides.
+    fileprivate func passingFlags(from source: FlagSource) -> [Flag] {
+        guard self.commands.count > 1, let definition = self.definition,
+            var stripped = source.flag(definition.key)
+        else { return [] }
+        var removed: [OverrideLevel: Set<String>] = [:]
+        for case .removeOverride(_, _, let level, let subject) in self.commands {
+            removed[level, default: []].insert(subject)
+        }
+        stripped.targeting.overrides.removeAll { removed[$0.level]?.contains($0.subject) == true }
+        var patched = Flag(creating: definition, time: source.now, actor: "", revision: .zero)
+        patched.targeting.overrides = stripped.targeting.overrides
+        return [stripped, patched]
     }
 }

@@ -3,29 +3,40 @@ internal import FlagStore
 
 /// Asks a person before a change that cannot easily be undone.
 enum Confirmation {
-    /// Whether somebody can answer.
+    /// Whether somebody can see a question and answer it; a script that captures all output cannot.
     static var isPossible: Bool {
-        StandardStreams.isInputTerminal && StandardStreams.isErrorTerminal
+        StandardStreams.isInputTerminal
+            && (StandardStreams.isErrorTerminal || StandardStreams.isOutputTerminal)
+    }
+
+    /// Prints a part of a question on the terminal, also if standard error is redirected.
+    static func show(_ text: String) {
+        StandardStreams.isErrorTerminal ? StandardStreams.error(text) : StandardStreams.output(text)
     }
 
     /// Asks on the terminal; no answer means no.
     static func ask(_ question: String) -> Bool {
-        StandardStreams.error("\(question) [y/N] ")
+        self.show("\(question) [y/N] ")
         return self.isYes(readLine() ?? "")
     }
 
     /// Asks on the terminal if users would lose a feature.
-    static func confirm(_ effects: [UserEffect], _ action: String) throws(CommandFailure) {
+    static func confirm(_ effects: [UserEffect]) throws(CommandFailure) {
         guard !effects.losses.isEmpty else { return }
-        effects.losses.forEach(StandardStreams.warn)
-        guard self.ask("\(action)?") else { throw .usage("cancelled: nothing was changed") }
+        self.showLosses(effects)
+        guard self.ask("Continue?") else { throw .usage("cancelled: nothing was changed") }
+    }
+
+    /// Prints the losses that a question is about.
+    static func showLosses(_ effects: [UserEffect]) {
+        for loss in effects.losses { self.show("warning: \(loss)\n") }
     }
 
     /// Whether `name` was given with --confirm, or is typed on the terminal after the warning.
     static func isTyped(_ name: String, given: String?, _ warning: String) -> Bool {
         var typed = given
         if typed == nil, self.isPossible {
-            StandardStreams.error("\(warning)\nType \(name) to continue: ")
+            self.show("\(warning)\nType \(name) to continue: ")
             typed = readLine()
         }
         return typed?.filter { !$0.isWhitespace } == name

@@ -57,6 +57,8 @@ struct ApplyCommand: AsyncParsableCommand {
             let subject = plan.desired.subject
             var run = ApplyRun(plan.steps, reason: self.why.reason, on: plan.current)
             run.effects = plan.current.effects(of: plan.steps, now: SystemClock.now)
+            let isRisky = !run.effects.losses.isEmpty || plan.steps.contains(where: \.isRemoval)
+            run.isJudgedFirst = isRisky && !self.yes && Confirmation.isPossible
             try await run.carryOut(
                 in: session,
                 on: subject,
@@ -86,18 +88,16 @@ struct ApplyCommand: AsyncParsableCommand {
     private func confirm(_ run: ApplyRun, in subject: String) throws(CommandFailure) {
         guard !self.yes else { return }
         let removals = run.steps.filter(\.isRemoval)
-        if removals.isEmpty, Confirmation.isPossible {
-            return try Confirmation.confirm(run.effects, "apply \(self.source.names)")
-        }
-        run.effects.losses.forEach(StandardStreams.warn)
-        guard !removals.isEmpty else { return }
         let summary = ApplySummary(steps: removals)
         guard Confirmation.isPossible else {
-            StandardStreams.warn("--prune in \(subject): \(summary.text)")
+            run.effects.losses.forEach(StandardStreams.warn)
+            if !removals.isEmpty { StandardStreams.warn("--prune in \(subject): \(summary.text)") }
             return
         }
+        guard !removals.isEmpty else { return try Confirmation.confirm(run.effects) }
+        Confirmation.showLosses(run.effects)
         let names = summary.names(countMax: ProgramLimits.removalsListedMax)
-        StandardStreams.error("not in the file:\n\(names)\n")
+        Confirmation.show("not in the file:\n\(names)\n")
         guard Confirmation.ask("\(subject): \(summary.text)?") else {
             throw .usage("cancelled: nothing was changed")
         }
