@@ -8,8 +8,8 @@ struct Comparison {
     static let unitsMin = 50
     /// Units with an event that the normal approximation needs.
     static let eventUnitsMin = 10
-    /// Standard errors beyond which a covariate is unbalanced (p < 0.001).
-    private static let imbalanceMax = 3.29
+    /// Standard errors beyond which arms are unbalanced (p < 0.001).
+    static let imbalanceMax = 3.29
 
     let control: Sample
     let treatment: Sample
@@ -66,14 +66,25 @@ struct Comparison {
     private static func hasBalancedCovariate(_ a: MetricSums, _ b: MetricSums) -> Bool {
         guard a.units > 0, b.units > 0 else { return false }
         let (first, second) = (Moments(a), Moments(b))
-        func isChance(_ difference: Double, variance: Double) -> Bool {
-            let error = (variance * (1 / first.count + 1 / second.count)).squareRoot()
-            return abs(difference) <= Self.imbalanceMax * error
-        }
-        let share = Double(a.unitsWithY + b.unitsWithY) / (first.count + second.count)
-        let gap = Double(a.unitsWithY) / first.count - Double(b.unitsWithY) / second.count
-        return isChance(gap, variance: share * (1 - share))
-            && isChance(first.meanY - second.meanY, variance: (first + second).varianceY)
+        return !Self.sharesDiffer((a.unitsWithY, a.units), (b.unitsWithY, b.units))
+            && !Self.isImbalance(
+                first.meanY - second.meanY,
+                variance: (first + second).varianceY,
+                a.units,
+                b.units
+            )
+    }
+
+    /// Whether two arms are unbalanced in the share of their units that have some property.
+    static func sharesDiffer(_ a: (some: Int, all: Int), _ b: (some: Int, all: Int)) -> Bool {
+        guard a.all > 0, b.all > 0 else { return false }
+        let share = Double(a.some + b.some) / Double(a.all + b.all)
+        let gap = Double(a.some) / Double(a.all) - Double(b.some) / Double(b.all)
+        return Self.isImbalance(gap, variance: share * (1 - share), a.all, b.all)
+    }
+
+    private static func isImbalance(_ gap: Double, variance: Double, _ a: Int, _ b: Int) -> Bool {
+        abs(gap) > Self.imbalanceMax * (variance * (1 / Double(a) + 1 / Double(b))).squareRoot()
     }
 
     var difference: Estimate { self.treatment.difference(to: self.control) }

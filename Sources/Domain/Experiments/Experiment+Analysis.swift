@@ -43,27 +43,30 @@ extension Experiment {
         )
         let open = data.attribution?.goalSums(in: Int(elapsed)..<Int.max) ?? []
         result.quality.openUnits = open.reduce(0) { $0 + UInt64($1.units) }
+        func analysis(of cohorts: Range<Int>, isProvisional: Bool) -> ExperimentResult {
+            let analysis = GoalAnalysis(plan: self.plan, goal: goal, data: data, cohorts: cohorts)
+            var figures = result
+            (figures.goal, figures.cap) = (analysis.results(), analysis.cap)
+            figures.provisional = isProvisional
+            return self.concluded(figures, data, cohorts: cohorts, now: now)
+        }
         if result.quality.openUnits > 0, elapsed > 0 {
-            result.goal = GoalAnalysis(
-                plan: self.plan,
-                goal: goal,
-                data: data,
-                cohorts: 0..<Int(elapsed)
-            ).results()
-            let closed = self.concluded(result, data, now: now)
-            if [.ship, .keepControl, .inconclusive].contains(closed.recommendation) {
+            let closed = analysis(of: 0..<Int(elapsed), isProvisional: false)
+            // Units with an open window would hide that outcomes after the window explain a lead.
+            if [.ship, .keepControl, .inconclusive].contains(closed.recommendation)
+                || closed.biases.contains(Bias(cause: .outcomesAfterWindow))
+            {
                 return closed
             }
         }
-        result.goal = GoalAnalysis(plan: self.plan, goal: goal, data: data).results()
-        result.provisional = result.quality.openUnits > 0
-        return self.concluded(result, data, now: now)
+        return analysis(of: 0..<Int.max, isProvisional: result.quality.openUnits > 0)
     }
 
-    /// Adds the leader and the recommendation.
+    /// Adds the leader, the biases and the recommendation.
     private func concluded(
         _ figures: ExperimentResult,
         _ data: PhaseData,
+        cohorts: Range<Int> = 0..<Int.max,
         now: Timestamp
     ) -> ExperimentResult {
         var result = figures
@@ -73,29 +76,18 @@ extension Experiment {
                 abs($0.difference?.estimate ?? 0) < abs($1.difference?.estimate ?? 0)
             } : result.goal.first { $0.chanceToWin ?? 0 > 0.95 }
         result.leader = result.isComparable ? leader?.variation ?? "" : ""
-        result.reversedAfterWindow = self.isReversedAfterWindow(result, data)
+        result.biases = BiasAnalysis(self.plan, result, data, cohorts: cohorts).biases()
         result.recommendation = self.recommendation(result, data, now: now)
         return result
     }
 
-    /// Whether a variation that lost within the window is ahead if later outcomes count too.
-    private func isReversedAfterWindow(_ result: ExperimentResult, _ data: PhaseData) -> Bool {
-        guard let goal = self.plan.goal, !goal.readsAllUnits,
-            result.quality.outcomesAfterWindow > 0,
-            let within = data.attribution?.goalSums(in: 0..<Int.max)
-        else { return false }
-        let leader = result.goal.firstIndex { $0.variation == result.leader }
-        let losers = result.goal.indices.filter { arm in
-            guard leader != nil else { return result.goal[arm].finding == .worse }
-            return arm == 0 || self.plan.bandit != nil
-        }
-        func lead(over arm: Int, _ sums: [MetricSums]) -> Double {
-            let comparison = Comparison(goal, control: sums[arm], treatment: sums[leader ?? 0])
-            return (comparison?.difference.value ?? 0) * goal.direction
-        }
-        return losers.contains {
-            lead(over: $0, within) > 0 && lead(over: $0, data.summary.sums(of: goal)) < 0
-        }
+    /// Whether it has units, and none of them has an outcome of the goal in any period of a bandit.
+    private func lacksOutcomes(_ data: PhaseData) -> Bool {
+        guard let sums = self.plan.goal.map(data.summary.sums) else { return false }
+        // Without a window, each period of a bandit starts without units.
+        let earlier = self.plan.bandit == nil ? [] : self.checkpoints.flatMap(\.goal)
+        return sums.allSatisfy { $0.nonzeroUnits == 0 } && earlier.allSatisfy { $0.value ?? 0 == 0 }
+            && (sums.contains { $0.units > 0 } || !earlier.isEmpty)
     }
 
     /// The number of whole days for which it has run at `time`.
@@ -116,18 +108,19 @@ extension Experiment {
         }
         if result.quality.hasManyMultipleExposures { return .multipleExposures }
         let isSafe = result.guardrails.allSatisfy(\.permitsProgress)
-        if self.isRelease, isSafe { return .ship }
-        let isFinal = !result.provisional && !result.reversedAfterWindow
+        if self.isRelease, isSafe, result.biases.isEmpty { return .ship }
+        let isFinal = !result.provisional && result.biases.isEmpty
+        if self.plan.bandit != nil, self.lacksOutcomes(data) { return .noOutcomes }
         // Its weights depend on its data, so a bandit makes no claim of significance.
         if self.plan.bandit != nil, !self.checkpoints.isEmpty {
             return result.leader.isEmpty || isFinal ? .keepMeasuring : .promising
         }
         if result.quality.units == 0, !self.plan.metrics.isEmpty { return .noExposures }
-        guard let goal = self.plan.goal, self.plan.bandit == nil else { return .keepMeasuring }
+        guard self.plan.goal != nil, self.plan.bandit == nil else { return .keepMeasuring }
         if result.guardrails.contains(where: { $0.status == .breached }) {
             return .guardrailBreached
         }
-        if data.summary.sums(of: goal).allSatisfy({ $0.nonzeroUnits == 0 }) { return .noOutcomes }
+        if self.lacksOutcomes(data) { return .noOutcomes }
         let isLongEnough = isFinal && self.days(at: now) >= self.plan.daysMin
         if !result.leader.isEmpty { return isLongEnough && isSafe ? .ship : .promising }
         guard isLongEnough else { return .keepMeasuring }
@@ -136,6 +129,11 @@ extension Experiment {
             self.plan.plannedUnits > 0 && result.measuredUnits >= self.plan.plannedUnits
         return isLargeEnough && result.uncomparedArms.isEmpty ? .inconclusive : .keepMeasuring
     }
+}
+
+extension ArmResult {
+    /// For a mean, the units with an event; otherwise all units.
+    package var unitsWithValue: UInt64 { self.units - min(self.units, self.unitsWithoutValue) }
 }
 
 extension ExperimentResult {

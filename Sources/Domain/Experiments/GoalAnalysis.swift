@@ -8,7 +8,9 @@ struct GoalAnalysis {
     private let goal: FlagMetric
     private let data: PhaseData
     private let cohorts: Range<Int>
-    private let sums: [MetricSums]
+    private var sums: [MetricSums]
+    /// The value at which `capQuantile` caps a unit.
+    private(set) var cap: Double?
 
     /// Creates the analysis of some cohorts; without a conversion window, of all units.
     init(plan: ExperimentPlan, goal: FlagMetric, data: PhaseData, cohorts: Range<Int> = 0..<Int.max)
@@ -18,6 +20,7 @@ struct GoalAnalysis {
         self.data = data
         self.cohorts = cohorts
         self.sums = data.attribution?.goalSums(in: cohorts) ?? data.summary.sums(of: goal)
+        if let level = goal.capQuantile { self.winsorize(at: level) }
     }
 
     /// The result of each arm.
@@ -85,8 +88,7 @@ struct GoalAnalysis {
             }
             return (samples, samples.map { Comparison(control: samples[0], treatment: $0) })
         }
-        let sums =
-            self.goal.capQuantile.map(self.winsorizedSums) ?? self.sums
+        let sums = self.sums
         return (
             sums.map { self.goal.sample(Moments($0)) },
             sums.map { Comparison(self.goal, control: sums[0], treatment: $0) }
@@ -96,11 +98,12 @@ struct GoalAnalysis {
     /// All arms have the same cap.
     ///
     /// It ignores zeros: otherwise a rare event would be capped at zero.
-    private func winsorizedSums(at level: Double) -> [MetricSums] {
+    private mutating func winsorize(at level: Double) {
         let values = self.unitValues()
         let nonzero = values.joined().filter { $0.x != 0 }.map { Double($0.x) }
         let cap = Int64(OrderStatistics(nonzero)?.quantile(level).rounded() ?? 0)
-        return values.map { arm in
+        self.cap = nonzero.isEmpty ? nil : Double(cap) / Double(EventTotal.scale)
+        self.sums = values.map { arm in
             arm.reduce(into: MetricSums()) { $0.add((x: $1.x == 0 ? 0 : min($1.x, cap), y: $1.y)) }
         }
     }

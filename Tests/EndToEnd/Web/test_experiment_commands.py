@@ -91,7 +91,11 @@ def test_a_winner_from_plan_to_history(shop):
 def test_earlier_outcomes_are_excluded_and_an_open_window_decides_nothing(shop):
     assert "from 1 second to 366 days" in shop.run(f"{START} --window 0s", status=2).stderr
     assert "counts for 7d" in shop.text(START)
-    earlier = [user(f"off-{index}", "shop", events=["conversion"]) | {"exposures": []} for index in range(200)]
+    earlier = [
+        user(f"{name}-{index}", "shop", events=["conversion"]) | {"exposures": []}
+        for name in ("off", "on")
+        for index in range(100)
+    ]
     send(shop.client(), shop.environment, earlier)
     wait_until(lambda: shop.json("experiment show shop")["result"]["quality"]["unexposed_units"] == 200, 60)
     shop.observe("conversion", off=(500, 50), on=(500, 150))

@@ -54,14 +54,15 @@ extension ExperimentWording {
                 )
             )
         }
+        let biases = self.biases(result, among: [.outcomesBeforeExposure, .outcomesAfterWindow])
         let answer: TrustCheck.Answer =
-            result.reversedAfterWindow || result.provisional && !experiment.isRunning
+            !biases.isEmpty || result.provisional && !experiment.isRunning
             ? .no
             : result.provisional
                 ? .notYet : result.quality.units == 0 && plan.bandit == nil ? .unknown : .yes
         return TrustCheck(
             question: question,
-            detail: (sentences + self.lateOutcomes(experiment)).joined(separator: " "),
+            detail: (sentences + biases + self.lateOutcomes(experiment)).joined(separator: " "),
             answer: answer
         )
     }
@@ -69,14 +70,6 @@ extension ExperimentWording {
     /// How later outcomes affect the figures, if they do.
     func lateOutcomes(_ experiment: Experiment) -> [String] {
         guard let result = experiment.result else { return [] }
-        if result.reversedAfterWindow {
-            return [
-                self.say(
-                    "Outcomes after the window reverse the order of the variations. Start again with a longer window.",
-                    "Los resultados posteriores a la ventana invierten el orden de las variaciones. Empieza de nuevo con una ventana más larga."
-                )
-            ]
-        }
         let open = self.units(result.quality.openUnits)
         guard result.provisional else {
             let text = self.say(

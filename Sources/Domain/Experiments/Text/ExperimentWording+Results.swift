@@ -20,6 +20,11 @@ extension ExperimentWording {
             experiment.isRunning ? self.say(" You can decide now.", " Ya puedes decidir.") : ""
         let wait = experiment.isRunning ? self.say(" Keep measuring.", " Sigue midiendo.") : ""
         return switch result.recommendation {
+        case .promising where !result.biases.isEmpty, .keepMeasuring where !result.biases.isEmpty:
+            self.say(
+                "The result may be biased. Do not decide on it.",
+                "El resultado puede estar sesgado. No decidas con él."
+            )
         case .noExposures: self.say("No exposures were counted.", "No se contaron exposiciones.")
         case .noOutcomes where experiment.plan.goal?.usesValues == true:
             self.say(
@@ -109,20 +114,20 @@ extension ExperimentWording {
         default: break
         }
         let open = result.guardrails.filter { !$0.permitsProgress }
+        let doubts = self.biases(result) + self.lateOutcomes(experiment)
         guard let goal = experiment.plan.goal else {
-            return (open.isEmpty ? result.guardrails : open).map(self.sentence).joined(
+            return (doubts + (open.isEmpty ? result.guardrails : open).map(self.sentence)).joined(
                 separator: " "
             )
         }
-        let late = self.lateOutcomes(experiment)
         if experiment.plan.bandit != nil {
-            return ([self.bandit(experiment.plan, result)] + late).joined(separator: " ")
+            return ([self.bandit(experiment.plan, result)] + doubts).joined(separator: " ")
         }
-        var sentences = [self.comparison(result, goal)] + self.missingData(result, goal) + late
+        var sentences = [self.comparison(result, goal)] + self.missingData(result, goal) + doubts
         let allAreWorse = result.goal.dropFirst().allSatisfy { $0.finding == .worse }
         if result.recommendation == .promising, !open.isEmpty {
             sentences += open.map(self.sentence)
-        } else if experiment.plan.daysMin > 0,
+        } else if experiment.plan.daysMin > 0, result.biases.isEmpty,
             result.recommendation == .promising
                 || result.recommendation == .keepMeasuring && allAreWorse
         {
@@ -140,7 +145,8 @@ extension ExperimentWording {
     package func objection(to winner: String, in experiment: Experiment) -> String? {
         guard let result = experiment.result, !winner.isEmpty else { return nil }
         let hasLeader =
-            !result.leader.isEmpty && [.ship, .keepMeasuring].contains(result.recommendation)
+            !result.leader.isEmpty && result.biases.isEmpty
+            && [.ship, .keepMeasuring].contains(result.recommendation)
         if hasLeader,
             result.goal.contains(where: { $0.variation == winner && $0.finding == .better })
         {

@@ -26,9 +26,16 @@ extension ExperimentWording {
 
     /// The checks of the split, the data and the length.
     package func trustChecks(_ experiment: Experiment, now: Timestamp) -> [TrustCheck] {
-        guard let quality = experiment.result?.quality, !experiment.plan.metrics.isEmpty else {
-            return []
-        }
+        guard let result = experiment.result, !experiment.plan.metrics.isEmpty else { return [] }
+        let quality = result.quality
+        let biases = self.biases(result, among: [.lateEvents, .unexposedUnits])
+        let period =
+            experiment.plan.bandit == nil
+            ? ""
+            : self.say(
+                "Only the current period counts here. ",
+                "Aquí cuenta solo el periodo actual. "
+            )
         let lost = [quality.droppedEvents, quality.lateEvents, quality.unexposedUnits].map(
             self.count
         )
@@ -37,7 +44,7 @@ extension ExperimentWording {
                 "Were the units divided as planned?",
                 "¿Se repartieron las unidades según el plan?"
             ),
-            detail: self.sizes(quality),
+            detail: period + self.sizes(quality),
             answer: quality.sampleRatioPValue == nil
                 ? .unknown : quality.hasBrokenSplit ? .no : .yes
         )
@@ -49,13 +56,14 @@ extension ExperimentWording {
             detail: self.say(
                 "Dropped events: \(lost[0]). Late events: \(lost[1]). Units without an exposure: \(lost[2]).",
                 "Eventos descartados: \(lost[0]). Eventos tardíos: \(lost[1]). Unidades sin exposición: \(lost[2])."
-            ) + (quality.droppedEvents > 0 ? " " + self.dropCauses(experiment.plan) : ""),
-            answer: quality.droppedEvents > 0 ? .no : .yes
+            ) + (quality.droppedEvents > 0 ? " " + self.dropCauses(experiment.plan) : "")
+                + biases.map { " " + $0 }.joined(),
+            answer: quality.droppedEvents > 0 || !biases.isEmpty ? .no : .yes
         )
         var checks =
             quality.arms.count { $0.share > 0 } > 1
             ? [split, self.separation(experiment, quality), accepted] : [accepted]
-        if let outcomes = self.outcomes(experiment) { checks.append(outcomes) }
+        checks += [self.outcomes(experiment), self.method(experiment)].compactMap(\.self)
         guard !experiment.isRelease, experiment.plan.bandit == nil else { return checks }
         let looks = TrustCheck(
             question: self.say(

@@ -14,10 +14,17 @@ package struct Attribution: Hashable, Sendable {
     package private(set) var outcomesAfterWindow: UInt64 = 0
     /// Units that got another variation than that of their first exposure.
     package private(set) var movedUnits = 0
+    /// By arm, the units with outcomes before their exposure.
+    package private(set) var unitsWithEarlyOutcomes: [Int]
+    /// The sums of the units that have a value of the goal and no exposure.
+    package private(set) var unexposedSums = MetricSums()
+    /// By arm, the sums of the goal without its fixed cap; `nil` if it has none.
+    package private(set) var uncappedSums: [MetricSums]?
     /// The sums of the goal by `Experiment.cohort(at:)`, then by arm.
     private var sums: TreeDictionary<UInt32, [MetricSums]> = [:]
     private let noSums: [MetricSums]
     private let goal: MetricReader?
+    private let uncappedGoal: MetricReader?
     private let isBandit: Bool
     let window: Int64
     /// Positions in the events of the plan.
@@ -30,6 +37,11 @@ package struct Attribution: Hashable, Sendable {
         let (events, timed) = (plan.events, plan.timedEvents)
         self.noSums = plan.variations.map { _ in MetricSums() }
         self.goal = plan.goal.map { MetricReader($0, events: events) }
+        var uncapped = plan.goal?.cap == nil ? nil : plan.goal
+        uncapped?.cap = nil
+        self.uncappedGoal = uncapped.map { MetricReader($0, events: events) }
+        self.uncappedSums = uncapped == nil ? nil : self.noSums
+        self.unitsWithEarlyOutcomes = plan.variations.map { _ in 0 }
         self.isBandit = plan.bandit != nil
         self.window = plan.windowMilliseconds
         self.timedEvents = events.indices.filter { timed.contains(events[$0]) }
@@ -95,12 +107,19 @@ package struct Attribution: Hashable, Sendable {
         // New weights reassign units. Excluding those would leave a shrinking arm without its returning units.
         if self.isBandit { record.arms = whole.timeline.firstArms }
         if record.arms != whole.arms || self.wasBypassed(record) { self.movedUnits += sign }
+        if record.arms == 0, let value = self.goal?.value(of: record), value.x != 0 {
+            self.unexposedSums.add(value, sign: sign)
+        }
         guard let arm = record.arm else { return record }
         let exposed = self.removing(.before, self.timedEvents, from: record)
         let windowed = self.removing(.after, self.goalEvents, from: exposed)
         let factor = UInt64(truncatingIfNeeded: sign)
         self.outcomesBeforeExposure &+= (record.eventCount &- exposed.eventCount) &* factor
         self.outcomesAfterWindow &+= (exposed.eventCount &- windowed.eventCount) &* factor
+        if record.eventCount != exposed.eventCount { self.unitsWithEarlyOutcomes[arm] += sign }
+        if let value = self.uncappedGoal?.value(of: windowed) {
+            self.uncappedSums?[arm].add(value, sign: sign)
+        }
         guard let value = self.goal?.value(of: windowed) else { return exposed }
         let (cohort, empty) = (record.timeline.cohort, self.noSums)
         self.sums[cohort, default: empty][arm].add(value, sign: sign)

@@ -80,6 +80,18 @@ extension ArmResult {
     }
 }
 
+extension Bias {
+    /// The excluded data, or the part of the method, that can explain a result.
+    package enum Cause: String, Hashable, Sendable, CaseIterable {
+        case lateEvents = "late_events"
+        case unexposedUnits = "unexposed_units"
+        case outcomesBeforeExposure = "outcomes_before_exposure"
+        case outcomesAfterWindow = "outcomes_after_window"
+        case covariate, cap
+        case unitsWithoutValue = "units_without_value"
+    }
+}
+
 extension GuardrailResult {
     /// The state of a guardrail, from the least to the most alarming.
     package enum Status: String, Hashable, Sendable, CaseIterable {

@@ -18,6 +18,8 @@ extension SteeringCommand {
         command.decision?.isBlind = false
         command.decision?.evidence = known(self.decision?.evidence)
         command.result?.guardrails = known(self.result?.guardrails)
+        command.result?.biases = []
+        command.result?.cap = nil
         return command
     }
 }

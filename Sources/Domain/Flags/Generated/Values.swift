@@ -577,6 +577,39 @@ extension DataQuality: Documented {
     }
 }
 
+/// Another explanation of a result than the variations.
+package struct Bias: Hashable, Sendable {
+    package var cause: Bias.Cause
+
+    package init(cause: Bias.Cause) {
+        self.cause = cause
+    }
+}
+
+extension Bias: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 1 }
+}
+
+extension Bias: Documented {
+    private static let names = ["cause"]
+
+    /// An object of `cause`.
+    package var document: Value {
+        .document(["cause": .string(self.cause.rawValue)])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a bias", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(cause: try reader.choice("cause"))
+    }
+}
+
 /// The analysis of an experiment.
 package struct ExperimentResult: Hashable, Sendable {
     package var recommendation: ExperimentResult.Recommendation
@@ -595,8 +628,12 @@ package struct ExperimentResult: Hashable, Sendable {
     ///
     /// Their outcomes can still change it.
     package var provisional: Bool
-    /// Whether the outcomes after the conversion window reverse the order of the variations.
-    package var reversedAfterWindow: Bool
+    /// Other explanations of the result than the variations.
+    ///
+    /// With any of them, no decision is recommended.
+    package var biases: [Bias]
+    /// The value at which a percentile caps the goal of a unit.
+    package var cap: Double?
 
     package init(
         recommendation: ExperimentResult.Recommendation,
@@ -605,7 +642,8 @@ package struct ExperimentResult: Hashable, Sendable {
         guardrails: [GuardrailResult],
         quality: DataQuality,
         provisional: Bool = false,
-        reversedAfterWindow: Bool = false
+        biases: [Bias] = [],
+        cap: Double? = nil
     ) {
         self.recommendation = recommendation
         self.leader = leader
@@ -613,7 +651,8 @@ package struct ExperimentResult: Hashable, Sendable {
         self.guardrails = guardrails
         self.quality = quality
         self.provisional = provisional
-        self.reversedAfterWindow = reversedAfterWindow
+        self.biases = biases
+        self.cap = cap
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -621,33 +660,33 @@ package struct ExperimentResult: Hashable, Sendable {
         lhs.recommendation == rhs.recommendation && lhs.leader.isSame(as: rhs.leader)
             && lhs.goal == rhs.goal && lhs.guardrails == rhs.guardrails
             && lhs.quality == rhs.quality && lhs.provisional == rhs.provisional
-            && lhs.reversedAfterWindow == rhs.reversedAfterWindow
+            && lhs.biases == rhs.biases && lhs.cap == rhs.cap
     }
 }
 
 extension ExperimentResult: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 7 + self.leader.packedBytesMax + self.goal.packedBytesMax
+        fieldBytesMax * 8 + self.leader.packedBytesMax + self.goal.packedBytesMax
             + self.guardrails.packedBytesMax + self.quality.packedBytesMax
+            + self.biases.packedBytesMax
     }
 }
 
 extension ExperimentResult: Documented {
     private static let names = [
-        "recommendation", "leader", "goal", "guardrails", "quality", "provisional",
-        "reversed_after_window",
+        "recommendation", "leader", "goal", "guardrails", "quality", "provisional", "biases", "cap",
     ]
 
     /// An object of `recommendation`, `leader`, `goal`, `guardrails`, `quality`, `provisional`,
-    /// `reversed_after_window`.
+    /// `biases`, `cap`.
     package var document: Value {
         .document([
             "recommendation": .string(self.recommendation.rawValue), "leader": .text(self.leader),
             "goal": .array(self.goal.map(\.document)),
             "guardrails": .array(self.guardrails.map(\.document)), "quality": self.quality.document,
-            "provisional": .ifTrue(self.provisional),
-            "reversed_after_window": .ifTrue(self.reversedAfterWindow),
+            "provisional": .ifTrue(self.provisional), "biases": .documents(self.biases),
+            "cap": self.cap.map { .number($0) } ?? .null,
         ])
     }
 
@@ -665,7 +704,8 @@ extension ExperimentResult: Documented {
             guardrails: try reader.items("guardrails"),
             quality: try reader.item("quality"),
             provisional: try reader.bool("provisional", default: false),
-            reversedAfterWindow: try reader.bool("reversed_after_window", default: false)
+            biases: try reader.items("biases"),
+            cap: try reader.numberIfAny("cap")
         )
     }
 }

@@ -211,6 +211,21 @@ extension DataQuality: WireStruct {
     }
 }
 
+extension Bias: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__Bias>?) {
+        bandera__flags__v1__bias__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__Bias, in arena: Arena) {
+        message.cause = self.cause.raw
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__Bias>) throws(WireError) {
+        let raw = message.pointee
+        self.init(cause: try Bias.Cause(raw.cause))
+    }
+}
+
 extension ExperimentResult: WireStruct {
     static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__ExperimentResult>?) {
         bandera__flags__v1__experiment_result__init(message)
@@ -225,7 +240,12 @@ extension ExperimentResult: WireStruct {
         message.guardrails = arena.messages(self.guardrails)
         message.quality = self.quality.build(in: arena)
         message.provisional = self.provisional ? 1 : 0
-        message.reversed_after_window = self.reversedAfterWindow ? 1 : 0
+        message.n_biases = self.biases.count
+        message.biases = arena.messages(self.biases)
+        if let cap = self.cap {
+            message.capped_case = BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED_CAP
+            message.cap = cap
+        }
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__ExperimentResult>) throws(WireError) {
@@ -242,7 +262,9 @@ extension ExperimentResult: WireStruct {
             ),
             quality: try readMessage(raw.quality, "quality"),
             provisional: raw.provisional != 0,
-            reversedAfterWindow: raw.reversed_after_window != 0
+            biases: try readMessages(raw.n_biases, raw.biases, max: ListMax.bias, "biases"),
+            cap: raw.capped_case == BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED_CAP
+                ? try finite(raw.cap, "cap") : nil
         )
     }
 }
@@ -508,6 +530,21 @@ extension ExperimentResult.Recommendation: WireEnum {
         case .ship: BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_SHIP
         case .keepControl: BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_KEEP_CONTROL
         case .inconclusive: BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_INCONCLUSIVE
+        }
+    }
+}
+
+extension Bias.Cause: WireEnum {
+    var raw: Bandera__Flags__V1__BiasCause {
+        switch self {
+        case .lateEvents: BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_LATE_EVENTS
+        case .unexposedUnits: BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNEXPOSED_UNITS
+        case .outcomesBeforeExposure:
+            BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_OUTCOMES_BEFORE_EXPOSURE
+        case .outcomesAfterWindow: BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_OUTCOMES_AFTER_WINDOW
+        case .covariate: BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_COVARIATE
+        case .cap: BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_CAP
+        case .unitsWithoutValue: BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNITS_WITHOUT_VALUE
         }
     }
 }

@@ -51,6 +51,7 @@ enum ListMax {
     static let armResult = 256
     static let guardrailResult = 64
     static let armSize = 256
+    static let bias = 64
     static let checkpoint = 1_024
     static let steeringDecision = 1_024
     static let disruption = 1_024

@@ -22,6 +22,12 @@ extension ExperimentRendering {
         guard experiment.plan.bandit == nil else {
             return self.section(self.goal(goal), [Table(columns, rows: rows).text])
         }
+        if goal.aggregation == .mean {
+            columns.insert(.numbers(self.say("WITH A VALUE", "CON VALOR")), at: 2)
+            for (index, arm) in result.goal.enumerated() {
+                rows[index].insert(self.wording.count(arm.unitsWithValue), at: 2)
+            }
+        }
         let level = self.wording.value(1 - experiment.plan.significanceLevel, of: .conversion)
         columns += [
             .numbers(self.say("CHANGE", "CAMBIO")),

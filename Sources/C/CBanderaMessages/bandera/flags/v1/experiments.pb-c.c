@@ -232,6 +232,51 @@ void   bandera__flags__v1__data_quality__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__data_quality__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__bias__init
+                     (Bandera__Flags__V1__Bias         *message)
+{
+  static const Bandera__Flags__V1__Bias init_value = BANDERA__FLAGS__V1__BIAS__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__bias__get_packed_size
+                     (const Bandera__Flags__V1__Bias *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__bias__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__bias__pack
+                     (const Bandera__Flags__V1__Bias *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__bias__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__bias__pack_to_buffer
+                     (const Bandera__Flags__V1__Bias *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__bias__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__Bias *
+       bandera__flags__v1__bias__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__Bias *)
+     protobuf_c_message_unpack (&bandera__flags__v1__bias__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__bias__free_unpacked
+                     (Bandera__Flags__V1__Bias *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__bias__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__experiment_result__init
                      (Bandera__Flags__V1__ExperimentResult         *message)
 {
@@ -1272,7 +1317,45 @@ const ProtobufCMessageDescriptor bandera__flags__v1__data_quality__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__data_quality__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_result__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__bias__field_descriptors[1] =
+{
+  {
+    "cause",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Bias, cause),
+    &bandera__flags__v1__bias_cause__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__bias__field_indices_by_name[] = {
+  0,   /* field[0] = cause */
+};
+static const ProtobufCIntRange bandera__flags__v1__bias__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__bias__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.Bias",
+  "Bias",
+  "Bandera__Flags__V1__Bias",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__Bias),
+  1,
+  bandera__flags__v1__bias__field_descriptors,
+  bandera__flags__v1__bias__field_indices_by_name,
+  1,  bandera__flags__v1__bias__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__bias__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_result__field_descriptors[8] =
 {
   {
     "recommendation",
@@ -1347,32 +1430,46 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__experiment_result__fie
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "reversed_after_window",
-    81,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Bandera__Flags__V1__ExperimentResult, reversed_after_window),
-    NULL,
+    "biases",
+    82,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__ExperimentResult, n_biases),
+    offsetof(Bandera__Flags__V1__ExperimentResult, biases),
+    &bandera__flags__v1__bias__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "cap",
+    83,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Bandera__Flags__V1__ExperimentResult, capped_case),
+    offsetof(Bandera__Flags__V1__ExperimentResult, cap),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__experiment_result__field_indices_by_name[] = {
+  6,   /* field[6] = biases */
+  7,   /* field[7] = cap */
   2,   /* field[2] = goal */
   3,   /* field[3] = guardrails */
   1,   /* field[1] = leader */
   5,   /* field[5] = provisional */
   4,   /* field[4] = quality */
   0,   /* field[0] = recommendation */
-  6,   /* field[6] = reversed_after_window */
 };
-static const ProtobufCIntRange bandera__flags__v1__experiment_result__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__experiment_result__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 80, 5 },
-  { 0, 7 }
+  { 82, 6 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__experiment_result__descriptor =
 {
@@ -1382,10 +1479,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__experiment_result__descript
   "Bandera__Flags__V1__ExperimentResult",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ExperimentResult),
-  7,
+  8,
   bandera__flags__v1__experiment_result__field_descriptors,
   bandera__flags__v1__experiment_result__field_indices_by_name,
-  2,  bandera__flags__v1__experiment_result__number_ranges,
+  3,  bandera__flags__v1__experiment_result__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__experiment_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2203,6 +2300,46 @@ const ProtobufCEnumDescriptor bandera__flags__v1__recommendation__descriptor =
   bandera__flags__v1__recommendation__enum_values_by_name,
   1,
   bandera__flags__v1__recommendation__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue bandera__flags__v1__bias_cause__enum_values_by_number[8] =
+{
+  { "BIAS_CAUSE_UNSPECIFIED", "BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNSPECIFIED", 0 },
+  { "BIAS_CAUSE_LATE_EVENTS", "BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_LATE_EVENTS", 1 },
+  { "BIAS_CAUSE_UNEXPOSED_UNITS", "BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNEXPOSED_UNITS", 2 },
+  { "BIAS_CAUSE_OUTCOMES_BEFORE_EXPOSURE", "BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_OUTCOMES_BEFORE_EXPOSURE", 3 },
+  { "BIAS_CAUSE_OUTCOMES_AFTER_WINDOW", "BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_OUTCOMES_AFTER_WINDOW", 4 },
+  { "BIAS_CAUSE_COVARIATE", "BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_COVARIATE", 5 },
+  { "BIAS_CAUSE_CAP", "BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_CAP", 6 },
+  { "BIAS_CAUSE_UNITS_WITHOUT_VALUE", "BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNITS_WITHOUT_VALUE", 7 },
+};
+static const ProtobufCIntRange bandera__flags__v1__bias_cause__value_ranges[] = {
+{0, 0},{0, 8}
+};
+static const ProtobufCEnumValueIndex bandera__flags__v1__bias_cause__enum_values_by_name[8] =
+{
+  { "BIAS_CAUSE_CAP", 6 },
+  { "BIAS_CAUSE_COVARIATE", 5 },
+  { "BIAS_CAUSE_LATE_EVENTS", 1 },
+  { "BIAS_CAUSE_OUTCOMES_AFTER_WINDOW", 4 },
+  { "BIAS_CAUSE_OUTCOMES_BEFORE_EXPOSURE", 3 },
+  { "BIAS_CAUSE_UNEXPOSED_UNITS", 2 },
+  { "BIAS_CAUSE_UNITS_WITHOUT_VALUE", 7 },
+  { "BIAS_CAUSE_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor bandera__flags__v1__bias_cause__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.BiasCause",
+  "BiasCause",
+  "Bandera__Flags__V1__BiasCause",
+  "bandera.flags.v1",
+  8,
+  bandera__flags__v1__bias_cause__enum_values_by_number,
+  8,
+  bandera__flags__v1__bias_cause__enum_values_by_name,
+  1,
+  bandera__flags__v1__bias_cause__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCEnumValue bandera__flags__v1__decision_cause__enum_values_by_number[6] =

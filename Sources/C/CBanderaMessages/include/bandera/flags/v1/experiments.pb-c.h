@@ -21,6 +21,7 @@ typedef struct Bandera__Flags__V1__ArmResult Bandera__Flags__V1__ArmResult;
 typedef struct Bandera__Flags__V1__GuardrailResult Bandera__Flags__V1__GuardrailResult;
 typedef struct Bandera__Flags__V1__ArmSize Bandera__Flags__V1__ArmSize;
 typedef struct Bandera__Flags__V1__DataQuality Bandera__Flags__V1__DataQuality;
+typedef struct Bandera__Flags__V1__Bias Bandera__Flags__V1__Bias;
 typedef struct Bandera__Flags__V1__ExperimentResult Bandera__Flags__V1__ExperimentResult;
 typedef struct Bandera__Flags__V1__Checkpoint Bandera__Flags__V1__Checkpoint;
 typedef struct Bandera__Flags__V1__SteeringDecision Bandera__Flags__V1__SteeringDecision;
@@ -80,8 +81,8 @@ typedef enum _Bandera__Flags__V1__Recommendation {
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_GUARDRAIL_BREACHED = 5,
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_KEEP_MEASURING = 6,
   /*
-   * The leading variation is better, but the minimum duration is not over, a guardrail has not passed, or later
-   * outcomes can reverse the result.
+   * The leading variation is better, but the minimum duration is not over, a guardrail has not passed, later
+   * outcomes can reverse the result, or it may be biased.
    */
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_PROMISING = 7,
   /*
@@ -98,6 +99,38 @@ typedef enum _Bandera__Flags__V1__Recommendation {
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_INCONCLUSIVE = 10
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__RECOMMENDATION)
 } Bandera__Flags__V1__Recommendation;
+typedef enum _Bandera__Flags__V1__BiasCause {
+  BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNSPECIFIED = 0,
+  /*
+   * The late events are enough to change the result.
+   */
+  BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_LATE_EVENTS = 1,
+  /*
+   * Outcomes without an exposure can be those that one arm lacks.
+   */
+  BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNEXPOSED_UNITS = 2,
+  /*
+   * The arms differ in their outcomes before the exposure.
+   */
+  BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_OUTCOMES_BEFORE_EXPOSURE = 3,
+  /*
+   * Outcomes after the conversion window remove most of the difference.
+   */
+  BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_OUTCOMES_AFTER_WINDOW = 4,
+  /*
+   * Most of the difference comes from the adjustment by the covariate.
+   */
+  BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_COVARIATE = 5,
+  /*
+   * Most of the difference comes from the cap.
+   */
+  BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_CAP = 6,
+  /*
+   * The arms differ in the share of units that have a value for a mean.
+   */
+  BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNITS_WITHOUT_VALUE = 7
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__BIAS_CAUSE)
+} Bandera__Flags__V1__BiasCause;
 typedef enum _Bandera__Flags__V1__DecisionCause {
   BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_BREACH = 1,
@@ -374,6 +407,25 @@ struct  Bandera__Flags__V1__DataQuality
 
 
 /*
+ * Another explanation of a result than the variations.
+ */
+struct  Bandera__Flags__V1__Bias
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__BiasCause cause;
+};
+#define BANDERA__FLAGS__V1__BIAS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__bias__descriptor) \
+    , BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNSPECIFIED }
+
+
+typedef enum {
+  BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED__NOT_SET = 0,
+  BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED_CAP = 83
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED__CASE)
+} Bandera__Flags__V1__ExperimentResult__CappedCase;
+
+/*
  * The analysis of an experiment.
  */
 struct  Bandera__Flags__V1__ExperimentResult
@@ -397,13 +449,18 @@ struct  Bandera__Flags__V1__ExperimentResult
    */
   protobuf_c_boolean provisional;
   /*
-   * Whether the outcomes after the conversion window reverse the order of the variations.
+   * Other explanations of the result than the variations. With any of them, no decision is recommended.
    */
-  protobuf_c_boolean reversed_after_window;
+  size_t n_biases;
+  Bandera__Flags__V1__Bias **biases;
+  Bandera__Flags__V1__ExperimentResult__CappedCase capped_case;
+  union {
+    double cap;
+  };
 };
 #define BANDERA__FLAGS__V1__EXPERIMENT_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__experiment_result__descriptor) \
-    , BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, NULL, 0, 0 }
+    , BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, NULL, 0, 0,NULL, BANDERA__FLAGS__V1__EXPERIMENT_RESULT__CAPPED__NOT_SET, {0} }
 
 
 /*
@@ -703,6 +760,25 @@ Bandera__Flags__V1__DataQuality *
 void   bandera__flags__v1__data_quality__free_unpacked
                      (Bandera__Flags__V1__DataQuality *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__Bias methods */
+void   bandera__flags__v1__bias__init
+                     (Bandera__Flags__V1__Bias         *message);
+size_t bandera__flags__v1__bias__get_packed_size
+                     (const Bandera__Flags__V1__Bias   *message);
+size_t bandera__flags__v1__bias__pack
+                     (const Bandera__Flags__V1__Bias   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__bias__pack_to_buffer
+                     (const Bandera__Flags__V1__Bias   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__Bias *
+       bandera__flags__v1__bias__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__bias__free_unpacked
+                     (Bandera__Flags__V1__Bias *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__ExperimentResult methods */
 void   bandera__flags__v1__experiment_result__init
                      (Bandera__Flags__V1__ExperimentResult         *message);
@@ -853,6 +929,9 @@ typedef void (*Bandera__Flags__V1__ArmSize_Closure)
 typedef void (*Bandera__Flags__V1__DataQuality_Closure)
                  (const Bandera__Flags__V1__DataQuality *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__Bias_Closure)
+                 (const Bandera__Flags__V1__Bias *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__ExperimentResult_Closure)
                  (const Bandera__Flags__V1__ExperimentResult *message,
                   void *closure_data);
@@ -883,12 +962,14 @@ typedef void (*Bandera__Flags__V1__Experiment_Closure)
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__finding__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__guardrail_status__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__recommendation__descriptor;
+extern const ProtobufCEnumDescriptor    bandera__flags__v1__bias_cause__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__flags__v1__decision_cause__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__interval__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__arm_result__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__guardrail_result__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__arm_size__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__data_quality__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__bias__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__experiment_result__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__checkpoint__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__steering_decision__descriptor;
