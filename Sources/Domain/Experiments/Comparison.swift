@@ -126,6 +126,11 @@ extension FlagMetric {
         return max(Double(sums.nonzeroUnits), sums.effectiveUnits)
     }
 
+    /// The units of a group; for a mean, only those with a value.
+    func reportingUnits(_ sums: MetricSums) -> Int {
+        self.aggregation == .mean ? sums.unitsWithY : sums.units
+    }
+
     /// The metric in a group; `nil` if its denominator is zero.
     func sample(_ moments: Moments, slope: Double = 0) -> Sample? {
         guard moments.count > 0 else { return nil }

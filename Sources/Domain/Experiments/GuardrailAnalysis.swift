@@ -4,6 +4,9 @@ internal import Statistics
 
 /// Checks the guardrails of an experiment or of a release's current step.
 struct GuardrailAnalysis {
+    /// The share of units that a cap may clip without further proof.
+    private static let outlierShare = 0.01
+
     private let plan: ExperimentPlan
     private let summary: PhaseSummary
     private let signals: Signals
@@ -53,10 +56,90 @@ struct GuardrailAnalysis {
         return result
     }
 
+    /// Checks an arm, and then what its figures leave out: missing values, excluded units, and clipped values.
     private func check(_ guardrail: Guardrail, _ metric: FlagMetric, arm: Int) -> GuardrailResult {
-        let (sums, histograms) = (
-            self.summary.sums(of: metric), self.summary.histograms(of: metric)
+        let statistics = self.summary.statistics(of: metric)
+        let window = self.signals.windowStart?.sums(of: metric)
+        var result = self.judge(guardrail, statistics, arm: arm, windowStart: window)
+        guard result.status != .breached else { return result }
+        if self.summary.multipleExposures > 0 {
+            let all = self.summary.statistics(of: metric, withOverlap: true)
+            let excluded = all.sums[arm].units - statistics.sums[arm].units
+            var second = self.judge(guardrail, all, arm: arm)
+            // Such units are busier than others, so they would bias a comparison toward a breach.
+            if excluded > 0, second.status == .breached, guardrail.threshold != nil {
+                second.hold(.overlap, units: excluded)
+                return second
+            }
+            if excluded > 0, result.status == .passed, second.status != .passed {
+                result.hold(.overlap, units: excluded)
+            }
+        }
+        guard result.status != .predicted, result.status != .notApplicable else { return result }
+        self.checkCap(&result, statistics, arm: arm)
+        self.checkMissingValues(&result, statistics, arm: arm)
+        return result
+    }
+
+    /// If a cap clips more than outliers, the guardrail must also pass without it.
+    private func checkCap(_ result: inout GuardrailResult, _ statistics: MetricSummary, arm: Int) {
+        let (guardrail, metric) = (result.guardrail, statistics.metric)
+        // Clipping flatters the feature's units if lower is better, and otherwise lowers the control's value.
+        let group = metric.lowerIsBetter ? arm : 0
+        let clipped = statistics.clippedUnits[group]
+        if guardrail.isDisabledByCap { return result.hold(.cap, units: clipped) }
+        guard result.status == .passed, metric.lowerIsBetter || guardrail.threshold == nil,
+            Double(clipped) > Self.outlierShare
+                * Double(metric.reportingUnits(statistics.sums[group]))
+        else { return }
+        let uncapped = self.summary.statistics(of: metric.uncapped)
+        if self.judge(guardrail, uncapped, arm: arm).status != .passed {
+            result.hold(.cap, units: clipped)
+        }
+    }
+
+    /// A mean says nothing about units without a value, such as those whose requests hang.
+    private func checkMissingValues(
+        _ result: inout GuardrailResult,
+        _ statistics: MetricSummary,
+        arm: Int
+    ) {
+        let (metric, control, treatment) = (
+            statistics.metric, statistics.sums[0], statistics.sums[arm]
         )
+        guard metric.aggregation == .mean,
+            min(control.units, treatment.units) >= Comparison.unitsMin
+        else { return }
+        let share =
+            Double(control.unitsWithY + treatment.unitsWithY)
+            / Double(control.units + treatment.units)
+        func reporting(_ sums: MetricSums) -> Sample {
+            let units = Double(sums.units)
+            return Sample(
+                count: units,
+                value: Double(sums.unitsWithY) / units,
+                variance: share * (1 - share)
+            )
+        }
+        let gap = reporting(control).difference(to: reporting(treatment))
+        // The normal approximation needs some units that lack a value, and some that should have one.
+        guard
+            min(treatment.units - treatment.unitsWithY, Int(share * Double(treatment.units)))
+                >= Comparison.eventUnitsMin,
+            gap.score > self.test.oneSidedCriticalValue(count: gap.count)
+        else { return }
+        result.hold(.missingValues, units: treatment.units - treatment.unitsWithY)
+        // Nobody buys any more. A missing cost may only be unreported.
+        if treatment.unitsWithY == 0, !metric.lowerIsBetter { result.status = .breached }
+    }
+
+    private func judge(
+        _ guardrail: Guardrail,
+        _ statistics: MetricSummary,
+        arm: Int,
+        windowStart: [MetricSums]? = nil
+    ) -> GuardrailResult {
+        let (metric, sums, histograms) = (statistics.metric, statistics.sums, statistics.histograms)
         let plain = ArmPair(control: sums[0], treatment: sums[arm])
         func capped(_ select: (UnitHistogram.Caps) -> UnitHistogram.Caps) -> ArmPair {
             histograms.isEmpty ? plain : ArmPair(histograms, arm: arm, capping: select)
@@ -70,14 +153,8 @@ struct GuardrailAnalysis {
             // The name may be misspelled, so the absence of events is no evidence.
             result.unreported = true
         } else if let threshold = guardrail.threshold {
-            result = self.compare(guardrail, metric, plain, with: threshold)
-            // A cap lowers the value, so it can prove only that a maximum is exceeded.
-            if metric.lowerIsBetter {
-                result.reconsider(capped(\.ofValues)) {
-                    self.compare(guardrail, metric, $0, with: threshold)
-                }
-            }
-            if result.status != .breached, let start = self.signals.windowStart?.sums(of: metric) {
+            result = self.compare(guardrail, metric, plain, capped, with: threshold)
+            if result.status != .breached, let start = windowStart {
                 let control = MetricWindow(metric: metric, start: start[0], end: sums[0])
                 MetricWindow(metric: metric, start: start[arm], end: sums[arm])
                     .check(threshold, control: control, &result)
@@ -98,12 +175,23 @@ struct GuardrailAnalysis {
     private func compare(
         _ guardrail: Guardrail,
         _ metric: FlagMetric,
-        _ arms: ArmPair,
+        _ plain: ArmPair,
+        _ capped: ((UnitHistogram.Caps) -> UnitHistogram.Caps) -> ArmPair,
         with threshold: Double
     ) -> GuardrailResult {
-        var check = MetricCheck(guardrail, metric, arms, test: self.test)
-        check.compare(with: threshold)
-        return check.result
+        func compare(_ arms: ArmPair) -> GuardrailResult {
+            var check = MetricCheck(guardrail, metric, arms, test: self.test)
+            check.compare(with: threshold)
+            return check.result
+        }
+        var result = compare(plain)
+        result.confirm(capped(\.ofWeights), compare)
+        // A cap lowers the value, so it can prove only that a maximum is exceeded.
+        if metric.lowerIsBetter {
+            let isWeighted = result.cappedUnits > 0
+            result.reconsider(capped { isWeighted ? $0 : $0.ofValues }, compare)
+        }
+        return result
     }
 
     private func compareWithControl(
@@ -132,6 +220,7 @@ struct GuardrailAnalysis {
             let full = compare(plain)
             if full.status.isWorse(than: result.status) { result = full }
         }
+        if result.status == .passed { result.confirm(capped(\.ofWeights), compare) }
         result.reconsider(robust, compare)
         return result
     }
@@ -144,6 +233,15 @@ extension GuardrailResult.Status {
 }
 
 extension GuardrailResult {
+    /// Repeats a check with the weights of busy units capped, and keeps the worse result.
+    ///
+    /// The good events of a few bots would otherwise dilute the harm to all other units.
+    fileprivate mutating func confirm(_ weighted: ArmPair, _ check: (ArmPair) -> GuardrailResult) {
+        guard weighted.cappedUnits > 0 else { return }
+        let second = check(weighted)
+        if second.status.isWorse(than: self.status) { self = second }
+    }
+
     /// Repeats an open check with extreme units capped.
     ///
     /// Such a unit widens an interval by more than it moves the estimate, so it can hide a breach. The cap

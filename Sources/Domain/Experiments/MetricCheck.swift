@@ -19,9 +19,9 @@ struct MetricCheck {
         self.result = GuardrailResult(
             guardrail: guardrail,
             status: .unknown,
-            units: UInt64(treatment.units),
+            units: UInt64(metric.reportingUnits(treatment)),
             value: metric.sample(Moments(treatment))?.value,
-            controlUnits: UInt64(control.units),
+            controlUnits: UInt64(metric.reportingUnits(control)),
             controlValue: metric.sample(Moments(control))?.value,
             cappedUnits: UInt64(arms.cappedUnits)
         )
@@ -45,7 +45,7 @@ struct MetricCheck {
         let upper = self.metric.isProportion && sample.value <= 1 ? 1 : Double.infinity
         let isSigned = self.metric.usesValues && (self.metric.unit == .plain || sample.value < 0)
         self.judge(estimate, reference: threshold, within: (isSigned ? -.infinity : 0)...upper)
-        if self.result.status == .undecided,
+        if self.result.status == .undecided, self.result.units >= Comparison.unitsMin,
             (threshold - estimate.value) * self.metric.direction + self.reach(estimate) <= 0
         {
             self.result.status = .passed
@@ -69,9 +69,11 @@ struct MetricCheck {
             margin: tolerance.isDefault ? 0 : tolerance.size,
             within: isBounded ? -1...1 : -Double.infinity...Double.infinity
         )
-        guard self.result.status == .undecided else { return }
+        guard self.result.status == .undecided, self.result.units >= Comparison.unitsMin else {
+            return
+        }
         let harm = -difference.value * self.metric.direction
-        let isTooEarly = tolerance.isDefault && self.treatment.units < Tolerance.unitsMin
+        let isTooEarly = tolerance.isDefault && self.result.units < Tolerance.unitsMin
         // A relative tolerance shares the error of the control's value (Fieller). An extreme unit
         // therefore widens the bound by more than it can widen the tolerance.
         if comparison.control.value * self.metric.direction < 0 {

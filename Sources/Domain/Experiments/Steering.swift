@@ -166,8 +166,9 @@ package struct Steering: Sendable {
             guard result.guardrail.metric != nil else {
                 return self.signals.failingQueries.contains(result.guardrail.query)
             }
+            let isOverdue = self.ageMilliseconds >= Self.silenceMilliseconds
             return self.data.unitCount >= ExperimentLimits.unitsMax
-                || result.lacksData && self.ageMilliseconds >= Self.silenceMilliseconds
+                || result.lacksData && isOverdue || result.doubt != nil && (isOverdue || isStepDue)
         case .passed, .predicted, .breached: return false
         }
     }

@@ -62,7 +62,9 @@ extension ReleaseWaitRequest: ServedRequest {
             $0.phase == experiment.phase
                 && ($0.action == .rollback || $0.action == .pause && release.state == .paused)
         }
-        return stop?.evidence.first.map { ". " + ExperimentWording(.english).sentence($0) } ?? ""
+        return stop?.evidence.first.map {
+            ". " + ExperimentWording(.english).sentence($0, isRelease: true)
+        } ?? ""
     }
 
     private func timeoutMilliseconds() throws(Status) -> Int64 {

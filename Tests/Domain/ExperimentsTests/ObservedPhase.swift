@@ -43,7 +43,12 @@ struct ObservedPhase {
     var status: GuardrailResult.Status { self.result.guardrails[0].status }
 
     /// The first guardrail with its evidence, in English.
-    var sentence: String { ExperimentWording(.english).sentence(self.result.guardrails[0]) }
+    var sentence: String {
+        ExperimentWording(.english).sentence(
+            self.result.guardrails[0],
+            isRelease: self.experiment.isRelease
+        )
+    }
 
     func command(isStepDue: Bool = false) -> SteeringCommand? {
         Steering(self.experiment, self.data, signals: self.signals, now: self.now).command(

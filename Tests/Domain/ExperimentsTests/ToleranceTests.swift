@@ -95,7 +95,7 @@ struct ToleranceTests {
             }
             return summary
         }
-        let histograms = summary(extreme: 1_000_000).histograms(of: metric)
+        let histograms = summary(extreme: 1_000_000).statistics(of: metric).histograms
         let capped = histograms[0].sums(within: histograms[0].caps(with: histograms[1]))
         let expected = summary(extreme: metric.usesValues ? 16 : 1).sums(of: metric)[0]
         #expect(capped.sums == expected && capped.cappedUnits == 1)

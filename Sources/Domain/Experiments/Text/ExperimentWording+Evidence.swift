@@ -1,8 +1,9 @@
+internal import FlagStore
 package import Flags
 
 extension ExperimentWording {
     /// The measurements of a guardrail in both groups, and what it waits for.
-    package func evidence(_ result: GuardrailResult) -> String {
+    package func evidence(_ result: GuardrailResult, isRelease: Bool) -> String {
         if result.status == .notApplicable, !result.lacksControl {
             return self.say(
                 "This step has no two groups to compare.",
@@ -11,17 +12,69 @@ extension ExperimentWording {
         }
         guard let metric = result.guardrail.metric else { return self.reading(result) }
         if result.unreported, result.units > 0 {
-            return self.unreported(metric)
-                + self.say(
-                    " Check its name, and that the application tracks it.",
-                    " Verifica su nombre y que la aplicación lo registre."
-                )
+            return self.untracked(metric)
         }
-        return [
-            self.measurement(result, metric), self.control(result, metric),
-            self.bounds(result, metric), self.tolerance(result, metric), self.outliers(result),
-            self.outlook(result),
-        ].compactMap { $0 }.joined(separator: " ")
+        let figures = [
+            self.measurement(result, metric, isRelease: isRelease), self.cap(metric),
+            self.control(result, metric), self.bounds(result, metric),
+            self.tolerance(result, metric),
+        ]
+        let advice =
+            result.doubt.map { [self.explanation($0, result)] }
+            ?? [self.outliers(result), self.outlook(result, metric)]
+        return (figures + advice).compactMap { $0 }.joined(separator: " ")
+    }
+
+    private func untracked(_ metric: FlagMetric) -> String {
+        self.unreported(metric)
+            + self.say(
+                " Check its name, and that the application tracks it.",
+                " Verifica su nombre y que la aplicación lo registre."
+            )
+    }
+
+    private func cap(_ metric: FlagMetric) -> String? {
+        metric.cap.map {
+            self.say(
+                "The value of each unit is capped at ",
+                "El valor de cada unidad tiene un tope de "
+            )
+                + self.value($0, of: metric) + "."
+        }
+    }
+
+    private func explanation(_ doubt: GuardrailDoubt, _ result: GuardrailResult) -> String {
+        let text =
+            switch doubt {
+            case .missingValues:
+                self.say(
+                    "Significantly more units lack a value than in the control group, and that may be the harm.",
+                    "Hay significativamente más unidades sin valor que en el grupo de control, y ese puede ser el daño."
+                )
+            case .overlap where result.status == .breached:
+                self.say(
+                    "These figures include units that also got another variation, such as by a fallback.",
+                    "Estas cifras incluyen unidades que también recibieron otra variación, por ejemplo como respaldo."
+                )
+            case .overlap:
+                self.say(
+                    "It does not pass with the units that also got another variation, such as by a fallback.",
+                    "No se cumple con las unidades que también recibieron otra variación, por ejemplo como respaldo."
+                )
+            case .cap where result.guardrail.isDisabledByCap:
+                self.say(
+                    "It cannot pass, because the cap is not above the maximum. Raise or remove the cap.",
+                    "No puede cumplirse, porque el tope no supera el máximo. Sube o quita el tope."
+                )
+            case .cap:
+                self.say(
+                    "The cap clips more than outliers, and it does not pass without the cap. Raise or remove the cap.",
+                    "El tope recorta más que valores atípicos, y no se cumple sin él. Sube o quita el tope."
+                )
+            }
+        guard result.blockingUnits > 0 else { return text }
+        return text + self.say(" This concerns ", " Esto afecta a ")
+            + self.units(result.blockingUnits) + "."
     }
 
     private func reading(_ result: GuardrailResult) -> String {
@@ -35,16 +88,27 @@ extension ExperimentWording {
         }
     }
 
-    private func measurement(_ result: GuardrailResult, _ metric: FlagMetric) -> String {
-        let (name, value) = (result.variation, self.value(result.value, of: metric))
+    private func measurement(
+        _ result: GuardrailResult,
+        _ metric: FlagMetric,
+        isRelease: Bool
+    ) -> String {
+        func units(_ count: UInt64) -> String {
+            self.units(count)
+                + (metric.aggregation == .mean ? self.say(" with a value", " con un valor") : "")
+        }
+        // The arm of a release holds all variations that the rollout serves.
+        let name =
+            isRelease ? self.say("the feature", "la funcionalidad") : "\"\(result.variation)\""
+        let value = self.value(result.value, of: metric)
         var text =
             result.value == nil
-            ? self.say("Nothing was measured with \"\(name)\"", "No se midió nada con \"\(name)\"")
-            : self.say("Measured \(value) with \"\(name)\"", "Se midió \(value) con \"\(name)\"")
+            ? self.say("Nothing was measured with \(name)", "No se midió nada con \(name)")
+            : self.say("Measured \(value) with \(name)", "Se midió \(value) con \(name)")
         let events = self.count(result.recentEvents)
         text +=
             result.recentEvents == 0
-            ? " (\(self.units(result.units)))"
+            ? " (\(units(result.units)))"
             : self.say(
                 " in \(events) events of the last minute",
                 " en \(events) eventos del último minuto"
@@ -53,7 +117,7 @@ extension ExperimentWording {
             result.controlValue.map { self.value($0, of: metric) } ?? self.say("nothing", "nada")
         return "\(text), \(control) "
             + self.say("in the control group", "en el grupo de control")
-            + " (\(self.units(result.controlUnits)))."
+            + " (\(units(result.controlUnits)))."
     }
 
     /// Says that the control group is beyond a threshold too.
@@ -132,7 +196,7 @@ extension ExperimentWording {
         )
     }
 
-    private func outlook(_ result: GuardrailResult) -> String? {
+    private func outlook(_ result: GuardrailResult, _ metric: FlagMetric) -> String? {
         func needs(_ units: Int) -> String {
             self.say("It needs at least ", "Necesita al menos ") + self.units(units) + "."
         }
@@ -153,11 +217,15 @@ extension ExperimentWording {
                 "Without a control group, only a threshold can stop the release.",
                 "Sin grupo de control, solo un umbral puede detener el lanzamiento."
             )
+        case .unknown
+        where metric.aggregation == .mean && result.value ?? result.controlValue == nil:
+            return self.untracked(metric)
         case .unknown where result.units < Comparison.unitsMin: return needs(Comparison.unitsMin)
         case .undecided
         where result.guardrail.threshold ?? result.guardrail.margin == nil
             && result.units < Tolerance.unitsMin:
             return needs(Tolerance.unitsMin)
+        case .undecided where result.units < Comparison.unitsMin: return needs(Comparison.unitsMin)
         case .unknown, .undecided:
             return self.say("It needs more units or events.", "Necesita más unidades o eventos.")
         case .passed, .breached: return nil

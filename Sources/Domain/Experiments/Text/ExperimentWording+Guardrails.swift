@@ -72,16 +72,17 @@ extension ExperimentWording {
     }
 
     /// The state of a guardrail with its evidence.
-    package func sentence(_ result: GuardrailResult) -> String {
+    package func sentence(_ result: GuardrailResult, isRelease: Bool) -> String {
         "Guardrail \(self.name(result.guardrail)) (\(self.limit(result.guardrail))): \(self.name(result.status)). "
-            + self.evidence(result)
+            + self.evidence(result, isRelease: isRelease)
     }
 
     /// What the leader did, and why.
     package func sentence(_ decision: SteeringDecision, of experiment: Experiment) -> String {
         let evidence =
             decision.cause == .brokenSplit
-            ? [self.brokenSplit(decision.quality)] : decision.evidence.map(self.sentence)
+            ? [self.brokenSplit(decision.quality)]
+            : decision.evidence.map { self.sentence($0, isRelease: experiment.isRelease) }
         var lead = [self.action(decision, isRelease: experiment.isRelease)]
         if decision.isBlind {
             lead.append(

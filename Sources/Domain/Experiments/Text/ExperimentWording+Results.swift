@@ -25,6 +25,11 @@ extension ExperimentWording {
                 "The result may be biased. Do not decide on it.",
                 "El resultado puede estar sesgado. No decidas con él."
             )
+        case .noExposures where experiment.isRelease && experiment.isRunning:
+            self.say(
+                "This step waits for its first exposures.",
+                "Este paso espera sus primeras exposiciones."
+            )
         case .noExposures: self.say("No exposures were counted.", "No se contaron exposiciones.")
         case .noOutcomes where experiment.plan.goal?.usesValues == true:
             self.say(
@@ -43,6 +48,8 @@ extension ExperimentWording {
                 "Los grupos se superponen. No confíes en los resultados."
             )
         case .guardrailBreached: self.say("A guardrail was breached.", "Se incumplió un guardrail.")
+        case .ship where experiment.isRelease && !experiment.isRunning:
+            self.say("No guardrail stopped the release.", "Ningún guardrail detuvo el lanzamiento.")
         case .ship where experiment.isRelease && result.guardrails.contains(where: \.lacksControl):
             self.say(
                 "A guardrail cannot check this step: it has no control group.",
@@ -88,6 +95,9 @@ extension ExperimentWording {
     /// The figures behind the headline, and what to do about a problem.
     package func reason(_ experiment: Experiment) -> String {
         guard let result = experiment.result else { return "" }
+        func describe(_ guardrail: GuardrailResult) -> String {
+            self.sentence(guardrail, isRelease: experiment.isRelease)
+        }
         switch result.recommendation {
         case .noExposures: return self.missingExposures(experiment.plan, result.quality)
         case .noOutcomes:
@@ -108,7 +118,7 @@ extension ExperimentWording {
                     " Verifica que todos los programas reporten la variación que entregan."
                 )
         case .guardrailBreached:
-            return result.guardrails.filter { $0.status == .breached }.map(self.sentence).joined(
+            return result.guardrails.filter { $0.status == .breached }.map(describe).joined(
                 separator: " "
             )
         default: break
@@ -116,7 +126,7 @@ extension ExperimentWording {
         let open = result.guardrails.filter { !$0.permitsProgress }
         let doubts = self.biases(result) + self.lateOutcomes(experiment)
         guard let goal = experiment.plan.goal else {
-            return (doubts + (open.isEmpty ? result.guardrails : open).map(self.sentence)).joined(
+            return (doubts + (open.isEmpty ? result.guardrails : open).map(describe)).joined(
                 separator: " "
             )
         }
@@ -126,7 +136,7 @@ extension ExperimentWording {
         var sentences = [self.comparison(result, goal)] + self.missingData(result, goal) + doubts
         let allAreWorse = result.goal.dropFirst().allSatisfy { $0.finding == .worse }
         if result.recommendation == .promising, !open.isEmpty {
-            sentences += open.map(self.sentence)
+            sentences += open.map(describe)
         } else if experiment.plan.daysMin > 0, result.biases.isEmpty,
             result.recommendation == .promising
                 || result.recommendation == .keepMeasuring && allAreWorse

@@ -66,7 +66,9 @@ package struct ExperimentWording: Sendable {
 
     /// An absolute difference with its sign, such as "+0.8 points".
     package func difference(_ value: Double, of metric: FlagMetric?) -> String {
-        (value > 0 ? "+" : "") + self.amount(value, metric?.differenceUnit ?? .plain)
+        let unit = metric?.differenceUnit ?? .plain
+        let (text, zero) = (self.amount(value, unit), self.amount(0, unit))
+        return self.amount(abs(value), unit) == zero ? zero : (value > 0 ? "+" : "") + text
     }
 
     /// A relative difference with its sign, such as "+6.6 %".

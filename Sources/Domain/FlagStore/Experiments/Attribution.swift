@@ -110,8 +110,9 @@ package struct Attribution: Hashable, Sendable {
         if record.arms == 0, let value = self.goal?.value(of: record), value.x != 0 {
             self.unexposedSums.add(value, sign: sign)
         }
-        guard let arm = record.arm else { return record }
+        guard record.arms != 0 else { return record }
         let exposed = self.removing(.before, self.timedEvents, from: record)
+        guard let arm = record.arm else { return exposed }
         let windowed = self.removing(.after, self.goalEvents, from: exposed)
         let factor = UInt64(truncatingIfNeeded: sign)
         self.outcomesBeforeExposure &+= (record.eventCount &- exposed.eventCount) &* factor

@@ -13,6 +13,7 @@ extension FlagStore {
                 return []
             }
             return self.exceptionWarnings(of: key, in: place, gates: [plan.group, plan.holdout])
+                + plan.guardrails.capWarnings
         case .updateFlag(let place, let key, let patch):
             guard patch.rules?.isEmpty == false || patch.targets?.isEmpty == false,
                 self.flag(place, key)?.flag.phase != nil

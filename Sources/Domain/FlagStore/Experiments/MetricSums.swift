@@ -84,22 +84,31 @@ package struct MetricReader: Hashable, Sendable {
 
     /// What the unit adds to `MetricSums`.
     package func value(of record: UnitRecord) -> (x: Int64, y: Int64) {
+        self.value(of: record, cap: self.cap)
+    }
+
+    /// Whether the cap of the metric lowers the value of the unit.
+    func clips(_ record: UnitRecord) -> Bool {
+        self.metric.cap != nil && self.value(of: record) != self.value(of: record, cap: Self.limit)
+    }
+
+    private func value(of record: UnitRecord, cap: Int64) -> (x: Int64, y: Int64) {
         let total = record[self.event]
         let second = self.second.map { record[$0] } ?? EventTotal()
         // The mean, so that a covariate can be reported more than once.
         let covariate = Self.limited(second.sum / Int64(clamping: max(1, second.count)))
         return switch self.metric.aggregation {
         case .share: (total.count > 0 ? EventTotal.scale : 0, covariate)
-        case .count: (min(Self.scaled(total.count), self.cap), covariate)
-        case .sum: (min(Self.limited(total.sum), self.cap), covariate)
-        case .mean: self.ratio(Self.limited(total.sum), per: total.count)
-        case .rate: self.ratio(Self.scaled(total.count), per: second.count)
+        case .count: (min(Self.scaled(total.count), cap), covariate)
+        case .sum: (min(Self.limited(total.sum), cap), covariate)
+        case .mean: Self.ratio(Self.limited(total.sum), per: total.count, cap: cap)
+        case .rate: Self.ratio(Self.scaled(total.count), per: second.count, cap: cap)
         }
     }
 
     /// The cap of a mean or a rate holds for each event of the denominator.
-    private func ratio(_ x: Int64, per events: UInt64) -> (x: Int64, y: Int64) {
-        let (most, isOver) = self.cap.multipliedReportingOverflow(
+    private static func ratio(_ x: Int64, per events: UInt64, cap: Int64) -> (x: Int64, y: Int64) {
+        let (most, isOver) = cap.multipliedReportingOverflow(
             by: Int64(clamping: max(1, events))
         )
         return (isOver ? x : min(x, most), Self.scaled(events))

@@ -12,55 +12,56 @@ package struct PhaseSummary: Hashable, Sendable {
     package private(set) var unexposedUnits = 0
     /// Exposures after the first one of a unit.
     package private(set) var repeatedExposures: Int64 = 0
-    private let readers: [MetricReader]
-    /// By metric, then by arm.
-    private var sums: [[MetricSums]]
-    /// The same for the metrics of guardrails that can have extreme units; otherwise empty.
-    private var histograms: [[UnitHistogram]]
+    /// The metrics of the plan, and those of its guardrails without their caps.
+    private var metrics: [MetricSummary]
+    /// The same of the units in several arms, which count here in each of their treatment arms.
+    private var overlaps: [MetricSummary]
 
     /// Creates the summary of no units.
     package init(_ plan: ExperimentPlan) {
         let (events, arms) = (plan.events, plan.variations.count)
+        let guarded = plan.guardrails.compactMap(\.metric).flatMap { [$0, $0.uncapped] }
+        var seen: Set<FlagMetric> = []
         self.armUnits = Array(repeating: 0, count: arms)
-        self.readers = plan.metrics.map { MetricReader($0, events: events) }
-        self.histograms = plan.metrics.map { metric in
-            let isNeeded =
-                metric.aggregation != .share && plan.guardrails.contains { $0.metric == metric }
-            return Array(repeating: UnitHistogram(metric), count: isNeeded ? arms : 0)
+        self.metrics = (plan.metrics + guarded).filter { seen.insert($0).inserted }.map {
+            MetricSummary($0, events: events, arms: arms, isGuarded: guarded.contains($0))
         }
-        self.sums = self.readers.map { _ in Array(repeating: MetricSums(), count: arms) }
+        self.overlaps = self.metrics
+    }
+
+    /// The statistics of a metric of the plan, or of a guardrail's metric without its cap.
+    ///
+    /// - Parameter withOverlap: whether a treatment arm includes its units that were in other arms too.
+    package func statistics(of metric: FlagMetric, withOverlap: Bool = false) -> MetricSummary {
+        guard let index = self.metrics.firstIndex(where: { $0.metric == metric }) else {
+            return MetricSummary(metric, events: [], arms: self.armUnits.count, isGuarded: false)
+        }
+        var statistics = self.metrics[index]
+        if withOverlap { statistics.add(self.overlaps[index]) }
+        return statistics
     }
 
     /// The sums of each arm for a metric of the plan.
-    package func sums(of metric: FlagMetric) -> [MetricSums] {
-        self.readers.firstIndex { $0.metric == metric }.map { self.sums[$0] }
-            ?? self.armUnits.map { _ in MetricSums() }
-    }
-
-    /// The histogram of each arm for the metric of a guardrail; empty for a share.
-    package func histograms(of metric: FlagMetric) -> [UnitHistogram] {
-        self.readers.firstIndex { $0.metric == metric }.map { self.histograms[$0] } ?? []
-    }
+    package func sums(of metric: FlagMetric) -> [MetricSums] { self.statistics(of: metric).sums }
 
     /// Adds a unit `sign` times; -1 removes it.
     ///
     /// Its arms must be those of the plan.
     package mutating func add(_ record: UnitRecord, sign: Int = 1) {
         self.repeatedExposures += Int64(sign) * max(0, Int64(UInt32(clamping: record[0].count)) - 1)
-        guard let arm = record.arm else {
-            if record.arms == 0 {
-                self.unexposedUnits += sign
-            } else {
-                self.multipleExposures += sign
+        if let arm = record.arm {
+            self.armUnits[arm] += sign
+            for index in self.metrics.indices {
+                self.metrics[index].add(record, to: arm, sign: sign)
             }
-            return
-        }
-        self.armUnits[arm] += sign
-        for index in self.readers.indices {
-            let value = self.readers[index].value(of: record)
-            self.sums[index][arm].add(value, sign: sign)
-            if !self.histograms[index].isEmpty {
-                self.histograms[index][arm].add(value, sign: sign)
+        } else if record.arms == 0 {
+            self.unexposedUnits += sign
+        } else {
+            self.multipleExposures += sign
+            for arm in self.armUnits.indices.dropFirst() where record.arms >> arm & 1 == 1 {
+                for index in self.overlaps.indices {
+                    self.overlaps[index].add(record, to: arm, sign: sign)
+                }
             }
         }
     }

@@ -2,9 +2,12 @@ internal import BanderaReleases
 package import Flags
 
 extension ReleasePlan {
-    /// Warns of steps that keep the guardrails from protecting a release of `flag`.
+    /// Warns of steps and settings that keep the guardrails from protecting a release of `flag`.
     package func guardrailWarnings(for flag: Flag) -> [Phrase] {
-        self.guardrails.isEmpty ? [] : self.comparisonWarnings(for: flag) + self.holdWarnings
+        guard !self.guardrails.isEmpty else { return [] }
+        let isPooled = flag.targeting.weights.count { $0.weight > 0 } > 1
+        return self.comparisonWarnings(for: flag) + self.holdWarnings + self.guardrails.capWarnings
+            + (isPooled ? [.variationsPooled(flag.key)] : [])
     }
 
     private func comparisonWarnings(for flag: Flag) -> [Phrase] {
@@ -28,5 +31,12 @@ extension ReleasePlan {
         }
         guard let step else { return [] }
         return [.holdTooShort(step + 1)]
+    }
+}
+
+extension [Guardrail] {
+    /// Warns of caps that keep a guardrail from ever passing.
+    var capWarnings: [Phrase] {
+        self.indices.filter { self[$0].isDisabledByCap }.map { .guardrailDisabledByCap($0 + 1) }
     }
 }

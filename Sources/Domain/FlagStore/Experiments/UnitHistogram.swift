@@ -46,12 +46,26 @@ package struct UnitHistogram: Hashable, Sendable {
             value: Self.order(of: abs(value.x), per: events),
             weight: Self.order(of: events, per: EventTotal.scale)
         )
+        let index = self.makeCell(orders)
+        self.cells[index].sums.add(value, sign: sign)
+        if self.cells[index].sums.units == 0 { self.cells.remove(at: index) }
+    }
+
+    /// Adds the units of another group.
+    mutating func add(_ other: UnitHistogram) {
+        for cell in other.cells {
+            let index = self.makeCell(cell.orders)
+            self.cells[index].sums.add(cell.sums)
+        }
+    }
+
+    /// Inserts a cell if it is missing, and returns its position.
+    private mutating func makeCell(_ orders: Orders) -> Int {
         let index = self.cells.firstIndex { $0.orders.rank >= orders.rank } ?? self.cells.count
         if index == self.cells.count || self.cells[index].orders != orders {
             self.cells.insert(Cell(orders: orders), at: index)
         }
-        self.cells[index].sums.add(value, sign: sign)
-        if self.cells[index].sums.units == 0 { self.cells.remove(at: index) }
+        return index
     }
 
     /// The caps that this arm and `other` share.

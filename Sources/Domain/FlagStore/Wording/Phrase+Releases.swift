@@ -109,6 +109,18 @@ extension Phrase {
         es:
             "el paso {0} dura menos de un minuto: puede terminar antes de que los guardrails detecten su efecto"
     )
+    static let guardrailDisabledByCap = Phrase(
+        en:
+            "guardrail {0} can never pass: its cap is not above its maximum; raise or remove the cap",
+        es:
+            "el guardrail {0} nunca puede cumplirse: su tope (cap) no supera su máximo; sube o quita el tope"
+    )
+    static let variationsPooled = Phrase(
+        en:
+            "the guardrails measure all variations of {0} together, so harm in a small one can pass; an experiment checks each of them",
+        es:
+            "los guardrails miden juntas todas las variaciones de {0}, así que el daño en una pequeña puede pasar inadvertido; un experimento revisa cada una"
+    )
     static let guardrailLacksControl = Phrase(
         en:
             "guardrail {0} cannot check step {1}: at 100 % there is no control group; add a guardrail with a threshold",

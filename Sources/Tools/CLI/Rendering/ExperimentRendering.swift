@@ -90,7 +90,7 @@ struct ExperimentRendering {
             )
             return self.item(
                 "\(name): \(limit) [\(self.wording.name(result.status))]",
-                details: [self.wording.evidence(result)]
+                details: [self.wording.evidence(result, isRelease: experiment.isRelease)]
             )
         }
         return self.section("Guardrails", items)

@@ -52,7 +52,7 @@ struct ExperimentEntry: PanelView {
         }
         if let decision = try? SteeringDecision(document: fields["decision"] ?? .null) {
             return self.experiment.map { [wording.sentence(decision, of: $0)] }
-                ?? decision.evidence.map(wording.sentence)
+                ?? decision.evidence.map { wording.sentence($0, isRelease: false) }
         }
         guard let result = fields["result"] else { return [] }
         return self.experiment.map { [wording.headline($0), wording.reason($0)] } ?? [result.json]

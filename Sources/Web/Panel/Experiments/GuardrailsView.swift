@@ -27,7 +27,7 @@ struct GuardrailsView: PanelView {
             return .check(
                 icon,
                 self.wording.rule(result.guardrail, isRelease: experiment.isRelease),
-                detail: self.wording.evidence(result),
+                detail: self.wording.evidence(result, isRelease: experiment.isRelease),
                 answer: self.wording.name(result.status)
             )
         }

@@ -53,6 +53,21 @@ import Testing
         #expect(log.apply(command).refusal == .stale && log.stored?.experiment.decisions.count == 1)
     }
 
+    @Test func capsAndWeightsThatDefeatAGuardrailAreReported() throws {
+        var metric = FlagMetric.errorRate
+        metric.cap = 0.01
+        let plan = ReleasePlan(
+            steps: [ReleaseStep(rollout: .all)],
+            guardrails: [Guardrail(metric: metric, threshold: 0.02)]
+        )
+        var flag = try #require(Log.withCheckout().store.flag(Log.production, Log.checkout)).flag
+        flag.targeting.weights = ["a", "b"].map {
+            WeightedVariation(variation: $0, weight: WeightedVariation.total / 2)
+        }
+        let warnings = plan.guardrailWarnings(for: flag).map(\.english).joined()
+        #expect(warnings.contains("can never pass") && warnings.contains("checkout together"))
+    }
+
     @Test func stepsThatDefeatAGuardrailAreReported() {
         func warnings(_ steps: [ReleaseStep], threshold: Double? = nil) -> String {
             let plan = ReleasePlan(
