@@ -268,6 +268,7 @@ package struct GuardrailResult: Hashable, Sendable {
     package var guardrail: Guardrail
     package var status: GuardrailResult.Status
     package var variation: String
+    /// For a mean, only those with a value; the same holds for the control group.
     package var units: UInt64
     package var value: Double?
     package var controlUnits: UInt64
@@ -279,6 +280,8 @@ package struct GuardrailResult: Hashable, Sendable {
     /// For a predicted breach: the number of units in the arm at which it is expected.
     package var breachAtUnits: UInt64
     /// Why the query has no value, or why its value may be too low.
+    ///
+    /// For a metric: what its figures may hide.
     package var problem: String
     /// Whether it is unknown because no unit of any arm has its custom event, or all values are
     /// 0.
@@ -290,6 +293,8 @@ package struct GuardrailResult: Hashable, Sendable {
     package var cappedUnits: UInt64
     /// The extreme units that the values and bounds contain in full, and without which the
     /// guardrail would pass.
+    ///
+    /// With a problem, the units that it concerns.
     package var blockingUnits: UInt64
 
     package init(

@@ -276,6 +276,9 @@ struct  Bandera__Flags__V1__GuardrailResult
   Bandera__Flags__V1__Guardrail *guardrail;
   Bandera__Flags__V1__GuardrailStatus status;
   ProtobufCBinaryData variation;
+  /*
+   * For a mean, only those with a value; the same holds for the control group.
+   */
   uint64_t units;
   uint64_t control_units;
   /*
@@ -291,7 +294,7 @@ struct  Bandera__Flags__V1__GuardrailResult
    */
   uint64_t breach_at_units;
   /*
-   * Why the query has no value, or why its value may be too low.
+   * Why the query has no value, or why its value may be too low. For a metric: what its figures may hide.
    */
   ProtobufCBinaryData problem;
   /*
@@ -304,6 +307,7 @@ struct  Bandera__Flags__V1__GuardrailResult
   uint64_t capped_units;
   /*
    * The extreme units that the values and bounds contain in full, and without which the guardrail would pass.
+   * With a problem, the units that it concerns.
    */
   uint64_t blocking_units;
   Bandera__Flags__V1__GuardrailResult__MeasuredCase measured_case;
