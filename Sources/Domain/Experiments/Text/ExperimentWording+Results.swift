@@ -15,6 +15,9 @@ extension ExperimentWording {
         guard let result = experiment.result else {
             return self.say("The result is unknown.", "Se desconoce el resultado.")
         }
+        if experiment.isRelease, let text = self.headline(ofRelease: experiment, result) {
+            return text
+        }
         let (leader, control) = (result.leader, experiment.plan.variations.first?.variation ?? "")
         let decide =
             experiment.isRunning ? self.say(" You can decide now.", " Ya puedes decidir.") : ""
@@ -24,11 +27,6 @@ extension ExperimentWording {
             self.say(
                 "The result may be biased. Do not decide on it.",
                 "El resultado puede estar sesgado. No decidas con él."
-            )
-        case .noExposures where experiment.isRelease && experiment.isRunning:
-            self.say(
-                "This step waits for its first exposures.",
-                "Este paso espera sus primeras exposiciones."
             )
         case .noExposures: self.say("No exposures were counted.", "No se contaron exposiciones.")
         case .noOutcomes where experiment.plan.goal?.usesValues == true:
@@ -48,15 +46,6 @@ extension ExperimentWording {
                 "Los grupos se superponen. No confíes en los resultados."
             )
         case .guardrailBreached: self.say("A guardrail was breached.", "Se incumplió un guardrail.")
-        case .ship where experiment.isRelease && !experiment.isRunning:
-            self.say("No guardrail stopped the release.", "Ningún guardrail detuvo el lanzamiento.")
-        case .ship where experiment.isRelease && result.guardrails.contains(where: \.lacksControl):
-            self.say(
-                "A guardrail cannot check this step: it has no control group.",
-                "Un guardrail no puede revisar este paso: no tiene grupo de control."
-            )
-        case .ship where experiment.isRelease:
-            self.say("No guardrail blocks the release.", "Ningún guardrail bloquea el lanzamiento.")
         case .ship: self.say("\"\(leader)\" is better.", "\"\(leader)\" es mejor.") + decide
         case .promising: self.say("\"\(leader)\" is ahead.", "\"\(leader)\" lleva ventaja.") + wait
         case .keepControl:
@@ -66,11 +55,6 @@ extension ExperimentWording {
             self.say(
                 "No improvement was found at the planned size.",
                 "No se encontró una mejora con el tamaño planificado."
-            )
-        case .keepMeasuring where experiment.isRelease:
-            self.say(
-                "The guardrails have too little evidence.",
-                "Los guardrails no tienen suficiente evidencia."
             )
         case .keepMeasuring where !leader.isEmpty:
             self.say(
@@ -89,6 +73,32 @@ extension ExperimentWording {
                 "It stopped before the data allowed a decision.",
                 "Se detuvo antes de que los datos permitieran decidir."
             )
+        }
+    }
+
+    /// `nil` where a release has the headline of an experiment.
+    private func headline(ofRelease experiment: Experiment, _ result: ExperimentResult) -> String? {
+        switch result.recommendation {
+        case .noExposures where experiment.isRunning:
+            self.say(
+                "This step waits for its first exposures.",
+                "Este paso espera sus primeras exposiciones."
+            )
+        case .ship where !experiment.isRunning:
+            self.say("No guardrail stopped the release.", "Ningún guardrail detuvo el lanzamiento.")
+        case .ship where result.guardrails.contains(where: \.lacksControl):
+            self.say(
+                "A guardrail cannot check this step: it has no control group.",
+                "Un guardrail no puede revisar este paso: no tiene grupo de control."
+            )
+        case .ship:
+            self.say("No guardrail blocks the release.", "Ningún guardrail bloquea el lanzamiento.")
+        case .keepMeasuring where result.biases.isEmpty:
+            self.say(
+                "The guardrails have too little evidence.",
+                "Los guardrails no tienen suficiente evidencia."
+            )
+        default: nil
         }
     }
 
