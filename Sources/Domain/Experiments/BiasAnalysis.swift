@@ -11,17 +11,22 @@ struct BiasAnalysis {
     /// Standard errors beyond which a deviation supports a suspicion (p < 0.05).
     private static let suspiciousScore = 1.96
 
-    private let plan: ExperimentPlan
+    private let experiment: Experiment
+    private var plan: ExperimentPlan { self.experiment.plan }
     private let result: ExperimentResult
     private let data: PhaseData
     /// The sums of the goal in the analyzed cohorts, and in all cohorts.
     private let sums: [MetricSums]
     private let allSums: [MetricSums]
 
-    init(_ plan: ExperimentPlan, _ result: ExperimentResult, _ data: PhaseData, cohorts: Range<Int>)
-    {
-        (self.plan, self.result, self.data) = (plan, result, data)
-        let whole = plan.goal.map(data.summary.sums) ?? []
+    init(
+        _ experiment: Experiment,
+        _ result: ExperimentResult,
+        _ data: PhaseData,
+        cohorts: Range<Int>
+    ) {
+        (self.experiment, self.result, self.data) = (experiment, result, data)
+        let whole = experiment.plan.goal.map(data.summary.sums) ?? []
         self.sums = data.attribution?.goalSums(in: cohorts) ?? whole
         self.allSums = data.attribution?.goalSums(in: 0..<Int.max) ?? whole
     }
@@ -59,14 +64,19 @@ struct BiasAnalysis {
 
     /// Whether a finding or a passed guardrail lacks late events that exceed a tenth of the exposures.
     private var hasManyLateEvents: Bool {
+        // Whatever is under way when a release ends comes late, and decides nothing.
+        guard self.experiment.isRunning || !self.experiment.isRelease else { return false }
+        // The count runs through all steps, the exposures are those of the current one.
+        let earlier =
+            self.experiment.decisions.last { $0.cause == .passed }?.quality.lateEvents ?? 0
+        let late = self.data.lateEvents - min(earlier, self.data.lateEvents)
         let hasPassed = self.result.guardrails.contains {
             $0.status == .passed && $0.guardrail.metric != nil
         }
         let summary = self.data.summary
         let exposures = Int64(summary.armUnits.reduce(0, +)) + summary.repeatedExposures
         return (hasPassed || !self.pairs.isEmpty)
-            && self.data.lateEvents >= Comparison.eventUnitsMin
-            && self.data.lateEvents > exposures / 10
+            && late >= Comparison.eventUnitsMin && late > exposures / 10
     }
 
     /// Randomized arms are alike before the exposure.

@@ -76,7 +76,7 @@ extension Experiment {
                 abs($0.difference?.estimate ?? 0) < abs($1.difference?.estimate ?? 0)
             } : result.goal.first { $0.chanceToWin ?? 0 > 0.95 }
         result.leader = result.isComparable ? leader?.variation ?? "" : ""
-        result.biases = BiasAnalysis(self.plan, result, data, cohorts: cohorts).biases()
+        result.biases = BiasAnalysis(self, result, data, cohorts: cohorts).biases()
         result.recommendation = self.recommendation(result, data, now: now)
         return result
     }

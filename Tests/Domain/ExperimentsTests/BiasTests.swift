@@ -74,6 +74,19 @@ struct BiasTests {
         self.expect(nil, step.with([0, 0], of: 2_000))
     }
 
+    @Test func lateEventsOfEarlierStepsAndOfTheEndAreNoBias() throws {
+        var step = try ObservedPhase(guarding: "error_rate max=2%").with([0, 0], of: 1_000)
+        step.data.lateEvents = 190
+        let passed = try #require(step.command(isStepDue: true)?.decision)
+        step.experiment.decisions.append(passed)
+        step.data.lateEvents = 380
+        #expect(step.result.biases.isEmpty)
+        step.data.lateEvents = 1_000
+        #expect(!step.result.biases.isEmpty)
+        step.experiment.stoppedAt = step.now
+        #expect(step.result.biases.isEmpty)
+    }
+
     @Test(arguments: [UInt64(20), 150]) func lateEventsCanExplainALead(late: UInt64) throws {
         var trial = try Trial("conversion")
         for arm in 0...1 { trial.convert(200 + 200 * arm, of: 2_000, arm: arm) }
@@ -159,10 +172,11 @@ struct BiasTests {
     }
 
     @Test func anEarlierFormatStoresNoBiases() throws {
-        var step = try ObservedPhase(guarding: "error_rate max=2%").with([0, 0], of: 1_000)
-        (step.data.lateEvents, step.experiment.stoppedAt) = (500, step.now)
-        let command = try #require(step.command())
-        #expect(command.format == FormatLevel.events)
+        var trial = try Trial("conversion")
+        for arm in 0...1 { trial.convert(200 + 200 * arm, of: 2_000, arm: arm) }
+        (trial.phase.data.lateEvents, trial.phase.experiment.stoppedAt) = (500, trial.phase.now)
+        let command = try #require(trial.phase.command())
+        #expect(command.format == FormatLevel.events && command.result?.biases.isEmpty == false)
         #expect(command.known(at: FormatLevel.epochs).result?.biases == [])
     }
 }
