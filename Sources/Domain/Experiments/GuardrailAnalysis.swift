@@ -6,6 +6,8 @@ internal import Statistics
 struct GuardrailAnalysis {
     /// The share of units that a cap may clip without further proof.
     private static let outlierShare = 0.01
+    /// The share of values that the feature may lack.
+    private static let missingShare = 0.1
 
     private let plan: ExperimentPlan
     private let summary: PhaseSummary
@@ -78,6 +80,9 @@ struct GuardrailAnalysis {
         guard result.status != .predicted, result.status != .notApplicable else { return result }
         self.checkCap(&result, statistics, arm: arm)
         self.checkMissingValues(&result, statistics, arm: arm)
+        if result.status == .passed, self.hasFewerValues(statistics, arm: arm) {
+            result.hold(.fewerValues, units: 0)
+        }
         return result
     }
 
@@ -131,6 +136,24 @@ struct GuardrailAnalysis {
         result.hold(.missingValues, units: treatment.units - treatment.unitsWithY)
         // Nobody buys any more. A missing cost may only be unreported.
         if treatment.unitsWithY == 0, !metric.lowerIsBetter { result.status = .breached }
+    }
+
+    /// Whether units report clearly fewer values of a cost with the feature, as when some requests hang.
+    private func hasFewerValues(_ statistics: MetricSummary, arm: Int) -> Bool {
+        let (metric, sums) = (statistics.metric, statistics.sums)
+        guard metric.aggregation == .mean, metric.lowerIsBetter,
+            min(sums[0].units, sums[arm].units) >= Comparison.unitsMin
+        else { return false }
+        func values(_ sums: MetricSums) -> Sample {
+            let units = Double(sums.units)
+            let mean = Double(sums.y) / units
+            let variance = max(0, Double(sums.yy) / units - mean * mean)
+            return Sample(count: units, value: mean, variance: variance)
+        }
+        let control = values(sums[0])
+        let gap = control.difference(to: values(sums[arm]))
+        let reach = self.test.oneSidedCriticalValue(count: gap.count) * gap.standardError
+        return gap.value > max(reach, Self.missingShare * control.value)
     }
 
     private func judge(

@@ -5,6 +5,7 @@ internal import Flags
 /// The raw value is stored as the `problem` of the result.
 enum GuardrailDoubt: String {
     case missingValues = "more units lack a value than in the control group"
+    case fewerValues = "units report fewer values than in the control group"
     case overlap = "units that got several variations may be harmed"
     case cap = "the cap may hide harm"
 }

@@ -83,6 +83,15 @@ struct HiddenHarmTests {
         #expect(step.with([20, 20], of: 2_000).status == .undecided)
     }
 
+    @Test(arguments: ["latency", "latency max=300ms"], [UInt64(14), 19])
+    func returningUnitsWithHangingRequestsHoldAStep(text: String, answered: UInt64) throws {
+        var step = try ObservedPhase(guarding: text)
+        step.add(arm: 0, 2_000, of: 2_000, times: 20)
+        step.add(arm: 1, 2_000, of: 2_000, times: answered)
+        guard answered == 14 else { return #expect(step.status == .passed) }
+        try self.expectHold(step, saying: "fewer values")
+    }
+
     @Test func aMeanBreachesIfNobodyBuys() throws {
         let step = try ObservedPhase(guarding: "mean(order_value) higher")
         #expect(step.with([1_000, 0], of: 1_000).status == .breached)

@@ -51,6 +51,11 @@ extension ExperimentWording {
                     "Significantly more units lack a value than in the control group, and that may be the harm.",
                     "Hay significativamente más unidades sin valor que en el grupo de control, y ese puede ser el daño."
                 )
+            case .fewerValues:
+                self.say(
+                    "Each unit reports significantly fewer values than in the control group. Requests may hang.",
+                    "Cada unidad reporta significativamente menos valores que en el grupo de control. Puede haber solicitudes colgadas."
+                )
             case .overlap where result.status == .breached:
                 self.say(
                     "These figures include units that also got another variation, such as by a fallback.",
