@@ -44,6 +44,8 @@ struct CompanyExportTests {
         var chance = SeededGenerator(seed: PropertyCases.seed("company export"))
         for _ in 0..<PropertyCases.count(300) {
             let companies = Self.companies(&chance)
+            // A cluster exports only what it has accepted.
+            guard companies.allSatisfy({ (try? $0.validate()) != nil }) else { continue }
             let export = CompanyExport(companies)
             let text = SheetWriter.text([export.headings] + export.rows)
             for known in [companies, []] {
