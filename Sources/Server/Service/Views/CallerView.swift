@@ -272,8 +272,14 @@ extension CallerView {
         self.store(.readUsage, in: environment)?.totals(environment, key)
     }
 
-    package func metrics(_ environment: EnvironmentID, _ key: FlagKey) -> FeatureMetrics? {
-        self.store(.readUsage, in: environment)?.metrics(environment, key)
+    /// The metrics of a flag without the estimates of users, which are most of their cost.
+    package func eventMetrics(_ environment: EnvironmentID, _ key: FlagKey) -> FeatureMetrics? {
+        guard let store = self.store(.readUsage, in: environment),
+            var totals = store.totals(environment, key),
+            let flag = store.flag(environment, key)?.flag
+        else { return nil }
+        for index in totals.variations.indices { totals.variations[index].registers = [] }
+        return FeatureMetrics(totals, of: flag)
     }
 
     package func uncountedEvents(in environment: EnvironmentID) -> [EventCount] {

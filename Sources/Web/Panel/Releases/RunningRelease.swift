@@ -26,7 +26,7 @@ struct RunningRelease: PanelView {
         self.release = release
         self.step = step
         self.measurement = measurements.first { $0.id == release.id }
-        self.metrics = context.store.metrics(context.environment, release.flag)
+        self.metrics = context.store.eventMetrics(context.environment, release.flag)
         self.gate = release.gate(evaluations: self.metrics?.usageCount ?? 0)
         self.starts = release.schedule(at: context.now)
     }

@@ -26,7 +26,10 @@ struct ReleaseShowCommand: AsyncParsableCommand {
             let release = try await session.client.latestRelease(of: key, in: environment)
             // The caller may not be allowed to read metrics; the release is shown without them.
             let request = MetricsRequest(environment: environment, flag: key.rawValue)
-            let metrics = try? await session.client.metrics(request).metrics.first
+            let countsEvaluations =
+                release.isUnfinished && release.currentStep?.evaluationsMin ?? 0 > 0
+            let metrics =
+                countsEvaluations ? try? await session.client.metrics(request).metrics.first : nil
             // The cluster keeps fewer finished experiments than releases.
             let measured =
                 release.isGuarded
