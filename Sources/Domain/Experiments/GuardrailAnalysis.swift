@@ -78,11 +78,30 @@ struct GuardrailAnalysis {
             }
         }
         guard result.status != .predicted, result.status != .notApplicable else { return result }
+        if let warning = self.checkBusyUnits(result, statistics, arm: arm) { return warning }
         self.checkCap(&result, statistics, arm: arm)
         self.checkMissingValues(&result, statistics, arm: arm)
         if result.status == .passed, self.hasFewerValues(statistics, arm: arm) {
             result.hold(.fewerValues, units: 0)
         }
+        return result
+    }
+
+    /// Predicts a breach, with the plain figures, if busy units far exceed a maximum that has no verdict.
+    private func checkBusyUnits(
+        _ open: GuardrailResult,
+        _ statistics: MetricSummary,
+        arm: Int
+    ) -> GuardrailResult? {
+        let (metric, sums, histograms) = (statistics.metric, statistics.sums, statistics.histograms)
+        guard open.status != .passed, let maximum = open.guardrail.threshold, !histograms.isEmpty,
+            BusyUnits(metric: metric, arms: ArmPair(histograms, arm: arm, capping: \.ofValues))
+                .exceed(maximum)
+        else { return nil }
+        let plain = ArmPair(control: sums[0], treatment: sums[arm])
+        var result = MetricCheck(open.guardrail, metric, plain, test: self.test).result
+        (result.status, result.variation) = (.predicted, open.variation)
+        result.hold(.busyUnits, units: 0)
         return result
     }
 
@@ -287,6 +306,12 @@ extension GuardrailResult {
         let isSilent = !metric.lowerIsBetter && self.value == 0 && self.controlValue ?? 0 == 0
         return self.unreported || isSilent || self.value == nil
             || self.guardrail.threshold == nil && self.controlValue == nil
+    }
+
+    /// Whether it holds a step only because its interval is too wide.
+    var lacksUnits: Bool {
+        [.unknown, .undecided].contains(self.status) && self.guardrail.metric != nil
+            && self.doubt == nil && !self.lacksData && !self.permitsProgress
     }
 
     /// Whether it lets a release advance.

@@ -8,6 +8,7 @@ enum GuardrailDoubt: String {
     case fewerValues = "units report fewer values than in the control group"
     case overlap = "units that got several variations may be harmed"
     case cap = "the cap may hide harm"
+    case busyUnits = "a few busy units exceed the maximum"
 }
 
 extension GuardrailResult {

@@ -6,7 +6,9 @@ internal import Statistics
 package struct Steering: Sendable {
     /// The time after which a metric without any data raises an alert.
     private static let silenceMilliseconds: Int64 = 15 * 60_000
-    /// The time after which a step without a control group raises an alert, unless it has ended.
+    /// The time after which a due step that lacks units raises an alert.
+    private static let stallMilliseconds: Int64 = 60 * 60_000
+    /// The time after which a step without a control group raises an alert, if its guardrail never passed.
     private static let unwatchedMilliseconds: Int64 = 5_000
 
     private let experiment: Experiment
@@ -156,10 +158,9 @@ package struct Steering: Sendable {
         }
         switch result.status {
         case .notApplicable:
-            // At 0 % nobody can be harmed. A last step without a hold only completes what has passed.
-            guard result.lacksControl else { return false }
-            return isStepDue
-                ? !wasDecided(.passed) : self.ageMilliseconds >= Self.unwatchedMilliseconds
+            // At 0 % nobody can be harmed. A step at 100 % only completes what has passed.
+            guard result.lacksControl, !wasDecided(.passed) else { return false }
+            return isStepDue || self.ageMilliseconds >= Self.unwatchedMilliseconds
         case .unknown, .undecided:
             // The periods of a bandit are too many for an alert in each.
             guard self.experiment.isRelease || !wasDecided(result.status) else { return false }
@@ -167,7 +168,9 @@ package struct Steering: Sendable {
                 return self.signals.failingQueries.contains(result.guardrail.query)
             }
             let isOverdue = self.ageMilliseconds >= Self.silenceMilliseconds
+            let isStalled = isStepDue && self.ageMilliseconds >= Self.stallMilliseconds
             return self.data.unitCount >= ExperimentLimits.unitsMax
+                || result.lacksUnits && isStalled
                 || result.lacksData && isOverdue || result.doubt != nil && (isOverdue || isStepDue)
         case .passed, .predicted, .breached: return false
         }

@@ -64,6 +64,8 @@ struct BiasTests {
         #expect(result.biases.map(\.cause) == [cause].compactMap(\.self), sourceLocation: location)
         #expect(isDecided == isSound && failed == (isSound ? 0 : 1), sourceLocation: location)
         #expect(headline.contains("biased") != isSound, sourceLocation: location)
+        let finding = ExperimentWording(.english).name(.better, in: result)
+        #expect(finding == (isSound ? "better" : "may be biased"), sourceLocation: location)
     }
 
     @Test(arguments: [UInt64(20), 500]) func manyLateEventsHoldAStep(late: UInt64) throws {

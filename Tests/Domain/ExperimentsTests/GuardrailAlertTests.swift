@@ -49,12 +49,30 @@ struct GuardrailAlertTests {
     @Test func aStepWithoutAControlGroup() throws {
         var step = try ObservedPhase(guarding: "latency", percent: 100)
         #expect(step.command() == nil && step.command(isStepDue: true)?.decision?.isBlind == true)
+        step.now = Timestamp(milliseconds: 5_000)
+        #expect(try self.warning(of: step).isBlind)
         let earlier = try ObservedPhase(guarding: "latency").with([1_000, 1_000], of: 1_000)
         step.experiment.decisions = [try #require(earlier.command(isStepDue: true)?.decision)]
         step.experiment.phase = Revision(2)
         #expect(step.command(isStepDue: true)?.decision?.cause == .passed)
-        step.now = Timestamp(milliseconds: 5_000)
-        #expect(try self.warning(of: step).isBlind)
+        #expect(step.command() == nil)
+    }
+
+    @Test func aStepThatCannotGatherEnoughUnits() throws {
+        var step = try ObservedPhase(guarding: "error_rate", percent: 1)
+        step.add(arm: 0, 198, of: 19_800)
+        step.add(arm: 1, 2, of: 200)
+        step.now = Timestamp(milliseconds: 59 * 60_000)
+        #expect(step.command(isStepDue: true) == nil)
+        step.now = Timestamp(milliseconds: 60 * 60_000)
+        #expect(step.command() == nil)
+        let decision = try #require(step.command(isStepDue: true)?.decision)
+        step.experiment.decisions.append(decision)
+        #expect(decision.action == .warn && step.command(isStepDue: true) == nil)
+        step.experiment.result = step.result
+        let wording = ExperimentWording(.english)
+        #expect(wording.sentence(decision, of: step.experiment).contains("a larger percentage"))
+        #expect(wording.headline(step.experiment).contains("a larger percentage"))
     }
 
     @Test func aStepWithoutTheFeatureRaisesNoAlert() throws {

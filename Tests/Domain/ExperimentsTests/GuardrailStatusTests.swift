@@ -115,7 +115,7 @@ struct GuardrailStatusTests {
         for times: UInt64 in [1, 100, 100_000] {
             var noisy = step
             noisy.add(arm: 1, 1, of: 1, value: 600_000, times: times, first: 0)
-            #expect(noisy.command() == nil)
+            #expect(noisy.command()?.decision?.action == (times == 100_000 ? .warn : nil))
         }
         step.add(arm: 1, 100, of: 100, value: 2_000, first: 0)
         #expect(step.status == .breached && step.result.guardrails[0].recentEvents == 300)

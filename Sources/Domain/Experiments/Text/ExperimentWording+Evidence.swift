@@ -56,6 +56,11 @@ extension ExperimentWording {
                     "Each unit reports significantly fewer values than in the control group. Requests may hang.",
                     "Cada unidad reporta significativamente menos valores que en el grupo de control. Puede haber solicitudes colgadas."
                 )
+            case .busyUnits:
+                self.say(
+                    "The maximum is far exceeded, but by too few busy units to prove that the feature is the cause. Check them now, and roll the flag back if it is.",
+                    "El máximo se supera por mucho, pero en muy pocas unidades de gran actividad para probar que la causa es la funcionalidad. Revísalas ahora y, si lo es, haz rollback del flag."
+                )
             case .overlap where result.status == .breached:
                 self.say(
                     "These figures include units that also got another variation, such as by a fallback.",

@@ -103,7 +103,16 @@ extension ExperimentWording {
                 )
             }
         }
+        if experiment.isRelease, decision.reportsStall { lead.append(self.stall) }
         return (lead + evidence).joined(separator: " ")
+    }
+
+    /// The remedies for a step that lacks units.
+    var stall: String {
+        self.say(
+            "This step may never gather enough units. Skip it if its figures are acceptable, or start again with a larger percentage or a wider limit.",
+            "Puede que este paso nunca reúna suficientes unidades. Sáltalo si sus cifras son aceptables, o empieza de nuevo con un porcentaje mayor o un límite más amplio."
+        )
     }
 
     /// What the leader did, without the evidence.
@@ -126,4 +135,9 @@ extension ExperimentWording {
             "\($0.variation) \(self.percent(Double($0.weight) / Double(WeightedVariation.total)))"
         }.joined(separator: ", ")
     }
+}
+
+extension SteeringDecision {
+    /// Whether it warns that a guardrail lacks units.
+    var reportsStall: Bool { self.isBlind && self.evidence.contains(where: \.lacksUnits) }
 }

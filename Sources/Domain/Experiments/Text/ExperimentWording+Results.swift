@@ -7,9 +7,27 @@ extension ExperimentResult {
     package var isComparable: Bool {
         !self.quality.hasBrokenSplit && !self.quality.hasManyMultipleExposures
     }
+
+    /// Whether a finding may be shown as a fact.
+    package var isReliable: Bool { self.isComparable && self.biases.isEmpty }
+}
+
+extension Experiment {
+    /// Whether its current step has raised a warning that it lacks units, and still does.
+    fileprivate var isStalled: Bool {
+        self.isRunning && self.result?.guardrails.contains(where: \.lacksUnits) == true
+            && self.decisions.contains { $0.phase == self.phase && $0.reportsStall }
+    }
 }
 
 extension ExperimentWording {
+    /// The finding of an arm, unless the result casts doubt on it.
+    package func name(_ finding: ArmResult.Finding, in result: ExperimentResult) -> String {
+        guard result.isComparable else { return self.say("unreliable", "no confiable") }
+        return result.isReliable || ![.better, .worse].contains(finding)
+            ? self.name(finding) : self.say("may be biased", "puede tener sesgo")
+    }
+
     /// What the data say, in one or two short sentences.
     package func headline(_ experiment: Experiment) -> String {
         guard let result = experiment.result else {
@@ -93,6 +111,9 @@ extension ExperimentWording {
             )
         case .ship:
             self.say("No guardrail blocks the release.", "Ningún guardrail bloquea el lanzamiento.")
+        case .keepMeasuring where result.guardrails.contains(where: { $0.status == .predicted }):
+            self.say("A guardrail predicts a breach.", "Un guardrail prevé un incumplimiento.")
+        case .keepMeasuring where result.biases.isEmpty && experiment.isStalled: self.stall
         case .keepMeasuring where result.biases.isEmpty:
             self.say(
                 "The guardrails have too little evidence.",

@@ -47,7 +47,7 @@ package struct ExperimentWording: Sendable {
     }
 
     /// A finding in a few words.
-    package func name(_ finding: ArmResult.Finding) -> String {
+    func name(_ finding: ArmResult.Finding) -> String {
         switch finding {
         case .unknown: self.say("too early to say", "aún no se sabe")
         case .undecided: self.say("may be chance", "puede ser azar")

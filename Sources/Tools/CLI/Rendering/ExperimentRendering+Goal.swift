@@ -41,7 +41,7 @@ extension ExperimentRendering {
             }
             rows[index] += [
                 interval.map { text($0.estimate) } ?? "", self.range(interval, text),
-                index == 0 ? "control" : self.wording.name(arm.finding),
+                index == 0 ? "control" : self.wording.name(arm.finding, in: result),
             ]
         }
         let statistics = showsStatistics ? ["", self.statistics(result, goal).text] : []

@@ -63,7 +63,7 @@ struct ArmsView: PanelView {
 extension Experiment {
     /// The class that colors a reliable difference: `better`, `worse`, or none.
     func tone(of arm: ArmResult) -> String {
-        self.result?.isComparable == true && [.better, .worse].contains(arm.finding)
+        self.result?.isReliable == true && [.better, .worse].contains(arm.finding)
             ? arm.finding.rawValue : ""
     }
 }

@@ -56,7 +56,7 @@ struct ExperimentChoices: PanelView {
             ? "\(icon: .undo)\(self.say("Keep “\(name)”…", "Conservar «\(name)»…"))"
             : "\(icon: .check)\(self.say("“\(name)” for everybody…", "«\(name)» para todos…"))"
         let offersRelease =
-            name == self.experiment.result?.leader && self.experiment.result?.isComparable == true
+            name == self.experiment.result?.leader && self.experiment.result?.isReliable == true
             && self.canRelease(name)
         return
             "\(self.choice(name, label, note: self.advice(on: name)))\(if: offersRelease, self.release(name))"

@@ -39,23 +39,18 @@ struct IntervalsView: PanelView {
     }
 
     private var goalRows: [Row] {
-        guard let goal = self.experiment.plan.goal, let arms = self.experiment.result?.goal else {
+        guard let goal = self.experiment.plan.goal, let result = self.experiment.result else {
             return []
         }
-        return arms.dropFirst().map {
+        return result.goal.dropFirst().map {
             Row(
                 metric: goal,
                 variation: $0.variation,
                 change: $0.lift,
                 tone: self.experiment.tone(of: $0),
-                finding: self.words($0.finding)
+                finding: self.wording.name($0.finding, in: result)
             )
         }
-    }
-
-    private func words(_ finding: ArmResult.Finding) -> String {
-        self.experiment.result?.isComparable == true
-            ? self.wording.name(finding) : self.say("unreliable", "no confiable")
     }
 
     /// `nil` for a guardrail that makes no comparison.
