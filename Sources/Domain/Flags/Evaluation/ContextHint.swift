@@ -5,6 +5,7 @@ package struct ContextHint: Documented, Hashable, Sendable {
     /// The kind of mismatch.
     package enum Code: String, CaseIterable, Sendable {
         case nestedAttribute = "nested_attribute"
+        case pathThroughList = "path_through_list"
         case otherName = "other_name"
         case listAsField = "list_as_field"
         case objectAsField = "object_as_field"
@@ -39,6 +40,7 @@ package struct ContextHint: Documented, Hashable, Sendable {
         let (attribute, found, suggestion) = (self.attribute, self.found, self.suggestion)
         return switch self.code {
         case .nestedAttribute: .hintNested(attribute, suggestion)
+        case .pathThroughList: .hintPathThroughList(attribute, found, suggestion)
         case .otherName: .hintOtherName(attribute, found)
         case .listAsField: .hintListAsField(attribute, found, suggestion)
         case .objectAsField: .hintObjectAsField(attribute, found, suggestion)

@@ -56,6 +56,12 @@ struct ContextReview {
             // The first element stands for a list.
             if case .array(let elements) = value {
                 guard let first = elements.first else { return }
+                if case .object(let members) = first, let member = members.first,
+                    clause.comparison != .exists
+                {
+                    let name = Explainer.attribute(clause.attribute)
+                    return self.add(self.hint(for: name, along: Self.parts(name) + [member.name]))
+                }
                 value = first
             }
             let isField = Self.fields.contains(Explainer.attribute(clause.attribute))
@@ -77,7 +83,7 @@ struct ContextReview {
     }
 
     private func hint(forMissing name: String) -> ContextHint? {
-        let parts = name.split { $0 == "." || $0 == "/" }.map(String.init)
+        let parts = Self.parts(name)
         // A list or an object does not set the field of its name, and no path leads into it.
         if let field = parts.first, Self.fields.contains(field),
             let value = self.context.attribute(field)
@@ -93,8 +99,32 @@ struct ContextReview {
         let names = ["", "id", "key", "name", "s"].map { folded + $0 } + others
         guard !folded.isEmpty, let found = names.lazy.compactMap({ self.spellings[$0] }).first,
             AttributeReference(found).value(in: self.context) != nil
-        else { return nil }
+        else { return self.hint(for: name, along: parts) }
         return ContextHint(.otherName, name, found: found, suggestion: name)
+    }
+
+    /// The hint for a path that leads through a list.
+    private func hint(for name: String, along parts: [String]) -> ContextHint? {
+        for count in parts.indices.dropFirst() {
+            let path = ContextHint.path(Array(parts[..<count]))
+            guard let value = AttributeReference(path).value(in: self.context) else { break }
+            guard case .array(let elements) = value else { continue }
+            let members = parts[count...].filter { Int($0) == nil }
+            let values = elements.prefix(2).compactMap { element in
+                members.reduce(Value?.some(element)) { value, member in
+                    if case .object(let fields) = value { fields.value(named: member) } else { nil }
+                }
+            }
+            let flat = Value.string((parts[..<count] + members).joined(separator: "_"))
+            let example = "{\(flat.json):\(Value.array(values).json)}"
+            let list = count == 1 ? parts[0] : path
+            return ContextHint(.pathThroughList, name, found: list, suggestion: example)
+        }
+        return nil
+    }
+
+    private static func parts(_ name: String) -> [String] {
+        name.split { $0 == "." || $0 == "/" }.map(String.init)
     }
 
     private static func hint(forField name: String, _ value: Value) -> ContextHint? {

@@ -4,6 +4,12 @@ extension Phrase {
         en: "{0} does not name a value inside an object: write a path in the flag, such as {1}",
         es: "{0} no nombra un valor dentro de un objeto: escribe una ruta en el flag, como {1}"
     )
+    static let hintPathThroughList = Phrase(
+        en:
+            "{0} cannot read inside the list {1}: send the values as a list of their own, such as {2}, and compare that in a rule",
+        es:
+            "{0} no puede leer dentro de la lista {1}: envía los valores en una lista propia, como {2}, y compárala en una regla"
+    )
     static let hintOtherName = Phrase(
         en:
             "the flag reads {0}, but the context has {1}: send the value under the name that the flag reads",

@@ -30,11 +30,16 @@ struct ContextHintTests {
         return explanation.hints.map { "\($0.code.rawValue) \($0.suggestion)" }
     }
 
+    private static let list = #"{"orgs": [{"tier": "gold"}, {"tier": "free"}]}"#
+    private static let flatList = #"path_through_list {"orgs_tier":["gold","free"]}"#
     private static let cases: [(String, ClauseOperator, Value, String, String?)] = [
         ("org.tier", .isIn, "gold", #"{"org": {"tier": "gold"}}"#, "nested_attribute /org/tier"),
         ("org", .isIn, "gold", #"{"org": {"tier": "gold"}}"#, "nested_attribute /org/tier"),
         ("", .segment, "gold", #"{"org": {"tier": "gold"}}"#, "nested_attribute /org/tier"),
         ("/org/tier", .isIn, "gold", #"{"org.tier": "gold"}"#, "other_name /org/tier"),
+        ("orgs.tier", .isIn, "gold", Self.list, Self.flatList),
+        ("/orgs/0/tier", .isIn, "gold", Self.list, Self.flatList),
+        ("orgs", .isIn, "gold", Self.list, Self.flatList),
         ("app_version", .isIn, "1", #"{"appVersion": "1"}"#, "other_name app_version"),
         ("/company/id", .isIn, "7", #"{"company": {"id": 7}}"#, #"object_as_field "7""#),
         ("company", .isIn, 7, #"{"company": 7}"#, #"field_is_string "7""#),
