@@ -76,6 +76,8 @@ package struct EnvironmentView: Sendable, EvaluationScope {
 
     package func compiledFlag(_ key: FlagKey) -> CompiledFlag? { self.stored[key]?.compiled }
 
+    package func replacedFlag(_ key: FlagKey) -> ReplacedFlag? { self.stored[key]?.replaced }
+
     package func compiledSegment(_ key: String) -> CompiledSegment? {
         self.storedSegments[key]?.compiled
     }

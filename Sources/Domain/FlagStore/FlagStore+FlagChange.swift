@@ -98,7 +98,6 @@ extension FlagStore.EnvironmentState {
             flag.updatedAt = time
             flag.updatedBy = stamp.actor
             flag.revision = stamp.revision
-            let compiled = CompiledFlag(flag, previous: stored.compiled)
             let row = HistoryRow(
                 environment: environment,
                 revision: stamp.revision,
@@ -110,7 +109,7 @@ extension FlagStore.EnvironmentState {
                 after: flag,
                 token: stamp.memberToken
             )
-            return (FlagStore.StoredFlag(compiled: compiled), row)
+            return (stored.changed(to: flag), row)
         }
     }
 

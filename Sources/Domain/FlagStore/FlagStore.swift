@@ -11,6 +11,8 @@ package struct FlagStore: Sendable {
     /// A flag of the store, with what it is evaluated by.
     package struct StoredFlag: Sendable {
         package let compiled: CompiledFlag
+        /// Only in this node's memory, and absent after a restart: no command may depend on it.
+        package var replaced: ReplacedFlag?
 
         /// The flag as it is stored, listed and pushed.
         package var flag: Flag { self.compiled.flag }

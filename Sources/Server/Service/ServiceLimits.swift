@@ -1,5 +1,9 @@
 /// How much is in one answer; the caller asks for the rest.
 package enum ServiceLimits {
+    /// The edits of a flag that are searched for the last one that changed its value.
+    static let staleEditsMax = 100
+    /// The time after a flag's change in which a server's events may still be about the flag as it was.
+    static let underWayMilliseconds: Int64 = 30_000
     /// The longest time that one call waits for a release.
     static let waitMillisecondsMax: Int64 = 86_400_000
     /// Bytes of a list.

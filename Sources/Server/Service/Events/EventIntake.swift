@@ -21,7 +21,7 @@ package struct EventIntake {
     /// Those of the current unit: a flag is evaluated once, however many events name it.
     private var assignments: [FlagKey: Assignment] = [:]
     /// The variants that the current unit's exposures name.
-    private var variants: [String: String] = [:]
+    private var variants: [String: [String]] = [:]
     private lazy var flagsByMetric = self.findFlagsByMetric()
 
     /// The events of a report; `nil` if its environment does not exist.
@@ -41,7 +41,8 @@ package struct EventIntake {
             intake.report.id = HyperLogLog.hash("\(id) \(sender)")
         }
         intake.addTotals(of: report)
-        for unit in report.units { intake.add(unit) }
+        let isDated = intake.isPublic || !report.countsUnits
+        for unit in isDated ? report.units : intake.changes.dated(report.units) { intake.add(unit) }
         intake.report.observations += intake.buffer.drain()
         return intake.report
     }
@@ -78,6 +79,8 @@ package struct EventIntake {
     }
 
     private var isPublic: Bool { self.report.isPublic }
+
+    private var changes: RecentChanges { RecentChanges(view: self.view, now: self.now) }
 
     /// A flag that the caller can see.
     private func flag(_ key: FlagKey) -> CompiledFlag? {
@@ -151,7 +154,9 @@ extension EventIntake {
             return
         }
         guard let kind else { return self.measure(event, of: unit, in: [flag]) }
-        if event.isExposure, !event.variant.isEmpty { self.variants[event.flag] = event.variant }
+        if event.isExposure, !event.variant.isEmpty {
+            self.variants[event.flag, default: []].append(event.variant)
+        }
         self.add(event, kind, of: unit, to: flag, self.assignment(of: unit, to: flag), by: route)
     }
 
@@ -166,7 +171,7 @@ extension EventIntake {
     ) {
         var variation = event.variant
         if variation.isEmpty, route != .totaled {
-            variation = self.variants[event.flag] ?? assignment.evaluation.variation ?? ""
+            variation = self.variation(of: event, kind, of: unit, flag.flag, assignment, by: route)
         }
         var observation: Observation?
         var cause: UncountedCause?
@@ -185,7 +190,8 @@ extension EventIntake {
         let user = HyperLogLog.hash(context.targetingKey)
         // Events are equal only in the same phase and unit, which the observation's hash stands for. So an
         // event that no experiment counts never hides one that it does.
-        var tally = HyperLogLog.hash(context.company, seed: user &+ (observation?.unit ?? 0))
+        let measured = observation?.unit ?? self.earlierUnit(of: event, of: unit) ?? 0
+        var tally = HyperLogLog.hash(context.company, seed: user &+ measured)
         let isNamed = !name.isEmpty && name != UsageRow.others
         tally = HyperLogLog.hash(
             isNamed ? name : assignment.evaluation.variation ?? "",
@@ -207,6 +213,41 @@ extension EventIntake {
                 observation: observation
             )
         )
+    }
+
+    /// The variation of an event that names none.
+    ///
+    /// After a fallback or a rollback, a user has the off variation, which need not have caused the error.
+    private func variation(
+        of event: UnitEvent,
+        _ kind: BuiltInEvent,
+        of unit: UnitActivity,
+        _ flag: Flag,
+        _ assignment: Assignment,
+        by route: EventRoute
+    ) -> String {
+        let current = assignment.evaluation.variation ?? ""
+        let named = self.variants[event.flag] ?? []
+        let latest = named.last ?? current
+        guard route != .served, !self.isPublic else { return latest }
+        let time = self.bounded(event.time) ?? self.now
+        let old = self.changes.earlierAssignment(of: unit.context, to: event.flag, at: time)
+        if named.isEmpty, let old, time < old.flag.until { return old.variation ?? current }
+        let off = flag.offVariation
+        guard kind == .error, latest == off else { return latest }
+        if let tried = named.last(where: { $0 != off }) { return tried }
+        guard named.isEmpty || current != off && flag.release != nil else { return off }
+        // Either variation can have caused an error that closely follows the change.
+        return (old?.variation ?? current) == current ? current : UsageRow.others
+    }
+
+    /// The unit's hash in the phase before the flag's last change, if the event is from that time.
+    private func earlierUnit(of event: UnitEvent, of unit: UnitActivity) -> UInt64? {
+        guard !self.isPublic, let time = self.bounded(event.time) ?? self.bounded(unit.start),
+            let old = self.changes.earlierAssignment(of: unit.context, to: event.flag, at: time),
+            time < old.flag.until, old.arm != nil, let phase = old.flag.compiled.phase
+        else { return nil }
+        return Observation(event.name, event.total, at: time, of: unit.context, in: phase)?.unit
     }
 
     /// Servers may report events of any age.

@@ -87,6 +87,7 @@ struct EventBatcherTests {
     func anExposureToTheOtherArmIsAMultipleExposure(isAtOnce: Bool) throws {
         var cluster = self.cluster
         cluster.startRelease()
+        cluster.wait(minutes: 1)
         cluster.serve("ana")
         if !isAtOnce { cluster.settle() }
         var exposure = cluster.events("evaluation", 1, of: "ana")
