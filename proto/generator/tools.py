@@ -11,7 +11,7 @@ from web import Operation
 # Switches that are always on where a method has them.
 ALWAYS = ("explain", "linearizable")
 # Parameters that only programs need.
-HIDDEN = {*ALWAYS, "at_least", "region", "signature", "salt", "overrides"}
+HIDDEN = {*ALWAYS, "at_least", "effects_of", "region", "signature", "salt", "overrides"}
 # What only a new flag can set.
 FIXED = {"bucket_by"}
 ENVIRONMENT = TEXT | {"description": "organization/environment"}

@@ -68,7 +68,7 @@ extension FlagStore {
     /// Makes the change that was proposed, in the name of who proposed it.
     ///
     /// What it changes must be as it was then: so nothing else is made than what was approved.
-    private mutating func make(
+    mutating func make(
         _ proposal: Proposal,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {

@@ -69,8 +69,8 @@ extension RemovalListRequest: ServedRequest {
     ) throws(Status) -> AnswerSource<RemovalListResponse> {
         let flags = try FlagPortion(of: self.environment, after: self.after, in: context)
         let (store, now, authority) = (context.store, context.now, context.caller.authority)
-        return .computed(for: self.environment.organization) {
-            let check = RemovalCheck(self, in: store, now: now, for: authority)
+        return .records(of: self.environment.organization) { ledger, _ in
+            let check = RemovalCheck(self, in: store, ledger, now: now, for: authority)
             let page = flags.page(of: check.removal) {
                 RemovalListResponse(revision: .zero, flags: [$0])
             }

@@ -39,8 +39,16 @@ extension ProposalsRequest: ServedRequest {
             proposals.lazy.filter { self.after == .zero || $0.id < self.after },
             for: context
         ) { ProposalsResponse(revision: revision, proposals: [$0]) }
+        let impact = proposals.first { $0.id == self.effectsOf }.map {
+            context.store.impact(of: $0, now: context.now)
+        }
         return .state(
-            ProposalsResponse(revision: revision, proposals: page.elements, hasMore: page.hasMore)
+            ProposalsResponse(
+                revision: revision,
+                proposals: page.elements,
+                hasMore: page.hasMore,
+                effects: impact?.effects ?? []
+            )
         )
     }
 }

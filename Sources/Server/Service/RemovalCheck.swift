@@ -2,12 +2,14 @@ internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import FlagStore
 internal import Flags
+internal import Ledger
 
 /// Decides whether a stale flag can be replaced by a constant.
 ///
 /// The same code runs in every environment, so all environments must agree on the value.
 struct RemovalCheck {
     private let store: FlagStore
+    private let ledger: Ledger
     private let environment: EnvironmentID
     private let now: Timestamp
     private let cutoff: Timestamp
@@ -19,10 +21,12 @@ struct RemovalCheck {
     init(
         _ request: RemovalListRequest,
         in store: FlagStore,
+        _ ledger: Ledger,
         now: Timestamp,
         for authority: Authority
     ) {
         self.store = store
+        self.ledger = ledger
         self.environment = request.environment
         self.now = now
         self.cutoff = StaleFlag.cutoff(days: request.days, before: now)
@@ -38,8 +42,10 @@ struct RemovalCheck {
 
     /// Returns `nil` unless the flag is stale, or archived and still in the code.
     func removal(of flag: Flag) -> FlagRemoval? {
+        let history = self.ledger.flagHistory(in: self.environment)
         guard let view = self.store.view(of: self.environment),
-            flag.isArchived || StaleFlag(flag, in: view, now: self.now, before: self.cutoff) != nil
+            flag.isArchived
+                || StaleFlag(flag, in: view, now: self.now, before: self.cutoff, history) != nil
         else { return nil }
         let references = FlagReferences(to: flag, in: self.scans)
         guard !flag.isArchived || !references.repositories.isEmpty else { return nil }
@@ -76,7 +82,9 @@ struct RemovalCheck {
         guard let flag = self.store.flag(environment, key)?.flag, !flag.isArchived else {
             return .missing
         }
-        guard let constant = self.store.view(of: environment)?.constant(of: flag, now: self.now)
+        let history = self.ledger.flagHistory(in: environment)
+        guard let view = self.store.view(of: environment),
+            let constant = view.constant(of: flag, now: self.now, history: history)
         else { return .varies }
         if let value, value != constant.variation.value { return .differs }
         if max(flag.end ?? self.now, flag.labels.temporaryUntil ?? self.now) > self.now {

@@ -2,6 +2,7 @@ package import BanderaClientProtocol
 package import BanderaWire
 internal import FlagStore
 internal import Flags
+internal import Ledger
 
 extension StaleFlagsRequest: ServedRequest {
     package func answer(
@@ -15,10 +16,11 @@ extension StaleFlagsRequest: ServedRequest {
         let scans = context.store.codeScans(in: self.environment)
         let revision = context.store.applied
         let bytesMax = context.pageBytesMax
-        return .computed(for: self.environment.organization) {
+        return .records(of: self.environment.organization) { ledger, _ in
+            let history = ledger.flagHistory(in: self.environment)
             let flags = view.flags(after: self.after.isEmpty ? nil : FlagKey(self.after))
             let stale = flags.compactMap { stored in
-                var stale = StaleFlag(stored.flag, in: view, now: now, before: long)
+                var stale = StaleFlag(stored.flag, in: view, now: now, before: long, history)
                 stale?.codeReferences = FlagReferences(to: stored.flag, in: scans).count
                 return stale
             }
@@ -41,17 +43,50 @@ extension StaleFlag {
     }
 
     /// `nil` when the flag is still needed, as far as its dates and its values tell.
-    init?(_ flag: Flag, in view: EnvironmentView, now: Timestamp, before long: Timestamp) {
+    init?(
+        _ flag: Flag,
+        in view: EnvironmentView,
+        now: Timestamp,
+        before long: Timestamp,
+        _ history: @escaping FlagHistory
+    ) {
         guard flag.phase == nil else { return nil }
         let end = flag.labels.temporaryUntil.flatMap { $0 <= now ? $0 : nil }
-        let same = view.constant(of: flag, now: now).flatMap { $0.since <= long ? $0 : nil }
+        let same = view.constant(of: flag, now: now, history: history).flatMap {
+            $0.since <= long ? $0 : nil
+        }
         guard end != nil || same != nil else { return nil }
         self.init(
             key: flag.key,
             owner: flag.labels.owner,
             temporaryUntil: end,
             variation: same?.variation.name ?? "",
-            unchangedSince: same?.since
+            unchangedSince: same?.since,
+            endsAt: flag.end.flatMap {
+                flag.status == .active && flag.enabled && $0 > now ? $0 : nil
+            }
         )
+    }
+}
+
+extension Ledger {
+    /// Reads the last change of a flag, and earlier ones only if they are needed.
+    ///
+    /// Rows that cannot be read only make a flag seem more recent.
+    func flagHistory(in environment: EnvironmentID) -> FlagHistory {
+        { flag in
+            guard flag.revision != flag.createdRevision else { return AnySequence([]) }
+            let next = Revision(flag.revision.rawValue + 1)
+            let portions = [0..<1, 1..<8, 8..<ServiceLimits.staleEditsMax].lazy.flatMap { range in
+                let page = try? self.history(
+                    environment,
+                    flag.key,
+                    before: next,
+                    limit: range.upperBound
+                )
+                return (page?.rows ?? []).dropFirst(range.lowerBound)
+            }
+            return AnySequence(portions)
+        }
     }
 }

@@ -41,6 +41,16 @@ def test_answers_and_dry_runs_name_dependent_flags(shop):
     assert messages(proposal)[0] == "once approved, 75 % of users lose flag pay"
 
 
+def test_a_proposal_shows_its_effects_while_it_can_be_approved(shop):
+    proposal = str(bandera("flag", "rollout", "pay", "75", "--propose", *shop.place)["proposal"])
+    loss = "once approved, 25 % of users lose flag pay"
+    assert messages(bandera("proposal", "show", proposal, *shop.place)) == [loss]
+    assert f"effect: {loss}" in run("proposal", "show", proposal, "-o", "table", *shop.place).stdout
+    assert messages(shop.operator.get(f"{shop.environment}/proposals", params={"effects_of": proposal}).json()) == [loss]
+    revision = shop.operator.change("PATCH", f"{shop.flags}/pay", {"enabled": False})["revision"]
+    assert "effects" not in shop.operator.get(f"{shop.environment}/proposals", params={"effects_of": proposal, "at_least": revision}).json()
+
+
 def test_a_script_is_warned_and_can_undo_a_completion(shop):
     assert value(shop)
     completed = run("flag", "complete", "pay", *shop.place)

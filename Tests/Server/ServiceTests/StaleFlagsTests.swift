@@ -1,6 +1,8 @@
 import BanderaClientProtocol
 import FlagStore
 import Flags
+import Foundation
+import Ledger
 import PeerProtocol
 import Raft
 import Service
@@ -14,24 +16,41 @@ struct StaleFlagsTests {
     /// What is said of a flag that was made on day 0, on day 40.
     private func reason(
         _ change: (inout FlagDefinition) -> Void,
-        days: UInt32 = 30
+        days: UInt32 = 30,
+        edits: [(day: Int64, patch: FlagPatch)] = []
     ) throws -> StaleFlag? {
         var definition = FlagDefinition(key: FlagKey("f"), enabled: true, status: .active)
         definition.rollout = .all
         change(&definition)
         var store = FlagStore()
-        for command in Command.formatRaises + [
-            .putOrganization(Organization(id: "acme", name: "Acme")),
-            .putEnvironment(Environment(id: Self.environment, name: "Production")),
-            .createFlag(Self.environment, definition),
-        ] {
+        let creation =
+            Command.formatRaises + [
+                .putOrganization(Organization(id: "acme", name: "Acme")),
+                .putEnvironment(Environment(id: Self.environment, name: "Production")),
+                .createFlag(Self.environment, definition),
+            ]
+        let commands =
+            creation.map { (day: Int64(0), command: $0) }
+            + edits.map { (day: $0.day, command: .updateFlag(Self.environment, "f", $0.patch)) }
+        var records: [LedgerRecord] = []
+        for (day, command) in commands {
             let stamp = CommandStamp(
                 revision: Revision(store.applied.rawValue + 1),
-                time: Timestamp(milliseconds: 0),
+                time: Timestamp(milliseconds: day * Self.day),
                 actor: "ana"
             )
-            #expect(store.apply(command, stamp: stamp).outcome == .done(stamp.revision))
+            let applied = store.apply(command, stamp: stamp)
+            #expect(applied.outcome == .done(stamp.revision))
+            records.append(LedgerRecord(applied))
         }
+        let folder = FileManager.default.temporaryDirectory.appending(path: "bandera-\(UUID())")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let ledger = try Ledger.open(
+            path: folder.path + "/ledger.sqlite",
+            identity: LedgerIdentity(cluster: "dev", node: 1)
+        )
+        try ledger.record(records, applied: store.applied)
         let local = Member(
             id: NodeID(1),
             name: "",
@@ -51,8 +70,27 @@ struct StaleFlagsTests {
             answerBytesMax: 1 << 20
         )
         let request = StaleFlagsRequest(environment: Self.environment, days: days)
-        guard case .computed(_, let compute) = try request.answer(in: context) else { return nil }
-        return try compute().flags.first
+        guard case .records(_, let read) = try request.answer(in: context) else { return nil }
+        return try read(ledger, store.applied).flags.first
+    }
+
+    @Test func onlyEditsThatChangeTheValueRestartTheClock() throws {
+        var (off, on) = (FlagPatch(), FlagPatch())
+        (off.enabled, on.enabled) = (false, true)
+        let descriptions = (20...39).map { (day: Int64) in
+            var patch = FlagPatch()
+            patch.description = "day \(day)"
+            return (day: day, patch: patch)
+        }
+        let stale = try self.reason({ _ in }, edits: [(2, off), (3, on)] + descriptions)
+        #expect(stale?.unchangedSince?.milliseconds == 3 * Self.day)
+        #expect(try self.reason({ _ in }, edits: [(18, off), (19, on)] + descriptions) == nil)
+        #expect(try self.reason({ $0.rollout = .none }, edits: [(39, off)])?.variation == "off")
+    }
+
+    @Test func anEndThatIsStillToComeIsNamed() throws {
+        let end = Timestamp(milliseconds: 41 * Self.day)
+        #expect(try self.reason { $0.end = end }?.endsAt == end)
     }
 
     @Test func whatIsTheSameForEverybodyIsStale() throws {

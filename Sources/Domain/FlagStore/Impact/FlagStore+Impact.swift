@@ -1,4 +1,4 @@
-internal import BanderaReleases
+package import BanderaReleases
 package import Flags
 
 extension FlagStore {
@@ -7,13 +7,35 @@ extension FlagStore {
     /// The cost depends on the flags that the command affects, and not on the size of the store.
     package func impact(of command: Command, stamp: CommandStamp) -> ChangeImpact {
         let now = max(self.time, stamp.time)
-        guard let environment = command.place, let view = self.view(of: environment) else {
-            return ChangeImpact()
-        }
+        guard let environment = command.place else { return ChangeImpact() }
+        return self.impact(of: self.result(of: command, stamp, at: now), in: environment, at: now)
+    }
+
+    /// The impact that a proposal has on users once it is approved; none unless it can still be.
+    package func impact(of proposal: Proposal, now: Timestamp) -> ChangeImpact {
+        guard self.current(proposal).state == .open else { return ChangeImpact() }
+        var trial = self
+        trial.time = max(self.time, now)
+        let stamp = CommandStamp(
+            revision: Revision(self.applied.rawValue + 1),
+            time: trial.time,
+            actor: proposal.proposedBy
+        )
+        let effects = (try? trial.make(proposal, stamp)) ?? []
+        return self.impact(of: effects.result, in: proposal.environment, at: stamp.time)
+            .onceApproved
+    }
+
+    private func impact(
+        of result: (Change.Item?, Release?),
+        in environment: EnvironmentID,
+        at now: Timestamp
+    ) -> ChangeImpact {
+        guard let view = self.view(of: environment) else { return ChangeImpact() }
         let before = FlagSource(view, at: now)
         var after = before
         var impact = ChangeImpact()
-        let (item, release) = self.result(of: command, stamp, at: now)
+        let (item, release) = result
         switch item {
         case .flag(let flag):
             after = before.replacing(flag)
@@ -78,9 +100,14 @@ extension FlagStore {
             // The other commands are rare, and their result takes the state machine.
             var trial = self
             trial.time = now
-            let effects = (try? trial.effects(of: command, stamp)) ?? []
-            return (effects.compactMap(\.item).first, effects.compactMap(\.changedRelease).first)
+            return ((try? trial.effects(of: command, stamp)) ?? []).result
         }
+    }
+}
+
+extension [Effect] {
+    fileprivate var result: (Change.Item?, Release?) {
+        (self.compactMap(\.item).first, self.compactMap(\.changedRelease).first)
     }
 }
 

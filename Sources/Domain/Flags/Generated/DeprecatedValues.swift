@@ -2591,6 +2591,8 @@ public struct StaleFlag: Hashable, Sendable {
     public var unchangedSince: Timestamp?
     /// The number of lines of code that contain the key; absent if no scan has searched for it.
     public var codeReferences: UInt32?
+    /// The flag's end date; `nil` unless it is in the future and the flag is serving.
+    public var endsAt: Timestamp?
 
     /// Creates a value without validating it.
     public init(
@@ -2599,7 +2601,8 @@ public struct StaleFlag: Hashable, Sendable {
         temporaryUntil: Timestamp? = nil,
         variation: String = "",
         unchangedSince: Timestamp? = nil,
-        codeReferences: UInt32? = nil
+        codeReferences: UInt32? = nil,
+        endsAt: Timestamp? = nil
     ) {
         self.key = key
         self.owner = owner
@@ -2607,6 +2610,7 @@ public struct StaleFlag: Hashable, Sendable {
         self.variation = variation
         self.unchangedSince = unchangedSince
         self.codeReferences = codeReferences
+        self.endsAt = endsAt
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2614,13 +2618,14 @@ public struct StaleFlag: Hashable, Sendable {
         lhs.key == rhs.key && lhs.owner.isSame(as: rhs.owner)
             && lhs.temporaryUntil == rhs.temporaryUntil && lhs.variation.isSame(as: rhs.variation)
             && lhs.unchangedSince == rhs.unchangedSince && lhs.codeReferences == rhs.codeReferences
+            && lhs.endsAt == rhs.endsAt
     }
 }
 
 extension StaleFlag: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 6 + self.key.packedBytesMax + self.owner.packedBytesMax
+        fieldBytesMax * 7 + self.key.packedBytesMax + self.owner.packedBytesMax
             + self.variation.packedBytesMax
     }
 }
@@ -2628,16 +2633,18 @@ extension StaleFlag: Packed {
 extension StaleFlag: Documented {
     private static let names = [
         "key", "owner", "temporary_until", "variation", "unchanged_since", "code_references",
+        "ends_at",
     ]
 
     /// An object of `key`, `owner`, `temporary_until`, `variation`, `unchanged_since`,
-    /// `code_references`.
+    /// `code_references`, `ends_at`.
     public var document: Value {
         .document([
             "key": .string(self.key.rawValue), "owner": .text(self.owner),
             "temporary_until": .moment(self.temporaryUntil), "variation": .text(self.variation),
             "unchanged_since": .moment(self.unchangedSince),
             "code_references": self.codeReferences.map { .whole($0) } ?? .null,
+            "ends_at": .moment(self.endsAt),
         ])
     }
 
@@ -2654,7 +2661,8 @@ extension StaleFlag: Documented {
             temporaryUntil: try reader.momentIfAny("temporary_until"),
             variation: try reader.text("variation", default: ""),
             unchangedSince: try reader.momentIfAny("unchanged_since"),
-            codeReferences: try reader.wholeIfAny("code_references")
+            codeReferences: try reader.wholeIfAny("code_references"),
+            endsAt: try reader.momentIfAny("ends_at")
         )
     }
 }

@@ -246,6 +246,17 @@ extension ProposalsResponse: JSONAnswer {
         json.beginObject()
         json.member("proposals", self.proposals)
         if self.hasMore { json.member("has_more", self.hasMore) }
+        if self.effects != [] { json.member("effects", self.effects) }
+        json.endObject()
+    }
+}
+
+extension UserEffect: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("kind", self.kind)
+        if self.flag != "" { json.member("flag", self.flag) }
+        json.member("message", self.message)
         json.endObject()
     }
 }

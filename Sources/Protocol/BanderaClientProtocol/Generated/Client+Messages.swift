@@ -5046,17 +5046,23 @@ package struct ProposalsRequest: Hashable, Sendable {
     ///
     /// 0 = from the newest on.
     package var after: Revision
+    /// The ID of an open proposal whose effects on users the answer contains.
+    ///
+    /// 0 = none.
+    package var effectsOf: Revision
 
     package init(
         environment: EnvironmentID,
         includeFinished: Bool = false,
         atLeast: Revision = .zero,
-        after: Revision = .zero
+        after: Revision = .zero,
+        effectsOf: Revision = .zero
     ) {
         self.environment = environment
         self.includeFinished = includeFinished
         self.atLeast = atLeast
         self.after = after
+        self.effectsOf = effectsOf
     }
 }
 
@@ -5070,6 +5076,7 @@ extension ProposalsRequest: WireStruct {
         message.include_finished = self.includeFinished ? 1 : 0
         message.at_least = self.atLeast.rawValue
         message.after = self.after.rawValue
+        message.effects_of = self.effectsOf.rawValue
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ProposalsRequest>) throws(WireError) {
@@ -5078,7 +5085,8 @@ extension ProposalsRequest: WireStruct {
             environment: try readMessage(raw.environment, "environment"),
             includeFinished: raw.include_finished != 0,
             atLeast: Revision(raw.at_least),
-            after: Revision(raw.after)
+            after: Revision(raw.after),
+            effectsOf: Revision(raw.effects_of)
         )
     }
 }
@@ -5106,11 +5114,19 @@ package struct ProposalsResponse: Hashable, Sendable {
     package var proposals: [Proposal]
     /// There are more after the last.
     package var hasMore: Bool
+    /// The users who gain or lose a feature if the proposal `effects_of` is approved.
+    package var effects: [UserEffect]
 
-    package init(revision: Revision, proposals: [Proposal], hasMore: Bool = false) {
+    package init(
+        revision: Revision,
+        proposals: [Proposal],
+        hasMore: Bool = false,
+        effects: [UserEffect] = []
+    ) {
         self.revision = revision
         self.proposals = proposals
         self.hasMore = hasMore
+        self.effects = effects
     }
 }
 
@@ -5124,6 +5140,8 @@ extension ProposalsResponse: WireStruct {
         message.n_proposals = self.proposals.count
         message.proposals = arena.messages(self.proposals)
         message.has_more = self.hasMore ? 1 : 0
+        message.n_effects = self.effects.count
+        message.effects = arena.messages(self.effects)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ProposalsResponse>) throws(WireError) {
@@ -5136,7 +5154,13 @@ extension ProposalsResponse: WireStruct {
                 max: ListMax.proposal,
                 "proposals"
             ),
-            hasMore: raw.has_more != 0
+            hasMore: raw.has_more != 0,
+            effects: try readMessages(
+                raw.n_effects,
+                raw.effects,
+                max: ListMax.userEffect,
+                "effects"
+            )
         )
     }
 }

@@ -1993,6 +1993,10 @@ extension StaleFlag: WireStruct {
             message.scanned_case = BANDERA__FLAGS__V1__STALE_FLAG__SCANNED_CODE_REFERENCES
             message.code_references = codeReferences
         }
+        if let endsAt = self.endsAt {
+            message.ending_case = BANDERA__FLAGS__V1__STALE_FLAG__ENDING_ENDS_AT_MS
+            message.ends_at_ms = endsAt.milliseconds
+        }
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__StaleFlag>) throws(WireError) {
@@ -2008,7 +2012,9 @@ extension StaleFlag: WireStruct {
                 ? Timestamp(milliseconds: raw.unchanged_since_ms) : nil,
             codeReferences: raw.scanned_case
                 == BANDERA__FLAGS__V1__STALE_FLAG__SCANNED_CODE_REFERENCES
-                ? raw.code_references : nil
+                ? raw.code_references : nil,
+            endsAt: raw.ending_case == BANDERA__FLAGS__V1__STALE_FLAG__ENDING_ENDS_AT_MS
+                ? Timestamp(milliseconds: raw.ends_at_ms) : nil
         )
     }
 }

@@ -210,6 +210,12 @@ extension CallerView {
         )
     }
 
+    /// The impact that a proposal has on users once it is approved.
+    package func impact(of proposal: Proposal) -> ChangeImpact {
+        self.store(.readReleases, in: proposal.environment)?.impact(of: proposal, now: self.now)
+            ?? ChangeImpact()
+    }
+
     /// Whether restoring a revision undoes the completion of a flag.
     package var undoesCompletion: Bool { self.store.undoesCompletion }
 

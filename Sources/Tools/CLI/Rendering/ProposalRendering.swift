@@ -29,7 +29,11 @@ enum ProposalRendering {
     }
 
     /// A proposal and what it changes.
-    static func document(_ proposal: Proposal, _ difference: Difference) -> Document {
+    static func document(
+        _ proposal: Proposal,
+        _ difference: Difference,
+        _ effects: [UserEffect]
+    ) -> Document {
         let reason = proposal.reason.isEmpty ? "" : ": \(proposal.reason)"
         let title = "proposal \(proposal.id) of \(proposal.proposedBy)\(reason)"
         var heading = proposal.state.rawValue
@@ -38,11 +42,12 @@ enum ProposalRendering {
         let changes = [difference].filter { !$0.isEmpty }
         return Document(
             text: ([title, heading].map(Table.printable) + self.measurement(proposal))
-                .joined(separator: "\n") + "\n\(DifferenceRendering.text(changes))"
+                .joined(separator: "\n") + "\n\(DifferenceRendering.text(changes))" + effects.lines
         ) { json in
             json.beginObject()
             json.member("proposal", self.heading(proposal))
             json.member("changes", changes)
+            effects.writeMember(to: &json)
             json.endObject()
         }
     }

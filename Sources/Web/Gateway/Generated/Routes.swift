@@ -724,14 +724,15 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("proposals")],
         body: .none,
-        names: ["environment", "include_finished", "at_least", "after"]
+        names: ["environment", "include_finished", "at_least", "after", "effects_of"]
     ) { reader throws(FlagsError) in
         .read(
             ProposalsRequest(
                 environment: try reader.environment("environment"),
                 includeFinished: try reader.bool("include_finished", default: false),
                 atLeast: try reader.revision("at_least"),
-                after: try reader.revision("after")
+                after: try reader.revision("after"),
+                effectsOf: try reader.revision("effects_of")
             ),
             MethodCall.proposals
         )

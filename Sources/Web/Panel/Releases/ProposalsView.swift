@@ -12,6 +12,8 @@ struct ProposalsView: PanelView {
     let proposals: [Proposal]
 
     private static let decidedMax = 10
+    /// The oldest open proposals that show their effects, each of which takes an analysis.
+    private static let analyzedMax = 10
 
     init(_ context: PanelContext) {
         self.context = context
@@ -21,9 +23,10 @@ struct ProposalsView: PanelView {
     var open: HTML {
         let all = self.proposals.filter { $0.finishedAt == nil }
         guard !all.isEmpty else { return "" }
+        let analyzed = all.suffix(Self.analyzedMax).map(\.id)
         return """
             <section id="proposals"><h2>\(self.say("Waiting for approval", "Esperan aprobación"))</h2>
-            <ul class="todo requests">\(each: all.reversed().prefix(PanelLimits.rowsMax), self.row)</ul>
+            <ul class="todo requests">\(each: all.reversed().prefix(PanelLimits.rowsMax), { self.row($0, showsEffects: analyzed.contains($0.id)) })</ul>
             \(if: all.count > PanelLimits.rowsMax, "<p>\(self.more(all.count - PanelLimits.rowsMax))</p>")</section>
             """
     }
@@ -83,7 +86,11 @@ struct ProposalsView: PanelView {
         return "<p class=\"diff\">\(text)</p>"
     }
 
-    private func row(_ proposal: Proposal) -> HTML {
+    private func row(_ proposal: Proposal, showsEffects: Bool) -> HTML {
+        let language = self.format.language
+        let effects = (showsEffects ? self.store.impact(of: proposal).notes : []).map {
+            note -> HTML in "<p>\(HTML.message(note.text, in: language)).</p>"
+        }
         let words = ReleaseWords(context: self.context)
         let needed = max(1, self.store.environment(self.environment)?.approvals ?? 0)
         let outdated = self.tell(
@@ -97,7 +104,7 @@ struct ProposalsView: PanelView {
         return """
             <li id="proposal-\(proposal.id.description)">\(icon: .people)<div><p><b>\(proposal.subject)</b>\(self.person(proposal.proposedBy)), \
             \(self.format.time(proposal.proposedAt))\(if: !proposal.reason.isEmpty, ": “\(proposal.reason)”"). \
-            \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(needed)).</p>\(self.difference(proposal))\
+            \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(needed)).</p>\(self.difference(proposal))\(effects)\
             \(if: proposal.state == .outdated, .notice(.warn, outdated))</div>
             <form class="acts" method="post" action="\(self.link(to: ProposalDecideAction.self))">\(HTML.hidden([("proposal", proposal.id.description)]))\
             \(if: proposal.state == .open, approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\

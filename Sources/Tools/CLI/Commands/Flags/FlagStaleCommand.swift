@@ -14,7 +14,7 @@ struct FlagStaleCommand: AsyncParsableCommand {
             first, then archive it. 'bandera flag removal-list' shows the files and lines.
 
             JSON fields: revision, flags (key, owner, temporary_until, variation, unchanged_since, \
-            code_references).
+            code_references, ends_at).
             """
     )
 
@@ -49,6 +49,7 @@ struct FlagStaleCommand: AsyncParsableCommand {
         if let since = flag.unchangedSince {
             reasons.append("all users have had \(flag.variation) since \(since.rfc3339)")
         }
+        if let end = flag.endsAt { reasons.append("scheduled to end at \(end.rfc3339)") }
         return reasons.joined(separator: "; ")
     }
 }

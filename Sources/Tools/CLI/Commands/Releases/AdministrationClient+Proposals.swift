@@ -4,22 +4,27 @@ internal import BanderaReleases
 internal import Flags
 
 extension AdministrationClient {
-    /// A proposal of the environment, open or not.
-    func proposal(_ id: Revision, in environment: EnvironmentID) async throws -> Proposal {
+    /// A proposal of the environment, open or not, and its effects on users if it is open.
+    func proposal(
+        _ id: Revision,
+        in environment: EnvironmentID
+    ) async throws -> (Proposal, [UserEffect]) {
         // The first one that is older than the next.
         let request = ProposalsRequest(
             environment: environment,
             includeFinished: true,
-            after: Revision(id.rawValue + 1)
+            after: Revision(id.rawValue + 1),
+            effectsOf: id
         )
-        guard let found = try await self.call(request).proposals.first, found.id == id else {
+        let response = try await self.call(request)
+        guard let found = response.proposals.first, found.id == id else {
             throw CommandFailure(
                 .failed,
                 "there is no proposal \(id) in \(environment)",
                 next: "'bandera proposal list --finished' lists the proposals"
             )
         }
-        return found
+        return (found, response.effects)
     }
 
     /// What a proposal changes of the thing that it is based on.

@@ -63,12 +63,12 @@ struct ProposalCommand: AsyncParsableCommand {
     /// The command `bandera proposal show`.
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show what a proposal would change.",
+            abstract: "Show what a proposal would change, and for which users.",
             discussion: """
                 JSON fields: proposal (id, environment, kind, subject, action, based_on, state, \
                 reason, proposed_by, proposed_at, approvals, finished_at, finished_by, \
                 finished_reason), changes \
-                (kind, subject, differences (path, before, after)).
+                (kind, subject, differences (path, before, after)), effects (kind, flag, message).
                 """
         )
 
@@ -79,12 +79,12 @@ struct ProposalCommand: AsyncParsableCommand {
             let doing = Texts.cannot("show", "proposal \(self.proposal.id)")
             try await ClusterSession.run(self.connection, doing: doing) { session in
                 let environment = try session.settings.requiredEnvironment()
-                let found = try await session.client.proposal(
+                let (found, effects) = try await session.client.proposal(
                     self.proposal.revision,
                     in: environment
                 )
                 let difference = try await session.client.difference(of: found)
-                session.answer(ProposalRendering.document(found, difference))
+                session.answer(ProposalRendering.document(found, difference, effects))
             }
         }
     }

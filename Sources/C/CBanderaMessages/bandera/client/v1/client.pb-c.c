@@ -14766,7 +14766,7 @@ const ProtobufCMessageDescriptor bandera__v1__experiments_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__experiments_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__proposals_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__proposals_request__field_descriptors[5] =
 {
   {
     "environment",
@@ -14816,17 +14816,30 @@ static const ProtobufCFieldDescriptor bandera__v1__proposals_request__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "effects_of",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ProposalsRequest, effects_of),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__proposals_request__field_indices_by_name[] = {
   3,   /* field[3] = after */
   2,   /* field[2] = at_least */
+  4,   /* field[4] = effects_of */
   0,   /* field[0] = environment */
   1,   /* field[1] = include_finished */
 };
 static const ProtobufCIntRange bandera__v1__proposals_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__proposals_request__descriptor =
 {
@@ -14836,14 +14849,14 @@ const ProtobufCMessageDescriptor bandera__v1__proposals_request__descriptor =
   "Bandera__V1__ProposalsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__ProposalsRequest),
-  4,
+  5,
   bandera__v1__proposals_request__field_descriptors,
   bandera__v1__proposals_request__field_indices_by_name,
   1,  bandera__v1__proposals_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__proposals_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__proposals_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__proposals_response__field_descriptors[4] =
 {
   {
     "revision",
@@ -14881,8 +14894,21 @@ static const ProtobufCFieldDescriptor bandera__v1__proposals_response__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "effects",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ProposalsResponse, n_effects),
+    offsetof(Bandera__V1__ProposalsResponse, effects),
+    &bandera__v1__user_effect__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__proposals_response__field_indices_by_name[] = {
+  3,   /* field[3] = effects */
   2,   /* field[2] = has_more */
   1,   /* field[1] = proposals */
   0,   /* field[0] = revision */
@@ -14890,7 +14916,7 @@ static const unsigned bandera__v1__proposals_response__field_indices_by_name[] =
 static const ProtobufCIntRange bandera__v1__proposals_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__proposals_response__descriptor =
 {
@@ -14900,7 +14926,7 @@ const ProtobufCMessageDescriptor bandera__v1__proposals_response__descriptor =
   "Bandera__V1__ProposalsResponse",
   "bandera.v1",
   sizeof(Bandera__V1__ProposalsResponse),
-  3,
+  4,
   bandera__v1__proposals_response__field_descriptors,
   bandera__v1__proposals_response__field_indices_by_name,
   1,  bandera__v1__proposals_response__number_ranges,

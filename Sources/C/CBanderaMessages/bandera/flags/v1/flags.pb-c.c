@@ -10572,7 +10572,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__period_metrics__descriptor 
   (ProtobufCMessageInit) bandera__flags__v1__period_metrics__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__stale_flag__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__stale_flag__field_descriptors[7] =
 {
   {
     "key",
@@ -10646,9 +10646,22 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__stale_flag__field_desc
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "ends_at_ms",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__Flags__V1__StaleFlag, ending_case),
+    offsetof(Bandera__Flags__V1__StaleFlag, ends_at_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__stale_flag__field_indices_by_name[] = {
   5,   /* field[5] = code_references */
+  6,   /* field[6] = ends_at_ms */
   0,   /* field[0] = key */
   1,   /* field[1] = owner */
   2,   /* field[2] = temporary_until_ms */
@@ -10658,7 +10671,7 @@ static const unsigned bandera__flags__v1__stale_flag__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__flags__v1__stale_flag__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__stale_flag__descriptor =
 {
@@ -10668,7 +10681,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__stale_flag__descriptor =
   "Bandera__Flags__V1__StaleFlag",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__StaleFlag),
-  6,
+  7,
   bandera__flags__v1__stale_flag__field_descriptors,
   bandera__flags__v1__stale_flag__field_indices_by_name,
   1,  bandera__flags__v1__stale_flag__number_ranges,

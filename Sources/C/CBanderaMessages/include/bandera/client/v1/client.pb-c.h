@@ -3176,10 +3176,14 @@ struct  Bandera__V1__ProposalsRequest
    * Proposals older than this one. 0 = from the newest on.
    */
   uint64_t after;
+  /*
+   * The ID of an open proposal whose effects on users the answer contains. 0 = none.
+   */
+  uint64_t effects_of;
 };
 #define BANDERA__V1__PROPOSALS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__proposals_request__descriptor) \
-    , NULL, 0, 0, 0 }
+    , NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -3201,10 +3205,15 @@ struct  Bandera__V1__ProposalsResponse
    * There are more after the last.
    */
   protobuf_c_boolean has_more;
+  /*
+   * The users who gain or lose a feature if the proposal `effects_of` is approved.
+   */
+  size_t n_effects;
+  Bandera__V1__UserEffect **effects;
 };
 #define BANDERA__V1__PROPOSALS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__proposals_response__descriptor) \
-    , 0, 0,NULL, 0 }
+    , 0, 0,NULL, 0, 0,NULL }
 
 
 /*

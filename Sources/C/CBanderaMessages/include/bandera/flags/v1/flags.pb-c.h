@@ -2910,6 +2910,12 @@ typedef enum {
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__STALE_FLAG__SCANNED__CASE)
 } Bandera__Flags__V1__StaleFlag__ScannedCase;
 
+typedef enum {
+  BANDERA__FLAGS__V1__STALE_FLAG__ENDING__NOT_SET = 0,
+  BANDERA__FLAGS__V1__STALE_FLAG__ENDING_ENDS_AT_MS = 7
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__STALE_FLAG__ENDING__CASE)
+} Bandera__Flags__V1__StaleFlag__EndingCase;
+
 /*
  * A flag that has probably done its work: it is past the date until when it was needed, or everybody has got
  * the same from it for long.
@@ -2941,10 +2947,14 @@ struct  Bandera__Flags__V1__StaleFlag
   union {
     uint32_t code_references;
   };
+  Bandera__Flags__V1__StaleFlag__EndingCase ending_case;
+  union {
+    int64_t ends_at_ms;
+  };
 };
 #define BANDERA__FLAGS__V1__STALE_FLAG__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__stale_flag__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__FLAGS__V1__STALE_FLAG__NEEDED__NOT_SET, {0}, BANDERA__FLAGS__V1__STALE_FLAG__SAME__NOT_SET, {0}, BANDERA__FLAGS__V1__STALE_FLAG__SCANNED__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__FLAGS__V1__STALE_FLAG__NEEDED__NOT_SET, {0}, BANDERA__FLAGS__V1__STALE_FLAG__SAME__NOT_SET, {0}, BANDERA__FLAGS__V1__STALE_FLAG__SCANNED__NOT_SET, {0}, BANDERA__FLAGS__V1__STALE_FLAG__ENDING__NOT_SET, {0} }
 
 
 /*
