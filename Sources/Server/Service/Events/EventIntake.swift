@@ -381,27 +381,3 @@ extension EventIntake {
         return min(max(time, Timestamp(milliseconds: earliest)), self.now)
     }
 }
-
-extension CompiledFlag {
-    /// The name under which a variation is counted: names that somebody makes up cost nothing.
-    fileprivate func countedName(of variation: String) -> String {
-        variation.isEmpty || self.flag.variations.contains { $0.name == variation }
-            ? variation : UsageRow.others
-    }
-}
-
-extension UsageKey {
-    fileprivate init(_ flag: FlagKey, _ variation: String, _ context: EvaluationContext) {
-        func short(_ text: String) -> String {
-            text.utf8.count <= UsageLimits.valueBytesMax ? text : UsageRow.others
-        }
-        self.init(
-            flag: flag,
-            variation: variation,
-            company: short(context.company),
-            plan: short(context.plan),
-            role: short(context.role),
-            region: short(context.region)
-        )
-    }
-}
