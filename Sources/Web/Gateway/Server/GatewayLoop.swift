@@ -1,4 +1,3 @@
-internal import BanderaCrypto
 internal import BanderaPlatform
 package import BanderaTLS
 internal import Flags
@@ -23,6 +22,7 @@ package final class GatewayLoop {
     private var drained: EventLoopPromise<Void>?
     /// For the header `Date`, made anew when a second has passed.
     private var dateAndSecond = ("", Int.min)
+    private var requestNumber = UInt64.random(in: 0 ... .max)
 
     package init(eventLoop: any EventLoop, service: any GatewayService) {
         self.eventLoop = eventLoop
@@ -186,10 +186,10 @@ package final class GatewayLoop {
         {
             return own
         }
-        // A count would tell everybody how much all tenants ask for.
-        let id = UInt64.random(in: 0 ... .max)
-        let bytes = (0..<8).map { UInt8(truncatingIfNeeded: id >> (56 - 8 * $0)) }
-        return bytes.hexadecimal
+        // A plain count would tell everybody how much all tenants ask for. Its keyed hash does not, and
+        // unlike a random number it needs no system call. The highest bit keeps the length at 16 digits.
+        self.requestNumber &+= 1
+        return String(UInt(bitPattern: self.requestNumber.hashValue) | 1 << 63, radix: 16)
     }
 
     /// Now, as the header `Date` says it.
