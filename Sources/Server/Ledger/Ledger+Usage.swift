@@ -72,13 +72,15 @@ extension Ledger {
     ) throws(LedgerError) -> Bool {
         try self.read { database in
             let periods = selection.starts(at: try Self.time(database))
-            return try selection.visit(periods.reversed(), in: database, rowsMax, take)
-                || OldUsage.wasPruned(
-                    from: selection.from,
-                    of: selection.environment.organization,
-                    database
-                )
+            if try selection.visit(periods.reversed(), in: database, rowsMax, take) { return true }
+            let end = try OldUsage.prunedUntil(of: selection.environment.organization, database)
+            return end.map { selection.from < $0 } ?? false
         }
+    }
+
+    /// The day before which an organization's usage was pruned; `nil` if it never was.
+    package func usagePrunedUntil(of organization: String) throws(LedgerError) -> Timestamp? {
+        try self.read { try OldUsage.prunedUntil(of: organization, $0) }
     }
 
     /// The evaluations of some flags in each period, by the period's beginning.

@@ -68,12 +68,8 @@ struct OldUsage {
         ]
     }
 
-    /// Whether the last step of pruning covered periods from `start` on.
-    static func wasPruned(
-        from start: Timestamp,
-        of organization: String,
-        _ database: Database
-    ) throws -> Bool {
+    /// The day before which the last step of pruning removed usage; `nil` if there was none.
+    static func prunedUntil(of organization: String, _ database: Database) throws -> Timestamp? {
         let end = try Int64.fetchOne(
             database,
             sql: """
@@ -84,7 +80,7 @@ struct OldUsage {
                 """,
             arguments: [organization]
         )
-        return start.milliseconds < end ?? .min
+        return end.map { Timestamp(milliseconds: $0) }
     }
 
     private static func line(_ row: Row) -> String {

@@ -11,7 +11,8 @@ extension MetricsRequest: ServedRequest {
     {
         let (store, bytesMax) = (context.store, context.pageBytesMax)
         guard store.hasEnvironment(self.environment) else { throw .noEnvironment(self.environment) }
-        guard let spans = try self.spans(now: context.now) else {
+        let now = context.now
+        guard let period = try self.period(now: now) else {
             let answer: @Sendable () -> MetricsResponse = {
                 self.page(self.lifetimes(in: store), of: store, bytesMax: bytesMax)
             }
@@ -20,12 +21,13 @@ extension MetricsRequest: ServedRequest {
         }
         return .records(of: self.environment.organization) { ledger, _ throws(Status) in
             var metrics = self.lifetimes(in: store)
+            let spans = try self.keptSpans(of: period, in: ledger, now: now)
             try self.addPeriod(spans, to: &metrics, from: ledger, store)
             return self.page(metrics, of: store, bytesMax: bytesMax)
         }
     }
 
-    private func spans(now: Timestamp) throws(Status) -> UsageSpans? {
+    private func period(now: Timestamp) throws(Status) -> Range<Timestamp>? {
         guard self.from != nil || self.to != nil else { return nil }
         let to = self.to ?? now.advanced(by: 1)
         guard let from = self.from, from < to, from <= now else {
@@ -35,7 +37,27 @@ extension MetricsRequest: ServedRequest {
                 detail: ErrorDetail(reason: "invalid")
             )
         }
-        return UsageSpans(from: from, to: to, now: now)
+        return from..<to
+    }
+
+    /// The part of a period that was not pruned: the answer names it, instead of the whole.
+    private func keptSpans(
+        of period: Range<Timestamp>,
+        in ledger: Ledger,
+        now: Timestamp
+    ) throws(Status) -> UsageSpans {
+        let pruned = try Status.reading { () throws(LedgerError) in
+            try ledger.usagePrunedUntil(of: self.environment.organization)
+        }
+        let from = max(period.lowerBound, pruned ?? period.lowerBound)
+        guard from < period.upperBound else {
+            throw Status(
+                code: .outOfRange,
+                message: "the usage before \(from.rfc3339) was pruned: name a later period",
+                detail: ErrorDetail(reason: "PRUNED")
+            )
+        }
+        return UsageSpans(from: from, to: period.upperBound, now: now)
     }
 
     /// Those of one flag more than a page holds.

@@ -102,6 +102,8 @@ def test_usage_is_archived_in_steps(cluster):
     steps = [json.loads(json.loads(line)["after"]) for line in cluster.run("history export --kind usage").stdout.splitlines()]
     assert [step["sha256"] for step in steps] == [hashlib.sha256(file).hexdigest() for file in files] and len(steps) == 2
     assert cluster.json(f"{PRUNE} --dry-run")["organizations"][0]["usage_rows"] == 10
+    refused(cluster, "metrics --from 600d --to 450d", "was pruned")
+    cluster.json("metrics --from 600d --to 300d")
 
 
 def test_nothing_is_deleted_by_mistake(cluster):
