@@ -19,6 +19,8 @@ package enum PeerProtocolLimits {
 
     /// Members of a directory, as many as the core allows.
     package static let membersMax = 64
+    /// The longest heartbeat interval or election timeout that a node can have.
+    package static let timingMillisecondsMax: UInt64 = 3_600_000
     /// Removed nodes that a directory remembers; then nothing more may be removed.
     package static let retiredMax = 10_000
     /// The longest name, region or zone of a node.

@@ -16,6 +16,16 @@ extension Vitals {
             message.durable = self.durable.rawValue
             message.snapshot_bytes = self.snapshot?.bytes ?? 0
             message.snapshot_received_bytes = self.snapshot?.receivedBytes ?? 0
+            guard let network = self.network else { return }
+            message.heartbeat_ms = network.heartbeatMilliseconds
+            message.election_ms = network.electionMilliseconds
+            message.is_timing_fixed = network.isTimingFixed ? 1 : 0
+            message.n_links = network.links.count
+            message.links = arena.messages(network.links, bandera__peer__v1__link_report__init) {
+                $1.peer = $0.peer.rawValue
+                $1.is_up = $0.isUp ? 1 : 0
+                $1.round_trip_us = $0.roundTripMicroseconds
+            }
         }
     }
 
@@ -37,7 +47,36 @@ extension Vitals {
             snapshot: SnapshotProgress(
                 bytes: message.snapshot_bytes,
                 receivedBytes: message.snapshot_received_bytes
-            )
+            ),
+            network: message.heartbeat_ms == 0 ? nil : try Network(message)
+        )
+    }
+}
+
+extension Vitals.Network {
+    fileprivate init(_ message: Bandera__Peer__V1__Vitals) throws(WireError) {
+        self.init(
+            heartbeatMilliseconds: min(
+                message.heartbeat_ms,
+                PeerProtocolLimits.timingMillisecondsMax
+            ),
+            electionMilliseconds: min(
+                message.election_ms,
+                PeerProtocolLimits.timingMillisecondsMax
+            ),
+            isTimingFixed: message.is_timing_fixed != 0,
+            links: try readMessages(
+                message.n_links,
+                message.links,
+                max: PeerProtocolLimits.membersMax,
+                "links"
+            ) { (link) throws(WireError) -> Vitals.Link in
+                Vitals.Link(
+                    peer: NodeID(link.pointee.peer),
+                    isUp: link.pointee.is_up != 0,
+                    roundTripMicroseconds: link.pointee.round_trip_us
+                )
+            }
         )
     }
 }

@@ -26,6 +26,43 @@ package struct Vitals: Hashable, Sendable {
         }
     }
 
+    /// A node's link to another member.
+    package struct Link: Hashable, Sendable {
+        package let peer: NodeID
+        /// Whether it is connected, and has heard the peer recently.
+        package let isUp: Bool
+        /// The median of the latest round trips; 0 before the first.
+        package let roundTripMicroseconds: UInt64
+
+        package init(peer: NodeID, isUp: Bool, roundTripMicroseconds: UInt64) {
+            self.peer = peer
+            self.isUp = isUp
+            self.roundTripMicroseconds = roundTripMicroseconds
+        }
+    }
+
+    /// A node's timing and links.
+    package struct Network: Hashable, Sendable {
+        package let heartbeatMilliseconds: UInt64
+        /// The shortest election timeout.
+        package let electionMilliseconds: UInt64
+        /// Whether they are configured, instead of following the network.
+        package let isTimingFixed: Bool
+        package let links: [Link]
+
+        package init(
+            heartbeatMilliseconds: UInt64,
+            electionMilliseconds: UInt64,
+            isTimingFixed: Bool,
+            links: [Link]
+        ) {
+            self.heartbeatMilliseconds = heartbeatMilliseconds
+            self.electionMilliseconds = electionMilliseconds
+            self.isTimingFixed = isTimingFixed
+            self.links = links
+        }
+    }
+
     /// Its part in consensus.
     package var role: Role
     /// Its current term.
@@ -42,6 +79,8 @@ package struct Vitals: Hashable, Sendable {
     /// The last index that is committed and on its disk; it never goes back.
     package var durable: LogIndex
     package var snapshot: SnapshotProgress?
+    /// `nil` from an earlier release.
+    package var network: Network?
 
     package init(
         role: Role,
@@ -52,7 +91,8 @@ package struct Vitals: Hashable, Sendable {
         time: Int64 = 0,
         condition: Condition = .well,
         durable: LogIndex = .zero,
-        snapshot: SnapshotProgress? = nil
+        snapshot: SnapshotProgress? = nil,
+        network: Network? = nil
     ) {
         self.role = role
         self.term = term
@@ -63,5 +103,6 @@ package struct Vitals: Hashable, Sendable {
         self.condition = condition
         self.durable = durable
         self.snapshot = snapshot
+        self.network = network
     }
 }

@@ -80,7 +80,7 @@ package struct Message: Hashable, Sendable {
     ///
     /// Carries no entries, so it never queues behind them.
     package struct Heartbeat: Hashable, Sendable {
-        /// min(leader's commit, the receiver's match): never more than is known to agree.
+        /// The leader's commit index, as far as the receiver was sent the entries.
         package var commit: LogIndex
         /// Identifies the leader's round, so that an acknowledgement can be dated by when the
         /// round was *sent* (dissertation §6.4.1).

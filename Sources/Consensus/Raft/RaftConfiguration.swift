@@ -23,6 +23,8 @@ package struct RaftConfiguration: Hashable, Sendable {
     package var electionTimeoutMax: UInt64
     /// The longest random wait before the pre-vote that follows a closed leader connection.
     package var fastPreVoteDelayMax: UInt64
+    /// The longest round trip between two voters; 0 if it is unknown or less than a millisecond.
+    package var roundTrip: UInt64 = 0
     /// Added to every wait before a campaign: greater where no leader is wanted.
     package var electionDelay: UInt64
     /// How long a node that answered a heartbeat elects nobody else; 0 = no lease reads.

@@ -26,6 +26,12 @@ package enum RaftLimits {
     /// notice a little later, or have promised their pre-vote to somebody else.
     package static let fastPreVotesMax = 4
 
+    /// Round trips by which `RaftConfiguration.restartHold` grows: TCP, TLS, settings, a batch and its refusal.
+    package static let restartRoundTrips: UInt64 = 5
+
+    /// From this round trip on, in milliseconds, waiting for a peer's answer costs more than a message.
+    package static let distantRoundTrip: UInt64 = 4
+
     /// Bytes of entries handed out for application in one `Ready`, beyond the first entry.
     package static let committedBytesMax = 4 << 20
 

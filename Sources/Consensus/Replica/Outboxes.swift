@@ -59,8 +59,9 @@ struct Outboxes: Sendable {
 
     /// How this node is and who it is, for all peers.
     mutating func add(_ vitals: Vitals, introduction: Member?) {
+        let bytes = (introduction == nil ? 64 : 1_024) + 16 * self.peers.count
         for peer in self.peers {
-            self.add(bytes: introduction == nil ? 64 : 1_024, to: peer) {
+            self.add(bytes: bytes, to: peer) {
                 $0.vitals = vitals
                 $0.introduction = introduction
             }

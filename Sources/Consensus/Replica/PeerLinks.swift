@@ -10,15 +10,14 @@ struct PeerLinks: Sendable {
         /// The newest format level that its build knows, as a connection's settings said; `nil` before
         /// there was one.
         var format: UInt32?
-        /// Smoothed as TCP does (RFC 6298: 7/8 old, 1/8 new); `nil` before the first measurement.
-        var roundTripMicroseconds: UInt64?
+        var roundTrips = RoundTrips()
         var lastHeard: Tick?
         var vitals: Vitals?
 
         /// The smaller, the better for an evaluation; nodes that report a problem come last.
         var distance: (Int, UInt64, UInt64) {
             let isWell = (self.vitals?.condition ?? .well) == .well
-            return (isWell ? 0 : 1, self.roundTripMicroseconds ?? .max, self.member.id.rawValue)
+            return (isWell ? 0 : 1, self.roundTrips.median ?? .max, self.member.id.rawValue)
         }
     }
 
@@ -89,11 +88,8 @@ struct PeerLinks: Sendable {
         self.update(peer) { $0.format = format }
     }
 
-    mutating func setRoundTrip(_ peer: NodeID, microseconds: UInt64) {
-        self.update(peer) { link in
-            let old = link.roundTripMicroseconds ?? microseconds
-            link.roundTripMicroseconds = (old * 7 + microseconds) / 8
-        }
+    mutating func addRoundTrip(_ peer: NodeID, microseconds: UInt64, now: Tick) {
+        self.update(peer) { $0.roundTrips.add(microseconds, now: now) }
     }
 
     mutating func heard(_ peer: NodeID, now: Tick, vitals: Vitals?) {

@@ -25,6 +25,8 @@ struct PendingReads: Sendable {
     private var deadlines: [CallID: Tick] = [:]
     private var nextID: ReadID
     private var notBefore = Tick(0)
+    /// When a request is taken for lost.
+    var repeatMilliseconds = ReplicaLimits.readRepeatMilliseconds
 
     /// No reads, whose requests are not taken for those of an earlier life of the process.
     init(incarnation: UInt64) { self.nextID = ReadID(incarnation) }
@@ -38,7 +40,7 @@ struct PendingReads: Sendable {
             return max(self.notBefore, now)
         }
         let oldest = self.rounds.first?.askedAt ?? now
-        return oldest + ReplicaLimits.readRepeatMilliseconds
+        return oldest + self.repeatMilliseconds
     }
 
     /// Takes a read that needs a read index; `false` when too many wait.
@@ -69,7 +71,7 @@ struct PendingReads: Sendable {
     /// A lost request is repeated under a new identity: a late answer to the first one names an
     /// index from before reads that joined since (item 27).
     mutating func nextRound(now: Tick) -> ReadID? {
-        let limit = ReplicaLimits.readRepeatMilliseconds
+        let limit = self.repeatMilliseconds
         let lost = self.rounds.filter { $0.askedAt + limit <= now }
         if !lost.isEmpty {
             self.rounds.removeAll { $0.askedAt + limit <= now }

@@ -198,6 +198,16 @@ extension Replica {
                 .nodeDiskFull(target.rawValue)
             )
         }
+        // It would hand leadership straight back.
+        if let link = self.brokenLink(of: target), self.connectivity.reachesEverybody(self.raft.id)
+        {
+            let peer = link.first == target ? link.second : link.first
+            throw AdministrationRefusal(
+                .failedPrecondition,
+                "LINK_BROKEN",
+                .linkBroken(target.rawValue, peer.rawValue)
+            )
+        }
         guard lag <= ReplicaLimits.transferLagEntriesMax else {
             throw AdministrationRefusal(
                 .failedPrecondition,

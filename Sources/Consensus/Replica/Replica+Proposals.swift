@@ -239,7 +239,9 @@ extension Replica {
         guard current != self.leadership else { return }
         self.leadership = current
         self.forwardNotBefore = Tick(0)
-        guard current.leader != nil else { return }
+        // A leader that was only silent for a while still has what it was given.
+        guard current.leader != nil, current != self.recipient else { return }
+        self.recipient = current
         self.takeBackHandedOver(onlyRepeatable: false)
     }
 

@@ -70,7 +70,8 @@ extension Replica {
     }
 
     mutating func take(_ status: SnapshotStatus, from peer: NodeID, now: Tick) {
-        guard self.sender.status(status, from: peer, now: now) else { return }
+        let roundTrip = RaftTiming.roundTrip(microseconds: self.links[peer]?.roundTrips.median ?? 0)
+        guard self.sender.status(status, from: peer, roundTrip: roundTrip, now: now) else { return }
         // Whatever it has now, it says so when it is asked for its log.
         self.raft.snapshotFailed(peer, now: now)
     }

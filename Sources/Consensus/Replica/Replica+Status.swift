@@ -57,7 +57,7 @@ extension Replica {
                 vitals: link?.vitals,
                 isReachable: (link?.isUp ?? false) && isFresh,
                 lastHeardMilliseconds: heard,
-                roundTripMicroseconds: link?.roundTripMicroseconds,
+                roundTripMicroseconds: link?.roundTrips.median,
                 clockAheadMilliseconds: self.clock.aheadMilliseconds(of: member.id)
             )
         }
@@ -74,7 +74,8 @@ extension Replica {
             time: self.clock.ownTime(at: self.lastTick),
             condition: self.conditionWatch.condition(isDiskFull: self.isDiskFull),
             durable: min(self.raft.commit, self.raft.stable),
-            snapshot: self.receiver.progress
+            snapshot: self.receiver.progress,
+            network: self.networkReport(self.lastTick)
         )
     }
 

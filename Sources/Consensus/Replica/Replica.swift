@@ -28,14 +28,20 @@ package struct Replica {
     /// Evaluations in flight to other nodes.
     var routed: [CallID: RoutedTarget] = [:]
     var links: PeerLinks
+    /// The members' links, as of the last report.
+    package internal(set) var connectivity = Connectivity([])
+    /// The timing that the core was configured with.
+    let baseTiming: RaftTiming
     var outboxes: Outboxes
     /// Who is who, by the newest and by the newest committed configuration.
     var cluster: ClusterView
     package internal(set) var topology: Topology
     var isTopologyNews = true
 
-    /// The leadership under which `pending` was last handed over.
+    /// Who leads, as of the last look.
     var leadership = Leadership(term: .zero, leader: nil)
+    /// The leader that was given `pending`, as long as its connections have stayed open.
+    var recipient: Leadership?
     /// Reads that wait for an index.
     var reads: PendingReads
     /// Changes of the cluster that somebody at this node asked for.
@@ -100,6 +106,7 @@ package struct Replica {
         )
         self.configuration = configuration
         self.raft = raft
+        self.baseTiming = raft.timing
         self.store = store
         self.recordedThrough = store.applied
         self.ledgerApplied = store.applied
@@ -184,6 +191,7 @@ extension Replica {
         self.raft.tick(now)
         guard isVitalsDue else { return }
         self.observeCondition()
+        self.followNetwork(now)
         self.clock.compare(wallTime, at: now, voters: self.topology.voters)
         self.sendVitals()
         self.expireWaiting(now)
@@ -191,7 +199,7 @@ extension Replica {
         self.expireReads(now)
         self.maintainDirectory(now: now)
         self.leaveFullDisk(now)
-        self.followPriority(now)
+        self.placeLeadership(now)
         self.isCompactionDue = true
         self.duties.dueAt = self.clock.time(at: now)
     }
@@ -220,20 +228,16 @@ extension Replica {
     /// Frames to it flow until `peerDisconnected` says otherwise.
     package mutating func peerClosed(_ peer: NodeID, now: Tick) {
         self.raft.peerDisconnected(peer, now: now)
+        if self.recipient?.leader == peer { self.recipient = nil }
     }
 
     /// The connection to this peer closed, and with it went what was on its way.
     package mutating func peerDisconnected(_ peer: NodeID, now: Tick) {
         self.links.setUp(peer, false, now: now)
-        self.raft.peerDisconnected(peer, now: now)
+        self.peerClosed(peer, now: now)
         self.failRouted(to: peer)
         self.sender.disconnected(peer)
         if self.leadership.leader == peer { self.takeBackHandedOver(onlyRepeatable: true) }
-    }
-
-    /// The shell measured a round trip to a peer.
-    package mutating func measured(_ peer: NodeID, roundTripMicroseconds: UInt64) {
-        self.links.setRoundTrip(peer, microseconds: roundTripMicroseconds)
     }
 
     /// A batch arrived on the link of an authenticated peer.
@@ -245,8 +249,11 @@ extension Replica {
     ) {
         guard self.haltReason == nil, self.admits(batch, from: peer, now: now) else { return }
         if let refusal = batch.refusal { self.takeRefusal(refusal, from: peer) }
+        let isFirstReport = batch.vitals != nil && self.links[peer]?.vitals == nil
         self.links.heard(peer, now: now, vitals: batch.vitals)
         if let vitals = batch.vitals {
+            // Before any vote: a node that has just started learns the distances from the others.
+            if isFirstReport { self.followNetwork(now) }
             self.starts.note(vitals.durable, on: peer)
             self.clock.heard(peer, vitals.time, at: now)
             self.clock.compare(wallTime, at: now, voters: self.topology.voters)

@@ -18,6 +18,8 @@ package struct ReplicaConfiguration: Sendable {
     package var formatMax = FormatLevel.newest
     /// How often a process has started on the data folder, this one included; 0 = not counted.
     package var startNumber: UInt64 = 0
+    /// Whether heartbeats and timeouts grow with the measured round trips.
+    package var adaptsTiming = false
     /// How much of the log is kept for followers that are behind.
     package var compaction = CompactionPolicy()
     /// How many bytes of snapshots this node sends at most, in all.

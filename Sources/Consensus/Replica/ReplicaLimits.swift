@@ -76,6 +76,26 @@ package enum ReplicaLimits {
     /// unread: what is applied and not recorded is held in memory.
     package static let unrecordedEntriesMax: UInt64 = 2 * ledgerLagEntriesMax
 
+    // MARK: The network
+
+    /// How often the round trip to each peer is measured.
+    package static let probeIntervalMilliseconds: UInt64 = 250
+    /// Round trips that are remembered of each peer: eight seconds.
+    static let roundTripSamples = 32
+    /// The timing follows round trips up to this long.
+    package static let roundTripMillisecondsMax: UInt64 = 1_000
+    /// Round trips that an election timeout must outlast.
+    package static let electionRoundTrips: UInt64 = 5
+    /// Heartbeats that an election timeout must outlast.
+    static let heartbeatsPerTimeout: UInt64 = 5
+    /// TCP's shortest retransmission timeout on Linux.
+    package static let retransmissionMilliseconds: UInt64 = 200
+    /// How long a link is broken before leadership moves: a node that returns connects to the others
+    /// up to two seconds apart.
+    package static let brokenLinkMilliseconds: UInt64 = 3_000
+    /// How long a leader waits before it tries to leave a broken link again.
+    package static let brokenLinkRetryMilliseconds: UInt64 = 10_000
+
     // MARK: Reads
 
     /// Linearizable reads, and reads of at least a revision, that wait on one node.
@@ -107,7 +127,7 @@ package enum ReplicaLimits {
     package static let stopMillisecondsMax: UInt64 = 3_000
     /// A leader hands over to a node of higher priority when both were fine for this long.
     package static let priorityStableMilliseconds: UInt64 = 10_000
-    /// After that came to nothing it is not tried for this long.
+    /// It is not tried for this long after an attempt, or after a link was broken.
     package static let priorityRetryMilliseconds: UInt64 = 60_000
     /// Entries by which a voter may lag and still be handed leadership.
     package static let transferLagEntriesMax: UInt64 = 1_000

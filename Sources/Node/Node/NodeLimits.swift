@@ -1,5 +1,6 @@
 internal import Ledger
 internal import NIOCore
+internal import Replica
 
 /// Every bound of the node's shell, in one place; the replica's are in `ReplicaLimits`.
 enum NodeLimits {
@@ -65,7 +66,11 @@ enum NodeLimits {
     /// Watches whose right is checked before other calls are served.
     static let watchChecksMax = 256
     /// How often the round trip to each peer is measured.
-    static let probeInterval = TimeAmount.seconds(1)
+    static let probeInterval = TimeAmount.milliseconds(
+        Int64(ReplicaLimits.probeIntervalMilliseconds)
+    )
+    /// How long a connection to a peer has held when it counts as accepted.
+    static let peerHeldMin = TimeAmount.seconds(1)
     /// A client loop is woken for this many changes even if nobody there waits for them.
     static let mailboxChangesMax = 1_024
     /// The record store is given work once this much has gathered, or after this long, or when

@@ -129,7 +129,19 @@ extension Chance {
             leader: Bool.random(using: &self) ? self.node() : nil,
             commit: LogIndex(self.counter()),
             applied: LogIndex(self.counter()),
-            snapshot: Vitals.SnapshotProgress(bytes: self.counter(), receivedBytes: self.counter())
+            snapshot: Vitals.SnapshotProgress(bytes: self.counter(), receivedBytes: self.counter()),
+            network: Vitals.Network(
+                heartbeatMilliseconds: self.counter(1...1_000),
+                electionMilliseconds: self.counter(1...10_000),
+                isTimingFixed: Bool.random(using: &self),
+                links: (0..<self.counter(0...3)).map { _ in
+                    Vitals.Link(
+                        peer: self.node(),
+                        isUp: Bool.random(using: &self),
+                        roundTripMicroseconds: self.counter()
+                    )
+                }
+            )
         )
         batch.probe = Bool.random(using: &self) ? self.counter(0...UInt64.max) : nil
         batch.echo = Bool.random(using: &self) ? self.counter(0...UInt64.max) : nil

@@ -25,6 +25,8 @@ final class TestCluster {
     var snapshotBytes = 600 << 10
     /// The newest format level of a node's build, where it is not this one's.
     var formats: [NodeID: UInt32] = [:]
+    /// The nodes whose timing follows the network.
+    let adaptive: Set<UInt64>
     /// Whether processes count their starts; released ones do not.
     var countsStarts = true
     /// Nodes that founded clusters of their own.
@@ -41,7 +43,8 @@ final class TestCluster {
         voters: UInt64,
         compaction: CompactionPolicy = CompactionPolicy(),
         priorities: [UInt32] = [],
-        formats: [NodeID: UInt32] = [:]
+        formats: [NodeID: UInt32] = [:],
+        adaptive: Set<UInt64> = []
     ) {
         self.bootstrap = (1...voters).map { id in
             let index = Int(id) - 1
@@ -52,6 +55,7 @@ final class TestCluster {
         }
         self.compaction = compaction
         self.formats = formats
+        self.adaptive = adaptive
         for member in self.bootstrap { self.add(member.id, diskID: 1_000 + member.id.rawValue) }
         for member in self.bootstrap { self.start(member.id) }
     }
@@ -134,6 +138,7 @@ final class TestCluster {
             )
         }
         configuration.startNumber = self.countsStarts ? node.disk.starts : 0
+        configuration.adaptsTiming = self.adaptive.contains(id.rawValue)
         configuration.compaction = self.compaction
         configuration.formatMax = self.format(of: id)
         configuration.snapshotBytesPerSecond = self.snapshotRate

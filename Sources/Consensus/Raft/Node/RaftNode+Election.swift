@@ -160,7 +160,7 @@ extension RaftNode {
         guard self.canCampaign, !self.isVoteHeld else { return }
         self.role = .preCandidate
         self.leader = nil
-        self.holdPreVote(for: self.id)
+        self.holdPreVote(for: Candidacy(node: self.id, lastLog: self.last))
         if self.fastPreVotesLeft > 0 {
             self.fastPreVotesLeft -= 1
             let next = self.preVoteHeldUntil + self.fastPreVoteDelay()
@@ -212,7 +212,8 @@ extension RaftNode {
     ) {
         let isUpToDate = request.lastLog >= self.last
         let isPossible = campaign > self.term && isUpToDate && !self.isSticky
-        guard isPossible, !self.isPreVoteHeld(against: peer, lastLog: request.lastLog) else {
+        let candidacy = Candidacy(node: peer, lastLog: request.lastLog)
+        guard isPossible, !self.isPreVoteHeld(against: candidacy) else {
             self.send(.preVoteResponse(granted: false), to: peer)
             // The sender lost the leader, too, and cannot win here: better this node than nobody.
             if !isUpToDate, self.leader == nil, self.role == .follower { self.hastenPreVote() }
@@ -223,28 +224,35 @@ extension RaftNode {
         // A stranger may be the candidate of a configuration that is on its way here, or a node
         // that was removed: it gets the promise, and holds nobody up.
         guard self.members.isVoter(peer) else { return }
-        self.holdPreVote(for: peer)
+        self.holdPreVote(for: candidacy)
+        if self.role == .preCandidate { self.becomeFollower(term: self.term, leader: nil) }
         // Whoever goes first is not disturbed, for a moment that no timeout notices.
         self.electionDeadline = max(self.electionDeadline, self.preVoteHeldUntil)
     }
 
-    private mutating func holdPreVote(for peer: NodeID) {
-        precondition(self.role != .leader, "a leader promises nothing")
-        self.preVoteHolder = peer
-        self.preVoteHeldUntil = self.now + self.configuration.fastPreVoteDelayMax
+    /// How long it takes to ask all voters and to hear them.
+    private var ballotDuration: UInt64 {
+        self.configuration.fastPreVoteDelayMax + self.configuration.roundTrip * 5 / 4
     }
 
-    /// Whether the pre-vote was just promised to somebody else whose log is as good.
+    private mutating func holdPreVote(for candidacy: Candidacy) {
+        precondition(self.role != .leader, "a leader promises nothing")
+        self.preVoteHolder = candidacy
+        self.preVoteHeldUntil = self.now + self.ballotDuration
+    }
+
+    /// Whether the pre-vote was just promised to a better candidate.
     ///
     /// Followers of a crashed leader ask nearly at once. Granting them all would split the votes
-    /// that follow and cost a whole timeout; a split pre-vote costs nothing and is asked again. Of
-    /// two that ask each other the greater identity goes first. It holds only briefly, so nobody
-    /// blocks anybody for long.
-    private func isPreVoteHeld(against peer: NodeID, lastLog: LogPosition) -> Bool {
-        guard let holder = self.preVoteHolder, holder != peer, self.now < self.preVoteHeldUntil
+    /// that follow; a split pre-vote costs no term and is asked again. The promise lasts one ballot,
+    /// so nobody blocks anybody for long.
+    private func isPreVoteHeld(against candidacy: Candidacy) -> Bool {
+        guard let holder = self.preVoteHolder, holder.node != candidacy.node, candidacy < holder,
+            self.now < self.preVoteHeldUntil
         else { return false }
-        if lastLog > self.last { return false }
-        return holder != self.id || (self.role == .preCandidate && self.id > peer)
+        guard holder.node == self.id else { return true }
+        // A rival that refused this node had not lost the leader yet, and will not answer again.
+        return self.role == .preCandidate && self.tally.vote(of: candidacy.node) != false
     }
 
     /// Answers a request for a vote in the current term (Raft paper §5.2, §5.4.1).
@@ -290,6 +298,11 @@ extension RaftNode {
         precondition(self.vote == self.id, "a candidate votes for itself")
         guard self.members.isVoter(peer) else { return }
         self.tally.record(peer, granted: granted)
+        if !granted {
+            // The votes may be split. A rival that wins is heard before this node asks again.
+            let retry = self.now + self.ballotDuration + self.fastPreVoteDelay()
+            self.electionDeadline = min(self.electionDeadline, retry)
+        }
         switch self.members.quorum.result({ self.tally.vote(of: $0) }) {
         case .pending: break
         case .lost: self.becomeFollower(term: self.term, leader: nil)

@@ -103,7 +103,7 @@ extension RaftNode {
     }
 
     private mutating func sendHeartbeat(at index: Int, round: UInt64) {
-        let commit = min(self.commit, self.peers[index].match)
+        let commit = self.commit(forPeerAt: index)
         precondition(commit >= .zero && commit <= self.last.index, "commit \(commit)")
         self.peers[index].commitSent = max(self.peers[index].commitSent, commit)
         self.send(
@@ -112,17 +112,28 @@ extension RaftNode {
         )
     }
 
-    /// Tells the commit index to peers that nothing else is on its way to.
+    private var isDistant: Bool { self.configuration.roundTrip >= RaftLimits.distantRoundTrip }
+
+    /// The commit index as far as a peer has the entries; at a distance, as far as it was sent them.
     ///
-    /// Appends under way carry an older one, and without another proposal the peer would learn of
-    /// the commitment only by the next heartbeat.
+    /// The peer commits only what it has verified, so entries that were lost do no harm.
+    private func commit(forPeerAt index: Int) -> LogIndex {
+        let isAhead = self.isDistant && self.peers[index].state == .replicate
+        return min(self.commit, isAhead ? self.peers[index].next.previous : self.peers[index].match)
+    }
+
+    /// Tells the commit index to peers that would otherwise learn it by the next heartbeat.
+    ///
+    /// A near peer is told once it has answered, which saves messages. A distant one is told at once:
+    /// a quorum without it may commit long before its answer arrives.
     mutating func spreadCommit(isFarewell: Bool = false) {
         precondition(self.role == .leader, "\(self.role) does not commit")
         for index in self.peers.indices {
-            let known = min(self.commit, self.peers[index].match)
+            let known = self.commit(forPeerAt: index)
             let isDue =
                 isFarewell
-                ? !self.members.contains(self.peers[index].id) : !self.peers[index].isAwaited
+                ? !self.members.contains(self.peers[index].id)
+                : self.isDistant || !self.peers[index].isAwaited
             guard isDue, self.peers[index].commitSent < known else { continue }
             self.sendHeartbeat(at: index, round: 0)
         }

@@ -210,7 +210,8 @@ extension RaftNode {
             let since = peer.inflight.isEmpty ? peer.lastAppend : peer.lastAcknowledged
             let patience =
                 peer.inflight.isEmpty
-                ? self.configuration.electionTimeoutMin : self.configuration.heartbeatInterval
+                ? self.configuration.electionTimeoutMin
+                : self.configuration.heartbeatInterval + self.configuration.roundTrip
             let previous = peer.next.previous
             guard since + patience <= self.now, let term = self.term(at: previous, for: index)
             else { return }

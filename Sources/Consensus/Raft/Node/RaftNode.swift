@@ -36,7 +36,7 @@ package struct RaftNode: Sendable {
     /// What this node writes into the entry that begins its leadership; at most 8 bytes.
     package var leadershipMark: [UInt8] = []
 
-    let configuration: RaftConfiguration
+    var configuration: RaftConfiguration
     var log: EntryLog
     /// Every membership since the one at the log's base, ascending; the last is in effect.
     var memberships: [Membership]
@@ -48,13 +48,15 @@ package struct RaftNode: Sendable {
     var electionDeadline = Tick.never
     /// When the leader of `term` was last heard.
     var leaderContact: Tick
-    /// Who was promised this node's pre-vote last, and until when nobody else is.
-    var preVoteHolder: NodeID?
+    /// Who was promised this node's pre-vote last, and until when no worse candidate is.
+    var preVoteHolder: Candidacy?
     var preVoteHeldUntil = Tick(0)
     /// How often this node still asks again soon, instead of after a whole timeout.
     var fastPreVotesLeft = 0
     /// Until when this node elects nobody but an heir, because a leader may hold a lease.
     var voteHeldUntil = Tick(0)
+    /// When the process started, if it ran before and others vote.
+    var restartedAt: Tick?
     var tally = VoteTally()
 
     // Following: the last entry known to equal the leader's of this term. At most `log.last`.
@@ -159,6 +161,7 @@ package struct RaftNode: Sendable {
         guard restored.hardState.term > .zero else { return }
         self.holdVote()
         if !self.isSoleVoter {
+            self.restartedAt = now
             self.voteHeldUntil = max(self.voteHeldUntil, now + configuration.restartHold)
         }
     }

@@ -138,14 +138,19 @@ struct SnapshotSender: Sendable {
     }
 
     /// A peer said where it stands; returns whether it is of no more concern.
-    mutating func status(_ status: SnapshotStatus, from peer: NodeID, now: Tick) -> Bool {
+    mutating func status(
+        _ status: SnapshotStatus,
+        from peer: NodeID,
+        roundTrip: UInt64,
+        now: Tick
+    ) -> Bool {
         guard case .ready(let descriptor) = self.copy, descriptor.name == status.name,
             let index = self.targets.firstIndex(where: { $0.peer == peer })
         else { return false }
         switch status.state {
         case .receiving:
             guard status.offset <= descriptor.size else { return false }
-            self.targets[index].received(through: status.offset, now: now)
+            self.targets[index].received(through: status.offset, roundTrip: roundTrip, now: now)
             return false
         case .complete, .refused:
             self.remove(peer)

@@ -81,7 +81,7 @@ struct SnapshotTarget: Sendable {
     }
 
     /// The receiver has written everything before `offset`.
-    mutating func received(through offset: UInt64, now: Tick) {
+    mutating func received(through offset: UInt64, roundTrip: UInt64, now: Tick) {
         self.heardAt = now
         guard self.isAccepted else {
             self.isAccepted = true
@@ -97,7 +97,8 @@ struct SnapshotTarget: Sendable {
         if self.next < offset { self.next = offset }
         while let part = self.parts.first, part.end <= offset {
             self.parts.removeFirst()
-            self.adapt(to: now.rawValue - min(part.sentAt.rawValue, now.rawValue))
+            // Only the time in queues says that the link is full; the distance does not.
+            self.adapt(to: now.rawValue - min(part.sentAt.rawValue + roundTrip, now.rawValue))
         }
     }
 

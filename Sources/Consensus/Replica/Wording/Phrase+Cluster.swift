@@ -82,6 +82,10 @@ extension Phrase {
         en: "the leader does not hear from node {0}; look at that node",
         es: "el líder no recibe respuesta del nodo {0}; revisa ese nodo"
     )
+    static let linkBroken = Phrase(
+        en: "node {0} cannot reach node {1}, which would have no leader; repair that link first",
+        es: "el nodo {0} no alcanza al nodo {1}, que se quedaría sin líder; repara antes ese enlace"
+    )
     static let nodeDiskFull = Phrase(
         en: "the disk of node {0} is full; free some, or choose another node",
         es: "el disco del nodo {0} está lleno; libera espacio o elige otro nodo"

@@ -42,7 +42,8 @@ extension ConsensusLoop {
             if elapsed > .zero {
                 self.replica.measured(
                     peer,
-                    roundTripMicroseconds: UInt64(elapsed.nanoseconds / 1_000)
+                    roundTripMicroseconds: UInt64(elapsed.nanoseconds / 1_000),
+                    now: self.now
                 )
             }
         }

@@ -61,6 +61,21 @@ extension ConsensusLoop {
         )
     }
 
+    /// Logs a configured timing that is too short for the measured distance, once.
+    func reportTiming() {
+        guard !self.isTimingReported,
+            self.replica.connectivity.hastyVoters.contains(self.replica.raft.id)
+        else { return }
+        self.isTimingReported = true
+        self.logger.warning(
+            "the election timeout is too short for the distance between the voters; remove \"timing\" from the configuration, and it follows the network",
+            metadata: [
+                "election_ms_min": "\(self.replica.raft.timing.electionTimeoutMin)",
+                "round_trip_ms": "\(self.replica.raft.timing.roundTrip)",
+            ]
+        )
+    }
+
     /// A node says where it is, or where another one is.
     ///
     /// The first is passed on: two nodes that both moved cannot find each other by themselves.

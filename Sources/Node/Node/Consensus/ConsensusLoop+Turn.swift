@@ -36,6 +36,7 @@ extension ConsensusLoop {
         self.moveSnapshots(turn, surroundings)
         // Nobody waits for a line of the log, and an election least of all.
         self.reportLeader()
+        self.reportTiming()
         if let isBehind = turn.isBehind { self.logCondition(isBehind: isBehind) }
         if let outcome = turn.stop { self.stopped(outcome) }
         if let reason = turn.halt {

@@ -55,6 +55,7 @@ final class ConsensusLoop {
     private var foreign: Set<NodeID> = []
     /// Who led when that was last logged.
     var reportedLeader: NodeID?
+    var isTimingReported = false
     /// The revocations that connections go by.
     private var revocations: [CertificateRevocation] = []
     var views: [CallID] = []

@@ -174,7 +174,7 @@ final class PeerLink {
         probe.probe = clock.monotonicNanoseconds()
         self.send(probe)
         // A peer that refuses this node takes the connection first and closes it at once.
-        guard self.now - self.connectedAt >= NodeLimits.probeInterval else { return }
+        guard self.now - self.connectedAt >= NodeLimits.peerHeldMin else { return }
         self.waitMilliseconds = NodeLimits.redialMillisecondsMin
         guard !self.troubles.isEmpty else { return }
         self.troubles.clear()

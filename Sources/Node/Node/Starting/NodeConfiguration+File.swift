@@ -90,6 +90,7 @@ extension NodeConfiguration {
             try BackupSettings($0, resolve: resolve)
         }
         self.reads = try Reads(reader)
+        if self.timing.adapts { self.timing.outlast(self.reads.leaseMilliseconds) }
         self.compaction = try CompactionPolicy(reader)
         if let snapshots = try reader.partIfAny("snapshots", ["bytes_per_second"]) {
             self.snapshotBytesPerSecond = try snapshots.whole(
@@ -142,10 +143,20 @@ extension NodeConfiguration {
 }
 
 extension NodeConfiguration.Timing {
+    /// Makes the timeouts longer than a lease, during which nobody can be elected.
+    fileprivate mutating func outlast(_ lease: UInt64) {
+        guard lease >= self.electionMin, lease < PeerProtocolLimits.timingMillisecondsMax else {
+            return
+        }
+        self.electionMax += lease + 1 - self.electionMin
+        self.electionMin = lease + 1
+    }
+
     fileprivate init(_ reader: DocumentReader) throws(FlagsError) {
         self.init()
         let names = ["heartbeat_ms", "election_ms_min", "election_ms_max"]
         guard let timing = try reader.partIfAny("timing", names) else { return }
+        self.adapts = false
         self.heartbeat = try timing.whole("heartbeat_ms", default: self.heartbeat)
         self.electionMin = try timing.whole("election_ms_min", default: self.electionMin)
         self.electionMax = try timing.whole("election_ms_max", default: self.electionMax)

@@ -32,6 +32,8 @@ package struct NodeConfiguration: Sendable {
         package var heartbeat: UInt64 = 30
         package var electionMin: UInt64 = 150
         package var electionMax: UInt64 = 300
+        /// Whether these are the least values, which grow with the measured round trips.
+        package var adapts = true
 
         package init() {}
     }

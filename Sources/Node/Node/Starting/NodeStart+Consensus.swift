@@ -49,6 +49,7 @@ extension NodeStart {
                 diskID: recovery.diskID
             )
         replica.startNumber = recovery.startNumber
+        replica.adaptsTiming = self.configuration.timing.adapts
         replica.compaction = self.configuration.compaction
         replica.snapshotBytesPerSecond = self.configuration.snapshotBytesPerSecond
         replica.partialSnapshot = recovery.partial

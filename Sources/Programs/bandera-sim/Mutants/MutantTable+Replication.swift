@@ -64,11 +64,11 @@ extension MutantTable {
             ),
             .init(
                 leader,
-                "let commit = min(self.commit, self.peers[index].match)",
+                "let commit = self.commit(forPeerAt: index)",
                 """
                 let commit =
                     Mutation.is(.heartbeatCommitsUnverified)
-                    ? self.commit : min(self.commit, self.peers[index].match)
+                    ? self.commit : self.commit(forPeerAt: index)
                 """
             )
         ),

@@ -577,6 +577,51 @@ void   bandera__peer__v1__vitals__free_unpacked
   assert(message->base.descriptor == &bandera__peer__v1__vitals__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__peer__v1__link_report__init
+                     (Bandera__Peer__V1__LinkReport         *message)
+{
+  static const Bandera__Peer__V1__LinkReport init_value = BANDERA__PEER__V1__LINK_REPORT__INIT;
+  *message = init_value;
+}
+size_t bandera__peer__v1__link_report__get_packed_size
+                     (const Bandera__Peer__V1__LinkReport *message)
+{
+  assert(message->base.descriptor == &bandera__peer__v1__link_report__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__peer__v1__link_report__pack
+                     (const Bandera__Peer__V1__LinkReport *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__peer__v1__link_report__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__peer__v1__link_report__pack_to_buffer
+                     (const Bandera__Peer__V1__LinkReport *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__peer__v1__link_report__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Peer__V1__LinkReport *
+       bandera__peer__v1__link_report__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Peer__V1__LinkReport *)
+     protobuf_c_message_unpack (&bandera__peer__v1__link_report__descriptor,
+                                allocator, len, data);
+}
+void   bandera__peer__v1__link_report__free_unpacked
+                     (Bandera__Peer__V1__LinkReport *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__peer__v1__link_report__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__peer__v1__round_trip_mark__init
                      (Bandera__Peer__V1__RoundTripMark         *message)
 {
@@ -2872,7 +2917,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[10] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[14] =
 {
   {
     "role",
@@ -2994,13 +3039,65 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "heartbeat_ms",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, heartbeat_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "election_ms",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, election_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "links",
+    13,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Peer__V1__Vitals, n_links),
+    offsetof(Bandera__Peer__V1__Vitals, links),
+    &bandera__peer__v1__link_report__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "is_timing_fixed",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, is_timing_fixed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
   3,   /* field[3] = commit */
   6,   /* field[6] = condition */
   7,   /* field[7] = durable */
+  11,   /* field[11] = election_ms */
+  10,   /* field[10] = heartbeat_ms */
+  13,   /* field[13] = is_timing_fixed */
   2,   /* field[2] = leader */
+  12,   /* field[12] = links */
   0,   /* field[0] = role */
   8,   /* field[8] = snapshot_bytes */
   9,   /* field[9] = snapshot_received_bytes */
@@ -3010,7 +3107,7 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3020,11 +3117,75 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  10,
+  14,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
   1,  bandera__peer__v1__vitals__number_ranges,
   (ProtobufCMessageInit) bandera__peer__v1__vitals__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__peer__v1__link_report__field_descriptors[3] =
+{
+  {
+    "peer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__LinkReport, peer),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "is_up",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__LinkReport, is_up),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "round_trip_us",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__LinkReport, round_trip_us),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__peer__v1__link_report__field_indices_by_name[] = {
+  1,   /* field[1] = is_up */
+  0,   /* field[0] = peer */
+  2,   /* field[2] = round_trip_us */
+};
+static const ProtobufCIntRange bandera__peer__v1__link_report__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__peer__v1__link_report__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.peer.v1.LinkReport",
+  "LinkReport",
+  "Bandera__Peer__V1__LinkReport",
+  "bandera.peer.v1",
+  sizeof(Bandera__Peer__V1__LinkReport),
+  3,
+  bandera__peer__v1__link_report__field_descriptors,
+  bandera__peer__v1__link_report__field_indices_by_name,
+  1,  bandera__peer__v1__link_report__number_ranges,
+  (ProtobufCMessageInit) bandera__peer__v1__link_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__peer__v1__round_trip_mark__field_descriptors[1] =

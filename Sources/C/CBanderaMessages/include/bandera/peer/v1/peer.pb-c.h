@@ -32,6 +32,7 @@ typedef struct Bandera__Peer__V1__SnapshotOffer Bandera__Peer__V1__SnapshotOffer
 typedef struct Bandera__Peer__V1__SnapshotChunk Bandera__Peer__V1__SnapshotChunk;
 typedef struct Bandera__Peer__V1__SnapshotStatus Bandera__Peer__V1__SnapshotStatus;
 typedef struct Bandera__Peer__V1__Vitals Bandera__Peer__V1__Vitals;
+typedef struct Bandera__Peer__V1__LinkReport Bandera__Peer__V1__LinkReport;
 typedef struct Bandera__Peer__V1__RoundTripMark Bandera__Peer__V1__RoundTripMark;
 typedef struct Bandera__Peer__V1__RaftMessage Bandera__Peer__V1__RaftMessage;
 typedef struct Bandera__Peer__V1__LogPosition Bandera__Peer__V1__LogPosition;
@@ -542,10 +543,42 @@ struct  Bandera__Peer__V1__Vitals
    */
   uint64_t snapshot_bytes;
   uint64_t snapshot_received_bytes;
+  /*
+   * Its heartbeat interval and shortest election timeout. 0 = not said, and neither are the links.
+   */
+  uint64_t heartbeat_ms;
+  uint64_t election_ms;
+  size_t n_links;
+  Bandera__Peer__V1__LinkReport **links;
+  /*
+   * Whether they are configured, instead of following the network.
+   */
+  protobuf_c_boolean is_timing_fixed;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0 }
+
+
+/*
+ * A node's link to another member.
+ */
+struct  Bandera__Peer__V1__LinkReport
+{
+  ProtobufCMessage base;
+  uint64_t peer;
+  /*
+   * Whether it is connected, and has heard the peer recently.
+   */
+  protobuf_c_boolean is_up;
+  /*
+   * The median of the latest round trips. 0 = not measured.
+   */
+  uint64_t round_trip_us;
+};
+#define BANDERA__PEER__V1__LINK_REPORT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__link_report__descriptor) \
+    , 0, 0, 0 }
 
 
 /*
@@ -1188,6 +1221,25 @@ Bandera__Peer__V1__Vitals *
 void   bandera__peer__v1__vitals__free_unpacked
                      (Bandera__Peer__V1__Vitals *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Peer__V1__LinkReport methods */
+void   bandera__peer__v1__link_report__init
+                     (Bandera__Peer__V1__LinkReport         *message);
+size_t bandera__peer__v1__link_report__get_packed_size
+                     (const Bandera__Peer__V1__LinkReport   *message);
+size_t bandera__peer__v1__link_report__pack
+                     (const Bandera__Peer__V1__LinkReport   *message,
+                      uint8_t             *out);
+size_t bandera__peer__v1__link_report__pack_to_buffer
+                     (const Bandera__Peer__V1__LinkReport   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Peer__V1__LinkReport *
+       bandera__peer__v1__link_report__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__peer__v1__link_report__free_unpacked
+                     (Bandera__Peer__V1__LinkReport *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Peer__V1__RoundTripMark methods */
 void   bandera__peer__v1__round_trip_mark__init
                      (Bandera__Peer__V1__RoundTripMark         *message);
@@ -1608,6 +1660,9 @@ typedef void (*Bandera__Peer__V1__SnapshotStatus_Closure)
 typedef void (*Bandera__Peer__V1__Vitals_Closure)
                  (const Bandera__Peer__V1__Vitals *message,
                   void *closure_data);
+typedef void (*Bandera__Peer__V1__LinkReport_Closure)
+                 (const Bandera__Peer__V1__LinkReport *message,
+                  void *closure_data);
 typedef void (*Bandera__Peer__V1__RoundTripMark_Closure)
                  (const Bandera__Peer__V1__RoundTripMark *message,
                   void *closure_data);
@@ -1718,6 +1773,7 @@ extern const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_chunk__descr
 extern const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__peer__v1__snapshot_status__state__descriptor;
 extern const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor;
+extern const ProtobufCMessageDescriptor bandera__peer__v1__link_report__descriptor;
 extern const ProtobufCMessageDescriptor bandera__peer__v1__round_trip_mark__descriptor;
 extern const ProtobufCMessageDescriptor bandera__peer__v1__raft_message__descriptor;
 extern const ProtobufCMessageDescriptor bandera__peer__v1__log_position__descriptor;
