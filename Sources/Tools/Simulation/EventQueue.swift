@@ -23,6 +23,8 @@ enum SimulatedEvent {
     indirect case recorded(node: Int, life: Int, RecordedState)
     /// A replica asked to be ticked.
     case wake(node: Int, life: Int)
+    /// A node measures its round trips.
+    case probe(node: Int, life: Int)
     case peerConnected(node: Int, life: Int, peer: Int)
     case peerDisconnected(node: Int, life: Int, peer: Int)
     /// A client's request reaches a process.

@@ -91,6 +91,7 @@ extension SimulatedNode {
             )
         }
         configuration.formatMax = self.formatMax
+        configuration.adaptsTiming = plan.core.adaptsTiming
         configuration.startNumber = self.starts
         configuration.compaction = plan.parameters.snapshots.compaction
         configuration.snapshotBytesPerSecond = plan.parameters.snapshots.bytesPerSecond

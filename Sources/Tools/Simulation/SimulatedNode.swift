@@ -20,6 +20,8 @@ package struct Glance {
     var last = LogIndex.zero
     var membershipIndex = LogIndex.zero
     var transferTarget: NodeID?
+    var heartbeatInterval: UInt64 = 0
+    var electionTimeoutMax: UInt64 = 0
 }
 
 /// One node's process and disk.
@@ -116,8 +118,8 @@ package final class SimulatedNode {
     var promisedTerm = Term.zero
     /// When each batch was handed over that is not durable yet, oldest first.
     var handedOverAt: [Tick] = []
-    /// When it was first seen to hand leadership over.
-    var transferSince: Tick?
+    /// When the transfer of leadership that it was seen to begin must be over.
+    var transferDeadline: Tick?
     var wakeAt = SimulatedTime.max
 
     package init(_ member: Member, joins: [Member]?, seed: UInt64) {
@@ -188,7 +190,7 @@ package final class SimulatedNode {
         self.waiting = []
         self.isWriting = false
         self.handedOverAt = []
-        self.transferSince = nil
+        self.transferDeadline = nil
         self.recordable = []
         self.copy = nil
         self.filesBusyUntil = 0

@@ -161,5 +161,7 @@ extension Glance {
         self.last = raft.last.index
         self.membershipIndex = raft.membership.index
         self.transferTarget = raft.transferTarget
+        self.heartbeatInterval = raft.timing.heartbeatInterval
+        self.electionTimeoutMax = raft.timing.electionTimeoutMax
     }
 }

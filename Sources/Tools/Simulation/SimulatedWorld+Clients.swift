@@ -133,7 +133,12 @@ extension SimulatedWorld {
         return self.pick(running)
     }
 
-    func write(_ request: WriteRequest, call: UInt64, _ index: Int) -> ClientRequest {
+    func write(
+        _ request: WriteRequest,
+        call: UInt64,
+        _ index: Int,
+        isRepeatable: Bool = false
+    ) -> ClientRequest {
         let node = self.nodes[index]
         // As the shell does: by the cluster's time, and by the node's own before any is known.
         let time =
@@ -152,7 +157,7 @@ extension SimulatedWorld {
             Submission(
                 call: CallID(call),
                 payload: command.encode(using: self.arena),
-                isRepeatable: request.session != .zero,
+                isRepeatable: isRepeatable || request.session != .zero,
                 isUrgent: request.command.isUrgent,
                 time: time
             )
@@ -180,6 +185,7 @@ extension SimulatedWorld {
     // MARK: Answers
 
     func answered(_ reply: Reply, by index: Int) {
+        self.onReply?(reply, index)
         guard
             let number = self.clients.firstIndex(where: {
                 $0.asked?.call == reply.call && $0.asked?.node == index

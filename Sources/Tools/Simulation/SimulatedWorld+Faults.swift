@@ -100,7 +100,7 @@ extension SimulatedWorld {
             for peer in self.nodes.indices where peer != index && self.nodes[peer].isUp {
                 self.plan(
                     .peerDisconnected(node: peer, life: self.nodes[peer].life, peer: index),
-                    after: self.draw(50...5_000)
+                    after: self.draw(50...5_000) + self.distance(index, peer)
                 )
             }
         }

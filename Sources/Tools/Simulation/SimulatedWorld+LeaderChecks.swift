@@ -8,7 +8,7 @@ extension SimulatedWorld {
     func checkLeader(_ node: SimulatedNode) {
         let tick = node.tick(at: self.now)
         guard node.seen.role == .leader else {
-            node.transferSince = nil
+            node.transferDeadline = nil
             return
         }
         let core = self.parameters.core
@@ -19,14 +19,15 @@ extension SimulatedWorld {
             )
         }
         guard let target = node.seen.transferTarget, target == node.seenBefore.transferTarget,
-            node.seen.term == node.seenBefore.term, let since = node.transferSince
+            node.seen.term == node.seenBefore.term, let deadline = node.transferDeadline
         else {
-            node.transferSince = node.seen.transferTarget == nil ? nil : tick
+            let timeout = max(node.seen.electionTimeoutMax, node.seenBefore.electionTimeoutMax)
+            node.transferDeadline = node.seen.transferTarget == nil ? nil : tick + timeout
             return
         }
         self.invariants.require(
-            tick <= since + core.electionTimeoutMax + core.heartbeatInterval,
-            "\(node.id) has been handing over to \(target) from \(since) to \(tick)"
+            tick <= deadline + core.heartbeatInterval,
+            "\(node.id) still hands over to \(target) at \(tick), after \(deadline)"
         )
     }
 

@@ -46,6 +46,9 @@ extension SimulatedWorld {
         for peer in self.nodes.indices where peer != index && self.nodes[peer].isUp {
             self.connect(index, peer, within: 100...20_000)
         }
+        if self.parameters.core.adaptsTiming {
+            self.plan(.probe(node: index, life: node.life), after: 20_000)
+        }
         self.decide(index)
     }
 
@@ -148,6 +151,7 @@ extension SimulatedWorld {
             let tick = node.tick(at: self.now)
             let wallTime = node.wallTime(at: self.now)
             let sender = self.nodes[parcel.from].id
+            if self.measure(batch, from: sender, at: node) { return }
             self.checkingAcknowledgements(batch, from: sender, to: node) {
                 self.input(parcel.to) {
                     $0.receive(batch, from: sender, now: tick, wallTime: wallTime)

@@ -63,7 +63,7 @@ extension SimulatedWorld {
 
     // MARK: Messages
 
-    private func send(_ send: PeerSend, from node: SimulatedNode) {
+    func send(_ send: PeerSend, from node: SimulatedNode) {
         let from = node.id.position
         let to = send.to.position
         self.counts.batches += 1
@@ -105,7 +105,8 @@ extension SimulatedWorld {
 
     private func dispatch(_ parcel: Parcel) {
         let network = self.parameters.network
-        var delay = self.draw(network.delay)
+        var delay = self.draw(network.delay) + self.distance(parcel.from, parcel.to)
+        delay += self.retransmissions(parcel.from, parcel.to)
         if !self.isHealed, self.happens(permille: network.stragglerPermille) {
             delay += self.draw(network.stragglerDelay)
         }

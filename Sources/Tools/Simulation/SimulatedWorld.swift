@@ -42,6 +42,8 @@ package final class SimulatedWorld {
     var core: [Int] = []
     let arena = Arena()
     var trace: UInt64 = 0
+    /// Takes every reply, with the node that gave it, where somebody wants them.
+    var onReply: ((Reply, Int) -> Void)?
     /// Takes the event log, a line each, where somebody wants it.
     let log: ((String) -> Void)?
 
@@ -111,14 +113,9 @@ package final class SimulatedWorld {
         let deadline =
             self.parameters.faultsUntil * 1_000 + SimulationLimits.convergenceMicrosecondsMax
         var isForgiven = false
-        while let (time, event) = self.queue.next() {
-            precondition(time >= self.now, "time went back from \(self.now) to \(time)")
-            self.now = time
-            self.counts.events += 1
-            self.trace = mix(self.trace, time)
-            self.handle(event)
+        while self.step() {
             if !self.invariants.violations.isEmpty || self.isConverged { break }
-            if time > deadline || self.counts.events > SimulationLimits.eventsMax {
+            if self.now > deadline || self.counts.events > SimulationLimits.eventsMax {
                 // A damaged disk that showed only now may have taken the quorum with it.
                 isForgiven = !self.isQuorum(self.core.filter { !self.nodes[$0].isLost })
                 if isForgiven { break }
@@ -141,6 +138,17 @@ package final class SimulatedWorld {
         )
     }
 
+    /// Lets the next event happen; `false` if there is none.
+    func step() -> Bool {
+        guard let (time, event) = self.queue.next() else { return false }
+        precondition(time >= self.now, "time went back from \(self.now) to \(time)")
+        self.now = time
+        self.counts.events += 1
+        self.trace = mix(self.trace, time)
+        self.handle(event)
+        return true
+    }
+
     func handle(_ event: SimulatedEvent) {
         switch event {
         case .deliver(let parcel): self.deliver(parcel)
@@ -150,6 +158,7 @@ package final class SimulatedWorld {
         case .fetched(let node, let life, let request): self.fetched(node, life, request)
         case .recorded(let node, let life, let state): self.recorded(node, life, state)
         case .wake(let node, let life): self.wake(node, life)
+        case .probe(let node, let life): self.probe(node, life)
         case .peerConnected(let node, let life, let peer):
             self.connected(node, life, peer: peer, isUp: true)
         case .peerDisconnected(let node, let life, let peer):

@@ -53,6 +53,12 @@ package struct SimulationParameters: Hashable, Sendable {
     package struct Network: Hashable, Sendable {
         /// One-way delay of a batch, in microseconds.
         package var delay: ClosedRange<UInt64> = 50...1_000
+        /// The one-way delay from each region to a common hub, in microseconds; none for one rack.
+        ///
+        /// Node n is in region n modulo their number.
+        package var regionDelays: [UInt64] = []
+        /// Chance per thousand that TCP has to send a packet again.
+        package var retransmitPermille: UInt64 = 0
         /// Whether a link keeps the order of what it carries, as one connection does.
         package var isOrdered = false
         /// Chances per thousand batches.
@@ -81,6 +87,7 @@ package struct SimulationParameters: Hashable, Sendable {
         package var heartbeatInterval: UInt64 = 30
         package var electionTimeoutMin: UInt64 = 150
         package var electionTimeoutMax: UInt64 = 300
+        package var adaptsTiming = false
         package var inflightMessagesMax = 256
         package var inflightBytesMax = 16 << 20
         package var appendBytesMax = 1 << 20
@@ -165,6 +172,12 @@ extension SimulationParameters {
         let isAmbushed = Ambush.allCases.map { _ in draw(0...3) == 0 }
         for ambush in Ambush.allCases where isAmbushed[ambush.rawValue] {
             self.ambushPermille[ambush.rawValue] = ambush.permille
+        }
+        self.core.adaptsTiming = draw(0...1) == 0
+        if self.core.adaptsTiming, draw(0...1) == 0 {
+            let farthest: UInt64 = pick([5_000, 20_000, 20_000, 60_000])
+            self.network.regionDelays = (0..<3).map { _ in draw(farthest / 5...farthest) }
+            self.network.retransmitPermille = pick([0, 0, 50])
         }
         self.focus()
     }
