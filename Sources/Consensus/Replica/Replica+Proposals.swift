@@ -235,7 +235,8 @@ extension Replica {
 
     /// Notices a new term or leader and hands over again what the old one was given.
     mutating func followLeadership() {
-        let current = Leadership(term: self.raft.term, leader: self.raft.leader)
+        // Writes travel with the vote, which saves them a round trip. A loser refuses them.
+        let current = Leadership(term: self.raft.term, leader: self.raft.presumedLeader)
         guard current != self.leadership else { return }
         self.leadership = current
         self.forwardNotBefore = Tick(0)
@@ -271,7 +272,7 @@ extension Replica {
 
     /// Tells the callers of writes that have waited too long that there is no leader.
     mutating func expireWaiting(_ now: Tick) {
-        let status = self.leadership.leader == nil ? Status.noLeader : Status.noWay
+        let status = self.raft.leader == nil ? Status.noLeader : Status.noWay
         var kept: [CallID] = []
         for call in self.waiting {
             guard let proposal = self.pending[call] else { continue }

@@ -26,7 +26,7 @@ struct FailoverTrialTests {
 
     @Test(arguments: [3, 5]) func aCrashCostsFiveRoundTripsAtMost(nodes: Int) {
         let outcomes = self.outcomes(.kill, Self.americas, nodes: nodes, seeds: 20)
-        #expect(outcomes.count { $0.withoutWrites <= 350_000 && $0.elections == 1 } >= 19)
+        #expect(outcomes.count { $0.withoutWritesAtOneNode <= 350_000 && $0.elections == 1 } >= 19)
     }
 
     @Test func aCrashInOneRackCostsNoTimeout() {

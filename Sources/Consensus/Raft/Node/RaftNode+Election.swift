@@ -16,6 +16,13 @@ extension RaftNode {
         }
     }
 
+    /// The leader, or the candidate that this node's vote is on its way to and probably elects.
+    package var presumedLeader: NodeID? {
+        if let leader = self.leader { return leader }
+        let isSent = self.durable.term == self.term && self.durable.vote == self.awaitedCandidate
+        return isSent ? self.awaitedCandidate : nil
+    }
+
     /// Whether this node hears a leader and therefore helps nobody to depose it.
     ///
     /// A closed connection to the leader clears `leader`, so that every follower of a crashed
@@ -150,6 +157,7 @@ extension RaftNode {
         precondition(self.role == self.restingRole, "\(self.role) follows \(leader)")
         self.leader = leader
         self.leaderContact = self.now
+        self.awaitedCandidate = nil
         self.fastPreVotesLeft = 0
         self.armElectionTimer()
         return true
@@ -159,6 +167,7 @@ extension RaftNode {
     mutating func startPreVote() {
         guard self.canCampaign, !self.isVoteHeld else { return }
         self.role = .preCandidate
+        self.awaitedCandidate = nil
         self.leader = nil
         self.holdPreVote(for: Candidacy(node: self.id, lastLog: self.last))
         if self.fastPreVotesLeft > 0 {
@@ -269,6 +278,7 @@ extension RaftNode {
             self.vote = peer
             self.isHardStateUnsaved = true
         }
+        if self.leader == nil { self.awaitedCandidate = peer }
         self.armElectionTimer()
         self.withhold(.voteResponse(granted: true), to: peer)
     }

@@ -57,6 +57,8 @@ package struct RaftNode: Sendable {
     var voteHeldUntil = Tick(0)
     /// When the process started, if it ran before and others vote.
     var restartedAt: Tick?
+    /// The candidate that this node voted for, until it hears a leader or stops waiting for one.
+    var awaitedCandidate: NodeID?
     var tally = VoteTally()
 
     // Following: the last entry known to equal the leader's of this term. At most `log.last`.
