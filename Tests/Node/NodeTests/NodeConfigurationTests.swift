@@ -22,6 +22,18 @@ struct NodeConfigurationTests {
         #expect(configuration.listen == .init())
     }
 
+    @Test func timingFollowsTheNetworkUnlessItIsConfigured() throws {
+        #expect(try !Folder().load(Self.text()).timing.adapts)
+        let text = Self.text().replacing(
+            #""timing": {"heartbeat_ms": 75}"#,
+            with: #""reads": {"lease_ms": 400}"#
+        )
+        let timing = try Folder().load(text).timing
+        #expect(
+            timing.adapts && timing.electionMin > 400 && timing.electionMax > timing.electionMin
+        )
+    }
+
     @Test func listensElsewhereThanTheOthersReachIt() throws {
         let listen = "\"listen\": {\"peer\": \"10.0.0.2:7102\"}, \"cluster\""
         let text = Self.text().replacing("\"cluster\"", with: listen, maxReplacements: 1)

@@ -126,16 +126,18 @@ extension AdministrationChange {
 
     /// The reachable voter that should rather lead than the others and is furthest.
     private static func successor(_ views: [NodeView], _ topology: Topology) -> NodeID? {
-        views
+        let connectivity = Connectivity(views)
+        func rank(_ view: NodeView) -> (Int, UInt32, UInt64) {
+            let isWhole = connectivity.reachesEverybody(view.member.id)
+            return (isWhole ? 1 : 0, view.member.priority, view.vitals?.applied.rawValue ?? 0)
+        }
+        return
+            views
             .filter { view in
                 view.isReachable && topology.voters.contains(view.member.id)
                     && view.vitals.map { $0.role != .leader } ?? false
             }
-            .max { lhs, rhs in
-                let left = (lhs.member.priority, lhs.vitals?.applied.rawValue ?? 0)
-                let right = (rhs.member.priority, rhs.vitals?.applied.rawValue ?? 0)
-                return left < right
-            }?
+            .max { rank($0) < rank($1) }?
             .member.id
     }
 }
