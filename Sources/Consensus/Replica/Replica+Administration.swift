@@ -53,7 +53,7 @@ extension Replica {
     }
 
     private mutating func send(_ call: CallID, _ pending: PendingAdministration, now: Tick) {
-        guard let leader = self.leadership.leader else { return }
+        guard let leader = self.raft.leader else { return }
         let isHere = leader == self.configuration.local.id
         guard isHere || self.links.isUp(leader) else { return }
         self.administrations[call]?.sentUnder = self.leadership
@@ -104,7 +104,7 @@ extension Replica {
     /// Since when a change is so, by what is committed here; `nil` if it is not.
     private func inEffectSince(_ change: AdministrationChange) -> LogIndex? {
         if case .transfer(let target) = change {
-            return self.leadership.leader == target ? self.raft.commit : nil
+            return self.raft.leader == target ? self.raft.commit : nil
         }
         let committed = self.cluster.committed
         guard !committed.configuration.isJoint,

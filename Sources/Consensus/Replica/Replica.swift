@@ -38,7 +38,7 @@ package struct Replica {
     package internal(set) var topology: Topology
     var isTopologyNews = true
 
-    /// Who leads, as of the last look.
+    /// Who leads or is about to, as of the last look.
     var leadership = Leadership(term: .zero, leader: nil)
     /// The leader that was given `pending`, as long as its connections have stayed open.
     var recipient: Leadership?
