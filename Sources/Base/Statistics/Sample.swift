@@ -81,6 +81,11 @@ package struct Sample: Hashable, Sendable {
         return Double.exp(-self.count * divergence)
     }
 
+    /// The proportion of units with an event, if each had only a fraction of its independent trials.
+    package func thinned(to fraction: Double) -> Sample {
+        Sample(count: self.count, proportion: 1 - Double.pow(1 - self.value, fraction))
+    }
+
     /// Wilson's score interval of a proportion.
     package func wilsonInterval(criticalValue z: Double) -> Interval {
         let weight = z * z / self.count

@@ -1,5 +1,6 @@
 internal import FlagStore
 internal import Flags
+internal import Statistics
 
 /// The sums of one metric in the control arm and in a treatment arm.
 struct ArmPair {
@@ -30,5 +31,11 @@ extension MetricSums {
     /// The size of the arm by the spread of its denominators (Kish's effective sample size).
     var effectiveUnits: Double {
         self.yy > 0 ? Double(self.y) * Double(self.y) / Double(self.yy) : 0
+    }
+
+    /// The events in the denominator, per unit.
+    var denominators: Sample {
+        let moments = Moments(self)
+        return Sample(count: moments.count, value: moments.meanY, variance: moments.varianceY)
     }
 }

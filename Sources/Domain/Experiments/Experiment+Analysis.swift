@@ -13,10 +13,12 @@ extension Experiment {
             result.quality.lateEvents = data.lateEvents
             return result
         }
+        let age = (self.stoppedAt ?? now).milliseconds(since: self.phaseStartedAt)
         var result = ExperimentResult(
             recommendation: .keepMeasuring,
             goal: [],
-            guardrails: GuardrailAnalysis(self, data.summary, signals).results(),
+            guardrails: GuardrailAnalysis(self, data.summary, signals, ageMilliseconds: age)
+                .results(),
             quality: DataQuality(self, data, now: now)
         )
         // A breach that stopped or paused it stays visible after its window has passed.

@@ -6,16 +6,23 @@ internal import Statistics
 struct GuardrailAnalysis {
     /// The share of units that a cap may clip without further proof.
     private static let outlierShare = 0.01
-    /// The share of values that the feature may lack.
-    private static let missingShare = 0.1
 
     private let plan: ExperimentPlan
     private let summary: PhaseSummary
     private let signals: Signals
     private let test: SequentialTest
+    private let decisions: [SteeringDecision]
+    private let ageMilliseconds: Int64
 
-    init(_ experiment: Experiment, _ summary: PhaseSummary, _ signals: Signals) {
+    /// Creates the analysis of a phase that has served users for `ageMilliseconds`.
+    init(
+        _ experiment: Experiment,
+        _ summary: PhaseSummary,
+        _ signals: Signals,
+        ageMilliseconds: Int64
+    ) {
         self.plan = experiment.plan
+        (self.decisions, self.ageMilliseconds) = (experiment.decisions, ageMilliseconds)
         self.summary = summary
         self.signals = signals
         // Bonferroni: the probability of a false alarm holds for the whole release.
@@ -58,7 +65,7 @@ struct GuardrailAnalysis {
         return result
     }
 
-    /// Checks an arm, and then what its figures leave out: missing values, excluded units, and clipped values.
+    /// Checks an arm, and then what its figures leave out: excluded units, extra evaluations, and clipped or missing values.
     private func check(_ guardrail: Guardrail, _ metric: FlagMetric, arm: Int) -> GuardrailResult {
         let statistics = self.summary.statistics(of: metric)
         let window = self.signals.windowStart?.sums(of: metric)
@@ -79,12 +86,54 @@ struct GuardrailAnalysis {
         }
         guard result.status != .predicted, result.status != .notApplicable else { return result }
         if let warning = self.checkBusyUnits(result, statistics, arm: arm) { return warning }
+        self.checkEvaluations(&result, statistics, arm: arm)
+        guard result.status != .predicted else { return result }
         self.checkCap(&result, statistics, arm: arm)
-        self.checkMissingValues(&result, statistics, arm: arm)
-        if result.status == .passed, self.hasFewerValues(statistics, arm: arm) {
-            result.hold(.fewerValues, units: 0)
-        }
+        MissingValues(metric, self.summary, arm: arm, test: self.test)?
+            .check(&result, after: self.decisions, ageMilliseconds: self.ageMilliseconds)
         return result
+    }
+
+    /// If the feature's number of evaluations flatters a rate, it must also pass with that of the control group.
+    ///
+    /// This check cannot breach, because the feature's units may really be that much more active.
+    private func checkEvaluations(
+        _ result: inout GuardrailResult,
+        _ statistics: MetricSummary,
+        arm: Int
+    ) {
+        let (guardrail, metric, sums) = (result.guardrail, statistics.metric, statistics.sums)
+        guard metric.per == BuiltInEvent.evaluation.rawValue, !result.unreported,
+            min(sums[0].units, sums[arm].units) >= Comparison.unitsMin
+        else { return }
+        let plain = ArmPair(control: sums[0], treatment: sums[arm])
+        // One bot can hide the difference in the plain figures.
+        let weighted = ArmPair(statistics.histograms, arm: arm, capping: \.ofWeights)
+        let uneven = [plain, weighted].first {
+            let (control, treatment) = ($0.control.denominators, $0.treatment.denominators)
+            return metric.lowerIsBetter
+                ? self.test.shows(control, below: treatment)
+                : self.test.shows(treatment, below: control)
+        }
+        guard let uneven, uneven.control.y > 0 else { return }
+        let usual = uneven.control.y / Int128(uneven.control.units)
+        let even = ArmPair(
+            control: plain.control.withDenominator(usual),
+            treatment: plain.treatment.withDenominator(usual)
+        )
+        var second =
+            guardrail.threshold.map {
+                self.compare(guardrail, metric, even, { _ in even }, with: $0)
+            } ?? self.compareWithControl(guardrail, metric, even, { _ in even })
+        guard second.status.isWorse(than: result.status) else { return }
+        if second.status == .breached { second.status = .predicted }
+        second.variation = result.variation
+        second.hold(
+            .unequalEvaluations,
+            found: uneven.treatment.denominators.value,
+            expected: uneven.control.denominators.value
+        )
+        result = second
     }
 
     /// Predicts a breach, with the plain figures, if busy units far exceed a maximum that has no verdict.
@@ -120,59 +169,6 @@ struct GuardrailAnalysis {
         if self.judge(guardrail, uncapped, arm: arm).status != .passed {
             result.hold(.cap, units: clipped)
         }
-    }
-
-    /// A mean says nothing about units without a value, such as those whose requests hang.
-    private func checkMissingValues(
-        _ result: inout GuardrailResult,
-        _ statistics: MetricSummary,
-        arm: Int
-    ) {
-        let (metric, control, treatment) = (
-            statistics.metric, statistics.sums[0], statistics.sums[arm]
-        )
-        guard metric.aggregation == .mean,
-            min(control.units, treatment.units) >= Comparison.unitsMin
-        else { return }
-        let share =
-            Double(control.unitsWithY + treatment.unitsWithY)
-            / Double(control.units + treatment.units)
-        func reporting(_ sums: MetricSums) -> Sample {
-            let units = Double(sums.units)
-            return Sample(
-                count: units,
-                value: Double(sums.unitsWithY) / units,
-                variance: share * (1 - share)
-            )
-        }
-        let gap = reporting(control).difference(to: reporting(treatment))
-        // The normal approximation needs some units that lack a value, and some that should have one.
-        guard
-            min(treatment.units - treatment.unitsWithY, Int(share * Double(treatment.units)))
-                >= Comparison.eventUnitsMin,
-            gap.score > self.test.oneSidedCriticalValue(count: gap.count)
-        else { return }
-        result.hold(.missingValues, units: treatment.units - treatment.unitsWithY)
-        // Nobody buys any more. A missing cost may only be unreported.
-        if treatment.unitsWithY == 0, !metric.lowerIsBetter { result.status = .breached }
-    }
-
-    /// Whether units report clearly fewer values of a cost with the feature, as when some requests hang.
-    private func hasFewerValues(_ statistics: MetricSummary, arm: Int) -> Bool {
-        let (metric, sums) = (statistics.metric, statistics.sums)
-        guard metric.aggregation == .mean, metric.lowerIsBetter,
-            min(sums[0].units, sums[arm].units) >= Comparison.unitsMin
-        else { return false }
-        func values(_ sums: MetricSums) -> Sample {
-            let units = Double(sums.units)
-            let mean = Double(sums.y) / units
-            let variance = max(0, Double(sums.yy) / units - mean * mean)
-            return Sample(count: units, value: mean, variance: variance)
-        }
-        let control = values(sums[0])
-        let gap = control.difference(to: values(sums[arm]))
-        let reach = self.test.oneSidedCriticalValue(count: gap.count) * gap.standardError
-        return gap.value > max(reach, Self.missingShare * control.value)
     }
 
     private func judge(
@@ -311,13 +307,14 @@ extension GuardrailResult {
     /// Whether it holds a step only because its interval is too wide.
     var lacksUnits: Bool {
         [.unknown, .undecided].contains(self.status) && self.guardrail.metric != nil
-            && self.doubt == nil && !self.lacksData && !self.permitsProgress
+            && [nil, .unequalEvaluations].contains(self.doubt) && !self.lacksData
+            && !self.permitsProgress
     }
 
     /// Whether it lets a release advance.
     ///
     /// A guardrail that only warns never holds it.
-    var permitsProgress: Bool {
+    package var permitsProgress: Bool {
         self.status == .passed || self.status == .notApplicable || self.guardrail.action == .warn
     }
 }

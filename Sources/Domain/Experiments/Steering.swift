@@ -10,6 +10,8 @@ package struct Steering: Sendable {
     private static let stallMilliseconds: Int64 = 60 * 60_000
     /// The time after which a step without a control group raises an alert, if its guardrail never passed.
     private static let unwatchedMilliseconds: Int64 = 5_000
+    /// The time after which values that are under way cannot explain evaluations without a value.
+    private static let reportingMilliseconds: Int64 = 60_000
 
     private let experiment: Experiment
     private let data: PhaseData
@@ -116,7 +118,13 @@ package struct Steering: Sendable {
     /// The most severe problem that was not yet decided in this phase.
     private func alarm(isStepDue: Bool = false) -> SteeringDecision? {
         let earlier = self.experiment.decisions.filter { $0.phase == self.experiment.phase }
-        let results = GuardrailAnalysis(self.experiment, self.data.summary, self.signals).results()
+        let analysis = GuardrailAnalysis(
+            self.experiment,
+            self.data.summary,
+            self.signals,
+            ageMilliseconds: self.ageMilliseconds
+        )
+        let results = analysis.results()
             .filter { result in
                 !earlier.flatMap(\.evidence).contains {
                     $0.guardrail == result.guardrail
@@ -169,9 +177,16 @@ package struct Steering: Sendable {
             }
             let isOverdue = self.ageMilliseconds >= Self.silenceMilliseconds
             let isStalled = isStepDue && self.ageMilliseconds >= Self.stallMilliseconds
+            let isDoubted =
+                switch result.doubt {
+                case nil, .unequalEvaluations: false
+                case .missingValuesAlone, .unansweredEvaluations, .unansweredEvaluationsAlone:
+                    self.ageMilliseconds >= Self.reportingMilliseconds
+                default: true
+                }
             return self.data.unitCount >= ExperimentLimits.unitsMax
                 || result.lacksUnits && isStalled
-                || result.lacksData && isOverdue || result.doubt != nil && (isOverdue || isStepDue)
+                || result.lacksData && isOverdue || isDoubted && (isOverdue || isStepDue)
         case .passed, .predicted, .breached: return false
         }
     }

@@ -20,7 +20,9 @@ extension ExperimentWording {
             self.tolerance(result, metric),
         ]
         let advice =
-            result.doubt.map { [self.explanation($0, result)] }
+            result.doubt.map {
+                [self.explanation($0, result), self.remedy($0, result, isRelease: isRelease)]
+            }
             ?? [self.outliers(result), self.outlook(result, metric)]
         return (figures + advice).compactMap { $0 }.joined(separator: " ")
     }
@@ -41,50 +43,6 @@ extension ExperimentWording {
             )
                 + self.value($0, of: metric) + "."
         }
-    }
-
-    private func explanation(_ doubt: GuardrailDoubt, _ result: GuardrailResult) -> String {
-        let text =
-            switch doubt {
-            case .missingValues:
-                self.say(
-                    "Significantly more units lack a value than in the control group, and that may be the harm.",
-                    "Hay significativamente más unidades sin valor que en el grupo de control, y ese puede ser el daño."
-                )
-            case .fewerValues:
-                self.say(
-                    "Each unit reports significantly fewer values than in the control group. Requests may hang.",
-                    "Cada unidad reporta significativamente menos valores que en el grupo de control. Puede haber solicitudes colgadas."
-                )
-            case .busyUnits:
-                self.say(
-                    "The maximum is far exceeded, but by too few busy units to prove that the feature is the cause. Check them now, and roll the flag back if it is.",
-                    "El máximo se supera por mucho, pero en muy pocas unidades de gran actividad para probar que la causa es la funcionalidad. Revísalas ahora y, si lo es, haz rollback del flag."
-                )
-            case .overlap where result.status == .breached:
-                self.say(
-                    "These figures include units that also got another variation, such as by a fallback.",
-                    "Estas cifras incluyen unidades que también recibieron otra variación, por ejemplo como respaldo."
-                )
-            case .overlap:
-                self.say(
-                    "It does not pass with the units that also got another variation, such as by a fallback.",
-                    "No se cumple con las unidades que también recibieron otra variación, por ejemplo como respaldo."
-                )
-            case .cap where result.guardrail.isDisabledByCap:
-                self.say(
-                    "It cannot pass, because the cap is not above the maximum. Raise or remove the cap.",
-                    "No puede cumplirse, porque el tope no supera el máximo. Sube o quita el tope."
-                )
-            case .cap:
-                self.say(
-                    "The cap clips more than outliers, and it does not pass without the cap. Raise or remove the cap.",
-                    "El tope recorta más que valores atípicos, y no se cumple sin él. Sube o quita el tope."
-                )
-            }
-        guard result.blockingUnits > 0 else { return text }
-        return text + self.say(" This concerns ", " Esto afecta a ")
-            + self.units(result.blockingUnits) + "."
     }
 
     private func reading(_ result: GuardrailResult) -> String {

@@ -71,6 +71,17 @@ extension ExperimentWording {
             + self.say("a breach ", "un incumplimiento ") + action + early
     }
 
+    /// Advice for guardrails that all count errors; `nil` for others.
+    package func blindSpot(of guardrails: [Guardrail]) -> String? {
+        guard !guardrails.isEmpty,
+            guardrails.allSatisfy({ $0.metric?.event == BuiltInEvent.error.rawValue })
+        else { return nil }
+        return self.say(
+            "A guardrail on errors does not see requests that hang and never report. A guardrail on latency does.",
+            "Un guardrail de errores no ve las solicitudes que se cuelgan y nunca reportan. Un guardrail de latencia sí."
+        )
+    }
+
     /// The state of a guardrail with its evidence.
     package func sentence(_ result: GuardrailResult, isRelease: Bool) -> String {
         "Guardrail \(self.name(result.guardrail)) (\(self.limit(result.guardrail))): \(self.name(result.status)). "

@@ -114,6 +114,14 @@ extension ExperimentWording {
         case .keepMeasuring where result.guardrails.contains(where: { $0.status == .predicted }):
             self.say("A guardrail predicts a breach.", "Un guardrail prevé un incumplimiento.")
         case .keepMeasuring where result.biases.isEmpty && experiment.isStalled: self.stall
+        case .keepMeasuring
+        where result.guardrails.contains(where: {
+            $0.doubt != nil && !$0.permitsProgress && !$0.lacksUnits
+        }):
+            self.say(
+                "A guardrail holds this step: its figures may hide harm.",
+                "Un guardrail retiene este paso: sus cifras pueden ocultar un daño."
+            )
         case .keepMeasuring where result.biases.isEmpty:
             self.say(
                 "The guardrails have too little evidence.",

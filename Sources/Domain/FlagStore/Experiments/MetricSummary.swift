@@ -47,6 +47,16 @@ extension FlagMetric {
         metric.cap = nil
         return metric
     }
+
+    /// For the mean of a cost, such as latency: its number of values per evaluation.
+    package var reportingRate: FlagMetric? {
+        guard self.aggregation == .mean, self.lowerIsBetter else { return nil }
+        return FlagMetric(
+            event: self.event,
+            aggregation: .rate,
+            per: BuiltInEvent.evaluation.rawValue
+        )
+    }
 }
 
 extension Guardrail {

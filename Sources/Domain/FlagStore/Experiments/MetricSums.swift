@@ -52,6 +52,15 @@ package struct MetricSums: Hashable, Sendable {
         self.xy = sign * ((isRatio ? self.yy : self.y * scale) << exponent)
     }
 
+    /// The same sums if each unit had the denominator `y`.
+    package func withDenominator(_ y: Int128) -> MetricSums {
+        var sums = self
+        sums.unitsWithY = self.units
+        sums.y = Int128(self.units) * y
+        (sums.yy, sums.xy) = (sums.y * y, self.x * y)
+        return sums
+    }
+
     /// Divides `x` and `y` of each unit by `2^exponent`.
     mutating func divide(exponent: Int) {
         self.x >>= exponent

@@ -12,7 +12,7 @@ package struct PhaseSummary: Hashable, Sendable {
     package private(set) var unexposedUnits = 0
     /// Exposures after the first one of a unit.
     package private(set) var repeatedExposures: Int64 = 0
-    /// The metrics of the plan, and those of its guardrails without their caps.
+    /// The metrics of the plan, and those of its guardrails without their caps and as reporting rates.
     private var metrics: [MetricSummary]
     /// The same of the units in several arms, which count here in each of their treatment arms.
     private var overlaps: [MetricSummary]
@@ -20,7 +20,9 @@ package struct PhaseSummary: Hashable, Sendable {
     /// Creates the summary of no units.
     package init(_ plan: ExperimentPlan) {
         let (events, arms) = (plan.events, plan.variations.count)
-        let guarded = plan.guardrails.compactMap(\.metric).flatMap { [$0, $0.uncapped] }
+        let guarded = plan.guardrails.compactMap(\.metric).flatMap {
+            [$0, $0.uncapped, $0.reportingRate].compactMap(\.self)
+        }
         var seen: Set<FlagMetric> = []
         self.armUnits = Array(repeating: 0, count: arms)
         self.metrics = (plan.metrics + guarded).filter { seen.insert($0).inserted }.map {
@@ -29,7 +31,7 @@ package struct PhaseSummary: Hashable, Sendable {
         self.overlaps = self.metrics
     }
 
-    /// The statistics of a metric of the plan, or of a guardrail's metric without its cap.
+    /// The statistics of a metric of the plan, or of one that is derived from a guardrail's.
     ///
     /// - Parameter withOverlap: whether a treatment arm includes its units that were in other arms too.
     package func statistics(of metric: FlagMetric, withOverlap: Bool = false) -> MetricSummary {

@@ -97,4 +97,10 @@ extension ExperimentRendering {
             guardrails.map { self.item(self.wording.rule($0, isRelease: true)) }
         )
     }
+
+    /// The rules of a release that is about to start, and the harm that they cannot see.
+    func rulesWithAdvice(_ guardrails: [Guardrail]) -> String {
+        self.rules(guardrails)
+            + (self.wording.blindSpot(of: guardrails).map { "\n" + self.item($0) } ?? "")
+    }
 }

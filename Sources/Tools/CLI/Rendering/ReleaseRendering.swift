@@ -117,7 +117,8 @@ enum ReleaseRendering {
         let waits = answer.steps.contains { !self.conditions($0).isEmpty }
         let note = waits ? "\nwhile a step waits, the flag serves the rollout of that step" : ""
         let rules =
-            answer.guardrails.isEmpty ? "" : "\n" + ExperimentRendering().rules(answer.guardrails)
+            answer.guardrails.isEmpty
+            ? "" : "\n" + ExperimentRendering().rulesWithAdvice(answer.guardrails)
         return Document(text: table.text + note + rules, json: answer)
     }
 

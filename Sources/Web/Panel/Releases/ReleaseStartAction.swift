@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Experiments
 internal import Flags
 internal import Service
 
@@ -42,6 +43,8 @@ struct ReleaseStartAction: PanelAction {
         if !handover.isEmpty {
             writes = handover + writes.map { WriteRequest(command: $0.command) }
         }
+        let steps = ReleaseWords(context: self.context).plan(plan)
+        let advice = self.wording.blindSpot(of: plan.guardrails).map { " " + $0 } ?? ""
         return PanelChange(
             title: self.say(
                 "Start the release of \(flag.key)",
@@ -49,7 +52,7 @@ struct ReleaseStartAction: PanelAction {
             ),
             verb: self.here("Start", "Iniciar"),
             writes: writes,
-            effect: self.say("Steps: ", "Pasos: ") + ReleaseWords(context: self.context).plan(plan),
+            effect: self.say("Steps: ", "Pasos: ") + steps + advice,
             destination: { _ in self.link(.releases) }
         )
     }

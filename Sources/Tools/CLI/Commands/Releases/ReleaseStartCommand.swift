@@ -64,7 +64,9 @@ struct ReleaseStartCommand: AsyncParsableCommand {
             )
             mutation.basis = basis
             if session.format == .table, !plan.guardrails.isEmpty {
-                StandardStreams.output(ExperimentRendering().rules(plan.guardrails) + "\n")
+                StandardStreams.output(
+                    ExperimentRendering().rulesWithAdvice(plan.guardrails) + "\n"
+                )
             }
             try await mutation.run(in: session, on: self.change.terms)
         }

@@ -1,0 +1,144 @@
+internal import FlagStore
+internal import Flags
+internal import Statistics
+
+/// Detects that the feature lacks values of a mean, which says nothing about requests that hang.
+struct MissingValues {
+    /// The time after which values that are merely late would have arrived.
+    private static let delayMilliseconds: Int64 = 30_000
+    /// The fraction of the control group's share of units with a value at which practically none has one.
+    private static let noneShare = 0.01
+    /// The `irregularity` below which units read the flag a fixed number of times for each value.
+    private static let irregularityMax = 0.05
+    /// The most that the control group's irregularity adds to that, since values are under way in both groups.
+    private static let allowanceMax = 0.1
+
+    private let metric: FlagMetric
+    private let summary: PhaseSummary
+    private let arm: Int
+    private let test: SequentialTest
+    private let control: MetricSums
+    private let treatment: MetricSums
+
+    /// `nil` unless the metric is a mean, and the arm has enough units.
+    init?(_ metric: FlagMetric, _ summary: PhaseSummary, arm: Int, test: SequentialTest) {
+        let sums = summary.sums(of: metric)
+        guard metric.aggregation == .mean, sums[arm].units >= Comparison.unitsMin else {
+            return nil
+        }
+        (self.metric, self.summary, self.arm, self.test) = (metric, summary, arm, test)
+        (self.control, self.treatment) = (sums[0], sums[arm])
+    }
+
+    /// Holds or breaches the guardrail if values are missing.
+    func check(
+        _ result: inout GuardrailResult,
+        after decisions: [SteeringDecision],
+        ageMilliseconds: Int64
+    ) {
+        guard self.control.units >= Comparison.unitsMin else {
+            return self.checkWithoutControl(&result, after: decisions)
+        }
+        if self.hasFewerUnitsWithValue {
+            let (found, expected) = (self.treatment.reporting.value, self.control.reporting.value)
+            result.hold(.missingValues, units: self.treatment.units - self.treatment.unitsWithY)
+            // Nobody buys any more, or every request hangs.
+            if found <= Self.noneShare * expected,
+                !self.metric.lowerIsBetter || ageMilliseconds >= Self.delayMilliseconds
+            {
+                result.status = .breached
+            }
+        }
+        guard result.status == .passed, let rates = self.reportingRates else { return }
+        if self.test.shows(self.treatment.denominators, below: self.control.denominators) {
+            result.hold(.fewerValues, units: 0)
+        } else if let expected = rates.control, let found = rates.treatment,
+            self.test.shows(found, below: expected), self.isIrregular
+        {
+            result.hold(.unansweredEvaluations, found: found.value, expected: expected.value)
+        }
+    }
+
+    /// Compares a cost with the control group of an earlier step, or else with one value per evaluation.
+    private func checkWithoutControl(
+        _ result: inout GuardrailResult,
+        after decisions: [SteeringDecision]
+    ) {
+        guard result.guardrail.threshold != nil, let rates = self.reportingRates else { return }
+        var found = self.treatment.reporting
+        let all = Sample(count: found.count, proportion: 1)
+        let earlier = self.earlierShare(of: result.guardrail, in: decisions)
+        let expected = earlier ?? all
+        found.variance = max(found.variance, expected.variance)
+        if self.test.shows(found, below: expected) {
+            result.hold(.missingValuesAlone, found: found.value, expected: expected.value)
+            result.blockingUnits = UInt64(self.treatment.units - self.treatment.unitsWithY)
+        } else if result.status == .passed, earlier == nil, let rate = rates.treatment,
+            self.test.shows(rate, below: all), self.isIrregular
+        {
+            result.hold(.unansweredEvaluationsAlone, found: rate.value, expected: 1)
+        }
+    }
+
+    /// The share of units with a value in the last control group, allowing for fewer evaluations in this step.
+    private func earlierShare(of guardrail: Guardrail, in decisions: [SteeringDecision]) -> Sample?
+    {
+        for decision in decisions.reversed() where decision.cause == .passed {
+            let quality = decision.quality
+            guard let units = quality.arms.first?.units, units >= Comparison.unitsMin,
+                let evidence = decision.evidence.first(where: { $0.guardrail == guardrail })
+            else { continue }
+            let before = 1 + Double(quality.repeatedExposures) / Double(quality.units)
+            let now = self.reports?.sums[self.arm].denominators.value ?? 1
+            let share = min(1, Double(evidence.controlUnits) / Double(units))
+            return Sample(count: Double(units), proportion: share).thinned(to: min(1, now / before))
+        }
+        return nil
+    }
+
+    private var hasFewerUnitsWithValue: Bool {
+        var (expected, found) = (self.control.reporting, self.treatment.reporting)
+        let share =
+            Double(self.control.unitsWithY + self.treatment.unitsWithY)
+            / (expected.count + found.count)
+        (expected.variance, found.variance) = (share * (1 - share), share * (1 - share))
+        let gap = expected.difference(to: found)
+        // The normal approximation needs some units that lack a value, and some that should have one.
+        return min(self.treatment.units - self.treatment.unitsWithY, Int(share * found.count))
+            >= Comparison.eventUnitsMin
+            && gap.score > self.test.oneSidedCriticalValue(count: gap.count)
+    }
+
+    private var reports: MetricSummary? {
+        self.metric.reportingRate.map { self.summary.statistics(of: $0) }
+    }
+
+    /// The values per evaluation, with the weights of busy units capped; `nil` unless the metric is a cost.
+    private var reportingRates: (control: Sample?, treatment: Sample?)? {
+        guard let histograms = self.reports?.histograms, !histograms.isEmpty else { return nil }
+        let arms = ArmPair(histograms, arm: self.arm, capping: \.ofWeights)
+        return (Moments(arms.control).ratio, Moments(arms.treatment).ratio)
+    }
+
+    private var isIrregular: Bool {
+        let allowance = min(self.irregularity(of: 0) ?? 0, Self.allowanceMax)
+        return self.irregularity(of: self.arm) ?? 1 > Self.irregularityMax + allowance
+    }
+
+    /// The variance of a unit's number of values that its evaluations do not explain, per value.
+    ///
+    /// It is about the share of requests that hang at random, and 0 if each request reads the flag equally often.
+    private func irregularity(of arm: Int) -> Double? {
+        guard let sums = self.reports?.sums[arm], let rate = Moments(sums).ratio,
+            rate.value > 0
+        else { return nil }
+        return rate.variance * sums.denominators.value / rate.value
+    }
+}
+
+extension MetricSums {
+    /// The share of units with a denominator.
+    fileprivate var reporting: Sample {
+        Sample(count: Double(self.units), proportion: Double(self.unitsWithY) / Double(self.units))
+    }
+}

@@ -1,0 +1,104 @@
+internal import FlagStore
+internal import Flags
+
+extension ExperimentWording {
+    /// The reason why the figures cannot rule out harm.
+    func explanation(_ doubt: GuardrailDoubt, _ result: GuardrailResult) -> String {
+        let figures = result.doubtedFigures
+        let (found, expected) = (
+            self.amount(figures.found, .plain), self.amount(figures.expected, .plain)
+        )
+        let (share, usual) = (self.percent(figures.found), self.percent(figures.expected))
+        let text =
+            switch doubt {
+            case .missingValues:
+                self.say(
+                    "Significantly more units lack a value than in the control group, and that may be the harm.",
+                    "Hay significativamente más unidades sin valor que en el grupo de control, y ese puede ser el daño."
+                )
+            case .fewerValues:
+                self.say(
+                    "Each unit reports significantly fewer values than in the control group. Requests may hang.",
+                    "Cada unidad reporta significativamente menos valores que en el grupo de control. Puede haber solicitudes colgadas."
+                )
+            case .missingValuesAlone:
+                self.say(
+                    "Only \(share) of the units have a value, where \(usual) are expected. Requests may hang.",
+                    "Solo el \(share) de las unidades tiene un valor, y se espera el \(usual). Puede haber solicitudes colgadas."
+                )
+            case .unansweredEvaluations:
+                self.say(
+                    "There are \(found) values per evaluation, against \(expected) in the control group. Requests may hang and be repeated.",
+                    "Hay \(found) valores por evaluación, frente a \(expected) en el grupo de control. Puede haber solicitudes que se cuelgan y se repiten."
+                )
+            case .unansweredEvaluationsAlone:
+                self.say(
+                    "There are only \(found) values per evaluation, and no control group shows that this is usual. Requests may hang.",
+                    "Solo hay \(found) valores por evaluación, y ningún grupo de control muestra que sea lo habitual. Puede haber solicitudes colgadas."
+                )
+            case .unequalEvaluations:
+                self.say(
+                    "A unit has \(found) evaluations, against \(expected) in the control group. That flatters the rate, so these figures assume \(expected) in both groups.",
+                    "Una unidad tiene \(found) evaluaciones, frente a \(expected) en el grupo de control. Eso favorece a la tasa, así que estas cifras suponen \(expected) en ambos grupos."
+                )
+            case .busyUnits:
+                self.say(
+                    "The maximum is far exceeded, but by too few busy units to prove that the feature is the cause. Check them now, and roll the flag back if it is.",
+                    "El máximo se supera por mucho, pero en muy pocas unidades de gran actividad para probar que la causa es la funcionalidad. Revísalas ahora y, si lo es, haz rollback del flag."
+                )
+            case .overlap where result.status == .breached:
+                self.say(
+                    "These figures include units that also got another variation, such as by a fallback.",
+                    "Estas cifras incluyen unidades que también recibieron otra variación, por ejemplo como respaldo."
+                )
+            case .overlap:
+                self.say(
+                    "It does not pass with the units that also got another variation, such as by a fallback.",
+                    "No se cumple con las unidades que también recibieron otra variación, por ejemplo como respaldo."
+                )
+            case .cap where result.guardrail.isDisabledByCap:
+                self.say(
+                    "It cannot pass, because the cap is not above the maximum. Raise or remove the cap.",
+                    "No puede cumplirse, porque el tope no supera el máximo. Sube o quita el tope."
+                )
+            case .cap:
+                self.say(
+                    "The cap clips more than outliers, and it does not pass without the cap. Raise or remove the cap.",
+                    "El tope recorta más que valores atípicos, y no se cumple sin él. Sube o quita el tope."
+                )
+            }
+        guard result.blockingUnits > 0 else { return text }
+        return text + self.say(" This concerns ", " Esto afecta a ")
+            + self.units(result.blockingUnits) + "."
+    }
+
+    /// The way on for a release that a doubt holds, in case the feature is harmless.
+    func remedy(_ doubt: GuardrailDoubt, _ result: GuardrailResult, isRelease: Bool) -> String? {
+        guard isRelease, result.status != .breached else { return nil }
+        return switch doubt {
+        case .missingValues, .fewerValues:
+            self.say(
+                "If the feature reports fewer values on purpose, skip the step.",
+                "Si la funcionalidad reporta menos valores a propósito, salta el paso."
+            )
+        case .missingValuesAlone, .unansweredEvaluationsAlone:
+            self.say(
+                "If the application reports only some values on purpose, skip the step, or start again with a step below 100 %.",
+                "Si la aplicación reporta solo algunos valores a propósito, salta el paso o empieza de nuevo con un paso menor al 100 %."
+            )
+        case .unansweredEvaluations:
+            self.say(
+                "If the feature only reads the flag more often, skip the step, or read the flag once per request.",
+                "Si la funcionalidad solo lee el flag más veces, salta el paso o lee el flag una vez por solicitud."
+            )
+        case .unequalEvaluations where result.status == .predicted:
+            self.say(
+                "Roll the flag back, or skip the step if the feature really changes the number of requests.",
+                "Haz rollback del flag, o salta el paso si la funcionalidad de verdad cambia el número de solicitudes."
+            )
+        case .unequalEvaluations:
+            self.say("It needs more units or events.", "Necesita más unidades o eventos.")
+        case .overlap, .cap, .busyUnits: nil
+        }
+    }
+}

@@ -1,0 +1,138 @@
+import Experiments
+import FlagStore
+import Flags
+import Markup
+import Raft
+import Testing
+
+/// Evaluations that no report follows: requests that hang, and extra reads of the flag.
+struct HangingRequestsTests {
+    private static let minute = Timestamp(milliseconds: 60_000)
+    private var random = SplitMix64(seed: 1)
+
+    private mutating func happens(_ chance: Double) -> Bool {
+        Double(self.random.next(in: 0...9_999)) < chance * 10_000
+    }
+
+    /// Adds units whose requests each read the flag `reads` times, and report the first event with a chance.
+    private mutating func serve(
+        _ step: inout ObservedPhase,
+        arm: Int,
+        units: Int = 1_500,
+        requests: Int = 1,
+        reads: UInt64 = 1,
+        reporting chance: Double = 1,
+        retries: Bool = false
+    ) {
+        for _ in 0..<units {
+            var (attempts, reports): (UInt64, UInt64) = (0, 0)
+            while retries ? reports < requests : attempts < requests {
+                attempts += 1
+                if self.happens(chance) { reports += 1 }
+            }
+            let values = EventTotal(count: reports, sum: Int64(reports) * 100 * EventTotal.scale)
+            let record = UnitRecord(
+                arms: 1 << arm,
+                totals: [EventTotal(count: attempts * reads), values]
+            )
+            step.data.add(Observations.Row(unit: UInt64(step.data.unitCount), record: record))
+        }
+    }
+
+    private func expectHold(_ step: ObservedPhase, saying text: String) throws {
+        var step = step
+        step.now = Self.minute
+        let decision = try #require(step.command(isStepDue: true)?.decision)
+        step.experiment.decisions.append(decision)
+        #expect(decision.action == .warn && step.command(isStepDue: true) == nil)
+        let alert = ExperimentWording(.english).sentence(decision, of: step.experiment)
+        #expect(alert.contains(text) && alert.contains("skip the step"), "\(alert)")
+    }
+
+    @Test(arguments: [(1, "of the units have a value"), (20, "values per evaluation")])
+    mutating func hangsHoldAStepWithoutAControlGroup(requests: Int, text: String) throws {
+        var step = try ObservedPhase(guarding: "latency max=300ms", percent: 100)
+        var healthy = step
+        self.serve(&step, arm: 1, requests: requests, reporting: 0.5)
+        #expect(step.command(isStepDue: true) == nil, "the values may be under way")
+        try self.expectHold(step, saying: text)
+        self.serve(&healthy, arm: 1, requests: requests, reads: 3, reporting: 0.98)
+        #expect(healthy.status == .passed)
+    }
+
+    @Test(arguments: [1, 20])
+    mutating func anEarlierControlGroupShowsThatValuesAreSampled(requests: Int) throws {
+        var first = try ObservedPhase(guarding: "latency max=300ms")
+        for arm in 0...1 { self.serve(&first, arm: arm, requests: requests, reporting: 0.2) }
+        var last = try ObservedPhase(guarding: "latency max=300ms", percent: 100)
+        last.experiment.decisions = [try #require(first.command(isStepDue: true)?.decision)]
+        var hanging = last
+        self.serve(&last, arm: 1, reporting: 0.2)
+        #expect(last.status == .passed)
+        self.serve(&hanging, arm: 1, reporting: 0.1)
+        try self.expectHold(hanging, saying: "are expected")
+    }
+
+    @Test(arguments: ["latency margin=10%", "latency max=300ms"], [1, 5] as [UInt64])
+    mutating func retriesHideNoHangs(text: String, reads: UInt64) throws {
+        var step = try ObservedPhase(guarding: text)
+        self.serve(&step, arm: 0)
+        var harmless = step
+        self.serve(&step, arm: 1, reads: reads, reporting: 0.4, retries: true)
+        try self.expectHold(step, saying: "values per evaluation, against 1 in")
+        self.serve(&harmless, arm: 1, reads: reads)
+        #expect(harmless.status == .passed)
+    }
+
+    @Test mutating func valuesUnderWayHoldNoFeatureThatReadsMoreOften() throws {
+        var step = try ObservedPhase(guarding: "latency max=300ms")
+        self.serve(&step, arm: 0, reporting: 0.9)
+        self.serve(&step, arm: 1, reads: 3, reporting: 0.9)
+        #expect(step.status == .passed)
+    }
+
+    @Test mutating func equalGroupsAreRarelyHeld() throws {
+        var held = 0
+        for _ in 0..<20 {
+            var step = try ObservedPhase(guarding: "latency max=300ms")
+            var isHeld = false
+            for _ in 0..<4 {
+                for arm in 0...1 {
+                    self.serve(&step, arm: arm, units: 60, reporting: 0.5, retries: true)
+                }
+                isHeld = isHeld || step.status != .passed
+            }
+            if isHeld { held += 1 }
+        }
+        #expect(held <= 1)
+    }
+
+    @Test(arguments: ["error_rate", "error_rate max=2%", "error_rate margin=1pp"], [false, true])
+    func extraEvaluationsHideNoErrors(text: String, hasBot: Bool) throws {
+        func step(errors: Int) throws -> ObservedPhase {
+            var step = try ObservedPhase(guarding: text)
+            step.add(arm: 0, 30, of: 6_000)
+            step.add(arm: 1, 0, of: 6_000, times: 4)
+            step.add(arm: 1, errors, of: 6_000, first: 6_000)
+            if hasBot { step.add(arm: 0, 0, of: 1, times: 100_000) }
+            return step
+        }
+        try self.expectHold(step(errors: 180), saying: "A unit has 5 evaluations")
+        if !hasBot { #expect(try step(errors: 24).status == .passed) }
+    }
+
+    @Test func aFeatureThatNeverAnswersIsRolledBack() throws {
+        var step = try ObservedPhase(guarding: "latency").with([2_000, 0], of: 2_000)
+        #expect(step.command() == nil, "the values may be under way")
+        step.experiment.result = step.result
+        #expect(ExperimentWording(.english).headline(step.experiment).contains("may hide harm"))
+        (step.experiment.result, step.now) = (nil, Self.minute)
+        #expect(step.command()?.decision?.action == .rollback)
+    }
+
+    @Test func guardrailsOnErrorsAloneGetAdvice() {
+        let (wording, errors) = (ExperimentWording(.english), Guardrail(metric: .errorRate))
+        #expect(wording.blindSpot(of: [errors])?.contains("latency") == true)
+        #expect(wording.blindSpot(of: [errors, Guardrail(metric: .latency)]) == nil)
+    }
+}
