@@ -74,6 +74,13 @@ extension FlagStore: Identities {
         guard let flag = self.flag(environment, key)?.flag,
             let id = flag.release, let release = self.release(id, of: environment.organization)
         else {
+            // Nodes of earlier releases must store the same text.
+            if self.cluster.format >= FormatLevel.events,
+                let last = self.releases(in: environment, flag: key)?.first,
+                last.state == .rolledBack
+            {
+                throw Refusal(code: .notFound, message: .releaseRolledBack(last.id, key))
+            }
             throw Refusal(code: .notFound, message: .noRunningRelease(key, environment))
         }
         return release

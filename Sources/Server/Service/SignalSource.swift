@@ -53,9 +53,10 @@ extension SignalSource {
 }
 
 extension ServiceContext {
-    /// The warnings of the state, and those about the command's queries.
+    /// The warnings of the state, and those that need the node's signals.
     func warnings(about command: Command) -> [Phrase] {
         self.store.warnings(about: command) + (self.queryWarnings ?? [])
+            + self.store.skipWarnings(about: command, source: self.signals, now: self.now)
     }
 }
 

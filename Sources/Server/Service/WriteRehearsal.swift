@@ -27,7 +27,9 @@ extension WriteRequest {
         }
         try self.checkCommand(at: store.cluster.format)
         try self.checkPatterns()
-        let warnings = store.warnings(about: self.command) + self.floatWarnings(in: store)
+        let warnings =
+            store.warnings(about: self.command) + self.floatWarnings(in: store)
+            + store.skipWarnings(about: self.command, source: nil, now: now)
         var applied = self.apply(to: &store, by: caller, at: now) {
             $0.apply(self.command, stamp: $1)
         }

@@ -143,3 +143,14 @@ def test_losses_between_the_writes_of_a_file_are_told(shop, tmp_path):
 def test_a_repeated_option_is_named(shop):
     result = run("experiment", "start", "pay", "--goal", "latency", "--goal", "conversion", "--dry-run", *shop.place)
     assert result.returncode == 0 and "--goal is given more than once" in result.stderr
+
+
+def test_every_door_warns_of_an_inverted_flag(shop, tmp_path):
+    variations = [{"name": "off", "value": False}, {"name": "on", "value": True}]
+    answer = shop.operator.change("POST", shop.flags, {"key": "web", "variations": variations})
+    assert "--on-variation on --off-variation off" in answer["warnings"][0]
+    created = run("flag", "create", "cli", "--variation", "false=false", "--variation", "true=true", *shop.place)
+    assert created.returncode == 0 and "flag cli is inverted" in created.stderr
+    (tmp_path / "flags.json").write_text(json.dumps({"flags": [{"key": "file", "variations": variations}]}))
+    for options in (["--dry-run"], []):
+        assert run("apply", "-f", str(tmp_path / "flags.json"), *options, *shop.place).stderr.count("flag file is inverted") == 1

@@ -154,6 +154,19 @@ def test_a_guarded_release_shows_its_evidence(shop):
     wait_until(lambda: re.search("rolled back.*Measured 30 %", shop.text("experiment show shop")), 60)
 
 
+def test_a_release_says_where_its_protection_ends(shop):
+    start = "release start shop --steps 20%:1h,50%:1h,100% --guardrail error_rate"
+    assert "requests that hang" in shop.text(f"{start} --dry-run")
+    started = shop.run(f"{start} -o json")
+    assert started.stderr == ""
+    assert re.search("although a check holds it.*error rate.*at least 50 units", shop.run("release skip shop").stderr)
+    assert "stays at 50 % without them" in shop.run("release abort shop --dry-run").stderr
+    shop.run("flag emergency-rollback shop")
+    refusal = shop.run("release resume shop", status=1).stderr
+    assert "was rolled back" in refusal and "check the name" not in refusal
+    assert "without the guardrails" in shop.run(f"flag rollback shop --to {json.loads(started.stdout)['revision']}").stderr
+
+
 def test_proposals_show_what_is_measured(shop):
     def proposed(command):
         return shop.text(f"proposal show {shop.json(command + ' --propose')['proposal']}")

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import Flags
 internal import HashTreeCollections
 
@@ -34,6 +35,27 @@ extension FlagStore {
             $0.isRunning && [$0.plan.group, $0.plan.holdout].contains(key.rawValue)
         }.prefix(Self.warningsMax).map {
             .flagGatesExperiment($0.flag, key)
+        }
+    }
+
+    /// Warns if users keep or regain the feature of a guarded release without its guardrails.
+    func protectionWarnings(about command: Command) -> [Phrase] {
+        switch command {
+        case .controlRelease(let place, let key, .abort, _):
+            guard let flag = self.flag(place, key)?.flag, flag.release != nil, flag.phase != nil,
+                flag.isServing, flag.rollout != .none
+            else { return [] }
+            return [.guardrailsEnd(key, flag.rollout)]
+        case .restoreFlag(let place, let key, let flag, let revision):
+            guard flag.enabled, flag.status == .active, flag.rollout != .none,
+                self.flag(place, key)?.flag.isArchived == false,
+                let release = self.releases(in: place, flag: key)?.first(where: {
+                    $0.id <= revision
+                }),
+                release.isGuarded, release.isUnfinished || revision < release.revision
+            else { return [] }
+            return [.guardrailsNotRestored(release.id, key, flag.rollout)]
+        default: return []
         }
     }
 

@@ -6,22 +6,42 @@ extension ReleasePlan {
     package func guardrailWarnings(for flag: Flag) -> [Phrase] {
         guard !self.guardrails.isEmpty else { return [] }
         let isPooled = flag.targeting.weights.count { $0.weight > 0 } > 1
-        return self.comparisonWarnings(for: flag) + self.holdWarnings + self.guardrails.capWarnings
+        let previews = self.preview(from: flag, startingAt: Timestamp(milliseconds: 0))
+        let comparisons = self.comparisonWarnings(previews.map(\.rollout))
+        return (comparisons.isEmpty ? self.audienceWarnings(previews) : comparisons)
+            + self.holdWarnings + self.guardrails.capWarnings
             + (isPooled ? [.variationsPooled(flag.key)] : [])
     }
 
-    private func comparisonWarnings(for flag: Flag) -> [Phrase] {
-        let rollouts = self.preview(from: flag, startingAt: Timestamp(milliseconds: 0))
-            .map(\.rollout)
-        let comparisons = self.guardrails.indices.filter { self.guardrails[$0].threshold == nil }
+    private var comparisons: [Int] {
+        self.guardrails.indices.filter { self.guardrails[$0].threshold == nil }
+    }
+
+    /// Warns of users who join after the last control group, or just before the release ends.
+    private func audienceWarnings(_ previews: [ReleasePreview]) -> [Phrase] {
+        let step = previews.indices.dropFirst().last {
+            previews[$0].audience.extends(previews[$0 - 1].audience)
+        }
+        guard let step else { return [] }
+        let rest = previews[step...]
+        if !self.comparisons.isEmpty, rest.allSatisfy({ $0.rollout == .all }) {
+            return self.comparisons.map { .guardrailMissesNewUsers($0 + 1, step + 1) }
+        }
+        let isBrief = rest.allSatisfy {
+            $0.earliestEnd == $0.earliestStart && $0.approvals == 0 && $0.evaluationsMin == 0
+        }
+        return isBrief ? [.newUsersUnwatched(step + 1)] : []
+    }
+
+    private func comparisonWarnings(_ rollouts: [RolloutPercentage]) -> [Phrase] {
         guard rollouts.contains(where: { $0.thousandths > 0 && $0 != .all }) else {
-            return comparisons.map { .guardrailNeverChecked($0 + 1) }
+            return self.comparisons.map { .guardrailNeverChecked($0 + 1) }
         }
         let unwatched = zip(rollouts, self.steps).enumerated().first {
             $1.0 == .all && $1.1.holdMilliseconds > 0
         }
         return unwatched.map { step in
-            comparisons.map { .guardrailLacksControl($0 + 1, step.offset + 1) }
+            self.comparisons.map { .guardrailLacksControl($0 + 1, step.offset + 1) }
         } ?? []
     }
 
@@ -31,6 +51,19 @@ extension ReleasePlan {
         }
         guard let step else { return [] }
         return [.holdTooShort(step + 1)]
+    }
+}
+
+extension Audience {
+    /// Whether it admits a plan, role, company or region that `other` excludes.
+    fileprivate func extends(_ other: Audience) -> Bool {
+        let lists = [
+            (self.plans, other.plans), (self.roles, other.roles),
+            (self.companies, other.companies), (self.regions, other.regions),
+        ]
+        return lists.contains { new, old in
+            !old.isEmpty && (new.isEmpty || !Set(new).isSubset(of: old))
+        }
     }
 }
 

@@ -80,7 +80,10 @@ package struct ChangeImpact: Hashable, Sendable {
         }
         let affected = Set(self.impacts.map(\.flag))
         for key in flags.prefix(limit) where !affected.contains(key) {
-            let reasons = after.flag(key)?.obstacles(since: before.flag(key), in: after) ?? []
+            var reasons = after.flag(key)?.obstacles(since: before.flag(key), in: after) ?? []
+            if !reasons.isEmpty, let value = after.flag(key)?.definition.invertedOffValue {
+                reasons.append(.valueUntilThen(value))
+            }
             let kept = after.flag(key)?.valueLeftOn(since: before.flag(key))
             let same: Phrase =
                 kept.map { .stillServed(key, $0.description.prefix(40)) } ?? .sameValues(key)
@@ -136,28 +139,43 @@ extension ChangeImpact {
         return losses.map(\.flag)
     }
 
-    /// Adds the losses at the steps that a running release has yet to begin.
-    mutating func addLaterLosses(of release: Release, in source: FlagSource) {
+    /// Adds the losses at the steps that a running release has yet to begin, in its flag and in `dependents`.
+    mutating func addLaterLosses(of release: Release, dependents: [FlagKey], in source: FlagSource)
+    {
         guard release.state == .running, var flag = source.flag(release.flag) else { return }
-        var narrowing: [(number: Int, before: Flag, after: Flag)] = []
+        let dependents = Array(dependents.filter { $0 != release.flag }.prefix(Self.flagsMax))
+        // Only a flag that requires an off variation can lose users while the release grows.
+        let hasOpposite = dependents.contains { key in
+            (source.flag(key)?.targeting.prerequisites ?? []).contains {
+                $0.variations.contains(source.flag($0.flag)?.offVariation ?? "")
+            }
+        }
+        var checks: [(number: Int, keys: [FlagKey], before: Flag, after: Flag)] = []
         for (index, step) in release.plan.steps.enumerated().dropFirst(Int(release.step) + 1) {
             let before = flag
             StepEffect(step).apply(to: &flag)
-            if flag.audience != before.audience
-                || flag.rollout.thousandths < before.rollout.thousandths
-            {
-                narrowing.append((index + 1, before, flag))
+            let mayNarrow = flag.audience != before.audience || flag.rollout < before.rollout
+            if mayNarrow { checks.append((index + 1, [release.flag], before, flag)) }
+            if !dependents.isEmpty, mayNarrow || hasOpposite && flag.rollout != before.rollout {
+                checks.append((index + 1, dependents, before, flag))
             }
         }
-        for step in narrowing {
+        for check in checks {
             let impacts = FlagImpact.all(
-                of: [release.flag],
-                from: source.replacing(step.before),
-                to: source.replacing(step.after),
-                steps: Self.stepsMax / narrowing.count
+                of: check.keys,
+                from: source.replacing(check.before),
+                to: source.replacing(check.after),
+                steps: Self.stepsMax / checks.count { $0.keys == check.keys }
             )
-            guard let loss = impacts.first(where: { $0.loss != .nobody }) else { continue }
-            self.add(loss) { .atReleaseStep($0, step.number) }
+            for key in check.keys {
+                guard let loss = impacts.first(where: { $0.flag == key && $0.loss != .nobody })
+                else { continue }
+                self.add(loss) {
+                    let text = Phrase.atReleaseStep($0, check.number)
+                    return key == release.flag
+                        ? text : .throughDependency(text, Phrase.flag(release.flag))
+                }
+            }
         }
     }
 
@@ -165,7 +183,9 @@ extension ChangeImpact {
     private mutating func add(_ impact: FlagImpact, when: (Phrase) -> Phrase) {
         let key = impact.flag.rawValue
         self.allNotes.removeAll { $0.kind == .unchanged && ($0.flag == key || $0.flag.isEmpty) }
-        self.allNotes += FlagImpact(flag: impact.flag, loss: impact.loss).notes(through: nil).map {
+        var loss = FlagImpact(flag: impact.flag, loss: impact.loss)
+        loss.invertedOffValue = impact.invertedOffValue
+        self.allNotes += loss.notes(through: nil).map {
             Note(kind: .loss, flag: key, text: when($0.text))
         }
     }
@@ -186,6 +206,9 @@ extension FlagImpact {
             case .some: text = certain(Phrase.someUsers, self.flag)
             case .percentage(.all): text = certain(Phrase.allUsers, self.flag)
             case .percentage(let part): text = certain(Phrase.percentOfUsers(part), self.flag)
+            }
+            if let value = self.invertedOffValue, kind != .change {
+                text = kind == .loss ? .andGetValue(text, value) : .withValue(text, !value)
             }
             if let from = self.from { text = .fromDate(text, from.rfc3339) }
             if let until = self.until { text = .untilDate(text, until.rfc3339) }

@@ -15,6 +15,8 @@ package struct FlagImpact: Hashable, Sendable {
     package var gain = UserShare.nobody
     /// The other users who get another value.
     package var change = UserShare.nobody
+    /// The value of users who lose an inverted flag; those who gain it get the opposite.
+    var invertedOffValue: Bool?
 
     private var shares: [UserShare] { [self.loss, self.gain, self.change] }
 }
@@ -102,6 +104,12 @@ extension FlagImpact {
             space.share(of: space.diagram.test(differences) { $0 == difference.rawValue })
         }
         (self.loss, self.gain, self.change) = (share(.loss), share(.gain), share(.change))
+        if let flag = after.flag, !flag.isArchived, let value = flag.definition.invertedOffValue {
+            let old = before.flag ?? flag
+            if old.definition.invertedOffValue == value, old.clientSide == flag.clientSide {
+                self.invertedOffValue = value
+            }
+        }
     }
 
     private static func difference(

@@ -45,7 +45,7 @@ extension FlagStore {
             impact = self.impact(segments: [segment.key], in: environment, from: before, to: after)
         case .segmentRemoved, nil: break
         }
-        if let release { impact.addLaterLosses(of: release, in: after) }
+        if let release { self.addLaterLosses(of: release, in: after, to: &impact) }
         return impact
     }
 
@@ -70,9 +70,21 @@ extension FlagStore {
         )
         for id in releases {
             guard let release = self.release(id, of: environment.organization) else { continue }
-            impact.addLaterLosses(of: release, in: after)
+            self.addLaterLosses(of: release, in: after, to: &impact)
         }
         return impact
+    }
+
+    private func addLaterLosses(
+        of release: Release,
+        in source: FlagSource,
+        to impact: inout ChangeImpact
+    ) {
+        let reached = self.flags(
+            reachedFrom: [.flag(release.flag.rawValue)],
+            in: release.environment
+        )
+        impact.addLaterLosses(of: release, dependents: reached, in: source)
     }
 
     /// The flag or segment, and the release, as a command would leave them.

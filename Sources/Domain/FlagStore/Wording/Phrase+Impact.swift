@@ -23,6 +23,37 @@ extension Phrase {
         en: "some users may get another value of flag {0}",
         es: "algunos usuarios pueden recibir otro valor del flag {0}"
     )
+    static let andGetValue = Phrase(
+        en: "{0} and get the value {1}",
+        es: "{0} y reciben el valor {1}"
+    )
+    static let withValue = Phrase(en: "{0} with the value {1}", es: "{0} con el valor {1}")
+    static let valueUntilThen = Phrase(
+        en: "until then, all users get {0}",
+        es: "hasta entonces, todos los usuarios reciben {0}"
+    )
+    static let flagInverted = Phrase(
+        en:
+            "flag {0} is inverted: its off variation '{1}' is true, so users get true outside its rollout, while it is disabled, and after an emergency rollback; unless you mean that, {2}",
+        es:
+            "el flag {0} está invertido: su variación de apagado '{1}' es true, así que los usuarios reciben true fuera de su rollout, mientras está apagado y tras un rollback de emergencia; si no es tu intención, {2}"
+    )
+    static let swapVariations = Phrase(
+        en:
+            "swap its on and off variations (bandera flag update {0} --on-variation {1} --off-variation {2})",
+        es:
+            "intercambia sus variaciones de encendido y apagado (bandera flag update {0} --on-variation {1} --off-variation {2})"
+    )
+    static let addFalseVariation = Phrase(
+        en: "give it an off variation that is false",
+        es: "dale una variación de apagado que sea false"
+    )
+    static let offVariationNamedOn = Phrase(
+        en:
+            "the off variation of flag {0} is named 'on' and is false: users get it while the flag is off; rename it, or choose another off variation",
+        es:
+            "la variación de apagado del flag {0} se llama 'on' y es false: los usuarios la reciben mientras el flag está apagado; cámbiale el nombre o elige otra variación de apagado"
+    )
     static let fromDate = Phrase(en: "{0} from {1}", es: "{0} desde {1}")
     static let untilDate = Phrase(en: "{0} until {1}", es: "{0} hasta {1}")
     static let throughDependency = Phrase(

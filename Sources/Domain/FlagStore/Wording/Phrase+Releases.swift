@@ -133,6 +133,34 @@ extension Phrase {
         es:
             "el guardrail {0} nunca se revisa: necesita un grupo de control y ningún paso tiene un rollout entre 0 % y 100 %; usa un umbral o agrega un paso así"
     )
+    static let guardrailMissesNewUsers = Phrase(
+        en:
+            "guardrail {0} never checks the users that step {1} adds: at 100 % there is no control group; add them in a step below 100 %",
+        es:
+            "el guardrail {0} nunca revisa a los usuarios que agrega el paso {1}: al 100 % no hay grupo de control; agrégalos en un paso menor al 100 %"
+    )
+    static let newUsersUnwatched = Phrase(
+        en:
+            "the release can end before the guardrails check the users that step {0} adds: give that step a hold time",
+        es:
+            "el lanzamiento puede terminar antes de que los guardrails revisen a los usuarios que agrega el paso {0}: dale un tiempo de espera a ese paso"
+    )
+    static let guardrailsEnd = Phrase(
+        en:
+            "the guardrails end with the release, and flag {0} stays at {1} % without them; an emergency rollback takes the feature away",
+        es:
+            "los guardrails terminan con el lanzamiento, y el flag {0} se queda en {1} % sin ellos; un rollback de emergencia quita la funcionalidad"
+    )
+    static let guardrailsNotRestored = Phrase(
+        en:
+            "release {0} guarded flag {1} at that revision: its rollout of {2} % is restored without the guardrails; to have them, start a new release",
+        es:
+            "el lanzamiento {0} protegía el flag {1} en esa revisión: su rollout de {2} % se restaura sin los guardrails; para tenerlos, inicia otro lanzamiento"
+    )
+    static let releaseRolledBack = Phrase(
+        en: "release {0} of flag {1} was rolled back, so no release runs",
+        es: "se hizo rollback del lanzamiento {0} del flag {1}, así que no hay ninguno en curso"
+    )
     static let releaseShrinks = Phrase(
         en: "the release begins with {0} %, and the flag has {1} % now: the other users lose it",
         es:

@@ -67,4 +67,8 @@ extension Phrase {
         en: "\"{0}\" cannot be a name: it means a folder in addresses",
         es: "«{0}» no puede ser un nombre: en las direcciones indica una carpeta"
     )
+    static let skipsCheck = Phrase(
+        en: "the step is skipped although a check holds it. {0}",
+        es: "el paso se salta aunque una revisión lo retiene. {0}"
+    )
 }

@@ -90,6 +90,49 @@ import Testing
         #expect(warnings([half, held]).hasPrefix("guardrail 1 cannot check step 2"))
     }
 
+    @Test func usersWhoJoinUncheckedAreReported() throws {
+        let flag = try #require(Log.withCheckout().flag("checkout"))
+        let half = try RolloutPercentage(percent: 50)
+        func warnings(_ rest: ReleaseStep..., threshold: Double? = nil) -> String {
+            let first = ReleaseStep(
+                rollout: half,
+                audience: Audience(plans: ["PRO"]),
+                holdMilliseconds: 60_000
+            )
+            let guardrail = Guardrail(metric: .errorRate, threshold: threshold)
+            return ReleasePlan(steps: [first] + rest, guardrails: [guardrail])
+                .guardrailWarnings(for: flag).map(\.english).joined()
+        }
+        let everybody = ReleaseStep(rollout: .all, audience: Audience())
+        #expect(warnings(everybody).contains("never checks the users that step 2 adds"))
+        #expect(warnings(everybody, threshold: 0.02).contains("give that step a hold time"))
+        #expect(
+            warnings(ReleaseStep(audience: Audience(), holdMilliseconds: 60_000), everybody).isEmpty
+        )
+    }
+
+    @Test func theEndOfGuardrailsIsReported() throws {
+        var log = self.started()
+        func warnings(_ command: Command) -> String {
+            log.store.warnings(about: command).map(\.english).joined()
+        }
+        log.apply(log.steering(.passed))
+        let flag = try #require(log.flag("checkout"))
+        #expect(
+            warnings(.controlRelease(Log.production, Log.checkout, .abort, step: 1)).contains(
+                "stays at 100 % without them"
+            )
+        )
+        log.apply(log.steering(.breach, .rollback))
+        func restore(_ revision: Revision) -> Command {
+            .restoreFlag(Log.production, Log.checkout, flag.definition, from: revision)
+        }
+        #expect(warnings(restore(flag.revision)).contains("restored without the guardrails"))
+        #expect(warnings(restore(flag.createdRevision)).isEmpty)
+        let resumed = log.apply(.controlRelease(Log.production, Log.checkout, .resume, step: 1))
+        #expect(resumed.refusal == .notFound && resumed.message.contains("was rolled back"))
+    }
+
     @Test func resumingAfterABreachMeasuresAgain() {
         var log = self.started()
         for action in [ReleaseAction.pause, .resume] {

@@ -126,6 +126,66 @@ struct ImpactTests {
         #expect(self.notes(.controlRelease(Log.production, "pay", .resume, step: 0)) == losses)
     }
 
+    @Test(
+        arguments: [("off", [0, 100], 2), ("on", [50, 20, 100], 2)] as [(String, [Double], Int)]
+    )
+    mutating func laterStepsNameTheLossesOfDependents(
+        required: String,
+        shares: [Double],
+        step: Int
+    ) throws {
+        self.log.create("base")
+        self.log.create("child") {
+            $0.rollout = .all
+            $0.targeting.prerequisites = [Prerequisite(flag: "base", variations: [required])]
+        }
+        let steps = try shares.map { ReleaseStep(rollout: try RolloutPercentage(percent: $0)) }
+        let notes = self.notes(.startRelease(Log.production, "base", ReleasePlan(steps: steps)))
+        let losses = notes.filter { $0.contains("lose flag child") }
+        #expect(losses.count == 1)
+        #expect(
+            losses.first?.hasSuffix(
+                "at step \(step) of the release, because it depends on flag base"
+            ) == true
+        )
+    }
+
+    @Test mutating func anInvertedFlagIsNamedWithItsValues() throws {
+        var flag = FlagDefinition(key: "v1", enabled: true)
+        flag.status = .active
+        flag.variations = [
+            Variation(name: "off", value: false), Variation(name: "on", value: true),
+        ]
+        func warnings(_ command: Command) -> String {
+            self.log.store.warnings(about: command).map(\.english).joined()
+        }
+        let create = Command.createFlag(Log.production, flag)
+        #expect(warnings(create).contains("v1 --on-variation on --off-variation off"))
+        #expect(self.notes(create).first?.hasSuffix("all users get true") == true)
+        self.log.apply(create)
+        #expect(
+            try self.notes("v1", ["rollout_percentage": 100]) == [
+                "all users get flag v1 with the value false"
+            ]
+        )
+        self.log.update("v1") { $0.rollout = .all }
+        #expect(
+            self.notes(.emergencyRollback(Log.production, "v1")) == [
+                "all users lose flag v1 and get the value true"
+            ]
+        )
+        var patch = FlagPatch()
+        patch.offVariation = "on"
+        #expect(warnings(.updateFlag(Log.production, "pay", patch)).contains("pay is inverted"))
+        (patch.onVariation, patch.offVariation) = ("on", "off")
+        #expect(warnings(.updateFlag(Log.production, "v1", patch)).isEmpty)
+        #expect(self.notes(.updateFlag(Log.production, "v1", patch)) == ["all users get flag v1"])
+        flag.variations = [
+            Variation(name: "off", value: true), Variation(name: "on", value: false),
+        ]
+        #expect(warnings(.createFlag(Log.production, flag)).contains("is named 'on'"))
+    }
+
     @Test mutating func turningOffNamesAValueThatStaysOn() throws {
         self.log.update("pay") { $0.offVariation = "on" }
         let still = [

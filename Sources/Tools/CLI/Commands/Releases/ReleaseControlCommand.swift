@@ -41,11 +41,8 @@ struct ReleaseControlCommand<Control: ReleaseControl>: AsyncParsableCommand {
             throw CommandFailure.usage(Texts.invalidCount(Int(step), option: "--step"))
         }
         let action = Control.action
-        try await Mutation.run(
-            self.connection,
-            doing: Texts.cannot(action.rawValue, "the release of flag \(key)"),
-            on: self.change.terms
-        ) { session in
+        let what = Texts.cannot(action.rawValue, "the release of flag \(key)")
+        try await ClusterSession.run(self.connection, doing: what) { session in
             let environment = try session.settings.requiredEnvironment()
             let release = try await session.client.latestRelease(of: key, in: environment)
             let step = self.step.map { $0 - 1 } ?? release.step
@@ -57,7 +54,18 @@ struct ReleaseControlCommand<Control: ReleaseControl>: AsyncParsableCommand {
                 .controlRelease(environment, key, action, step: step)
             )
             mutation.recordedName = release.id.description
-            return mutation
+            do {
+                try await mutation.run(in: session, on: self.change.terms)
+            } catch let error as BanderaError where error.code == .notFound && !release.isUnfinished
+            {
+                let state = release.state == .rolledBack ? "rolled back" : release.state.rawValue
+                throw CommandFailure(
+                    .failed,
+                    "\(what): it was \(state)",
+                    next:
+                        "'bandera release show \(key)' has the details, and 'bandera release start' starts another"
+                )
+            }
         }
     }
 }
