@@ -19,7 +19,7 @@ extension SimulatedWorld {
         var wait = roundTrip + self.nodes[from].seen.heartbeatInterval * 1_000
         var timeout = roundTrip + ReplicaLimits.retransmissionMilliseconds * 1_000
         var delay: SimulatedTime = 0
-        while self.happens(permille: self.parameters.network.retransmitPermille) {
+        while !self.isHealed, self.happens(permille: self.parameters.network.retransmitPermille) {
             delay += wait
             (wait, timeout) = (timeout, 2 * timeout)
         }

@@ -43,6 +43,8 @@ extension SimulatedWorld {
             self.cannotStart(node, error)
             return
         }
+        // A change that was not durable is gone.
+        node.configuration = nil
         for peer in self.nodes.indices where peer != index && self.nodes[peer].isUp {
             self.connect(index, peer, within: 100...20_000)
         }
