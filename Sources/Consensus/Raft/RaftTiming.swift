@@ -14,7 +14,7 @@ package struct RaftTiming: Hashable, Sendable {
 }
 
 extension RaftNode {
-    /// The durations in effect; a running timer takes new ones when it is next set.
+    /// The durations in effect; a running election timer is shortened to them, never extended.
     package var timing: RaftTiming {
         get {
             RaftTiming(
@@ -35,6 +35,10 @@ extension RaftNode {
             self.configuration.electionTimeoutMin = newValue.electionTimeoutMin
             self.configuration.electionTimeoutMax = newValue.electionTimeoutMax
             self.configuration.roundTrip = newValue.roundTrip
+            if self.electionDeadline != .never {
+                let wait = newValue.electionTimeoutMax + self.configuration.electionDelay
+                self.electionDeadline = min(self.electionDeadline, self.now + wait)
+            }
             // Distant nodes that remember more of this one need longer to say so.
             guard let start = self.restartedAt, self.configuration.restartHold > 0 else { return }
             let hold =

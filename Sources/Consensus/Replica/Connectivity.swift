@@ -20,7 +20,7 @@ package struct Connectivity: Sendable {
     ///
     /// A node that nobody reaches is lost, and has no broken link.
     package let brokenLinks: [Link]
-    /// The longest median round trip between two voters, also of those that are lost.
+    /// The longest median round trip between two voters that are connected.
     package let roundTripMicroseconds: UInt64
     /// The voters whose configured election timeout is too short for that round trip.
     package let hastyVoters: [NodeID]
@@ -37,10 +37,14 @@ package struct Connectivity: Sendable {
             if node.isVoter, network.isTimingFixed {
                 timeouts.append((node.member.id, network.electionMilliseconds))
             }
+            let isAlone = !network.links.contains { $0.isUp && $0.roundTripMicroseconds > 0 }
             for report in network.links where members.contains(report.peer) {
                 let link = Link(node.member.id, report.peer)
                 isUp[link] = isUp[link, default: true] && report.isUp
                 guard node.isVoter, voters.contains(report.peer) else { continue }
+                // The last round trips to a lost node may have been slow for the same reason. They
+                // count only where there are no others, as after a restart.
+                guard report.isUp || isAlone else { continue }
                 longest = max(longest, report.roundTripMicroseconds)
             }
         }

@@ -33,7 +33,10 @@ extension Replica {
             microseconds: self.connectivity.roundTripMicroseconds
         )
         if self.configuration.adaptsTiming {
-            let voters = self.links.links.filter { self.topology.voters.contains($0.member.id) }
+            let voters = self.links.links.filter {
+                self.topology.voters.contains($0.member.id)
+                    && self.isHealthy($0.member.id, now: now)
+            }
             timing.adapt(
                 jitter: (voters.map(\.roundTrips.jitter).max() ?? 0) / 1_000,
                 peers: voters.compactMap(\.vitals).map(\.network)

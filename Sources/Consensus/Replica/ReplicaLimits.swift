@@ -82,8 +82,8 @@ package enum ReplicaLimits {
     package static let probeIntervalMilliseconds: UInt64 = 250
     /// Round trips that are remembered of each peer: eight seconds.
     static let roundTripSamples = 32
-    /// The timing follows round trips up to this long.
-    package static let roundTripMillisecondsMax: UInt64 = 1_000
+    /// The timing follows round trips up to this long; longer ones are congestion, not distance.
+    package static let roundTripMillisecondsMax: UInt64 = 500
     /// Round trips that an election timeout must outlast.
     package static let electionRoundTrips: UInt64 = 5
     /// Heartbeats that an election timeout must outlast.

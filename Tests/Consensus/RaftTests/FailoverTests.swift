@@ -178,6 +178,14 @@ struct FailoverTests {
         network.run(atMost: 20) { $0.leader == heir }
     }
 
+    @Test func aShorterTimingShortensTheRunningTimer() {
+        var node = LoneNode { ($0.electionTimeoutMin, $0.electionTimeoutMax) = (2_000, 4_000) }
+        var timing = node.core.timing
+        (timing.electionTimeoutMin, timing.electionTimeoutMax) = (150, 300)
+        node.core.timing = timing
+        #expect(node.core.nextDeadline == Tick(300))
+    }
+
     @Test("Two that ask at the same moment do not split the vote")
     func simultaneousPreVotes() {
         var node = LoneNode(id: 2)

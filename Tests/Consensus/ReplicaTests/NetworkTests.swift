@@ -25,6 +25,15 @@ struct NetworkTests {
         #expect(cluster.replica(1).raft.timing.electionTimeoutMin == 150)
     }
 
+    @Test func aLostNodeDoesNotSlowTheOthers() {
+        let cluster = TestCluster(voters: 3, adaptive: [1, 2, 3])
+        cluster.lead(1)
+        cluster.measure(milliseconds: 500)
+        cluster.kill(NodeID(3))
+        cluster.measure(milliseconds: 0)
+        #expect(cluster.replica(2).raft.timing.electionTimeoutMin == 150)
+    }
+
     @Test func aPauseOfOnePeerChangesNoTiming() {
         let cluster = TestCluster(voters: 3, adaptive: [1, 2, 3])
         cluster.measure(milliseconds: 0)
@@ -108,7 +117,7 @@ extension TestCluster {
     fileprivate func measure(milliseconds: UInt64) {
         for _ in 1...40 {
             for id in self.ids {
-                for peer in self.ids where peer != id {
+                for peer in self.ids where peer != id && self.nodes[peer]?.replica != nil {
                     self.input(id) {
                         $0.measured(
                             peer,
