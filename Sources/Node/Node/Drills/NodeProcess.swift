@@ -18,8 +18,11 @@ package struct NodeProcess: Sendable {
     /// The time in which the answer to who asked leaves the process.
     private static let answerTime = TimeAmount.milliseconds(1)
 
+    /// Waits on the loop that writes the answer, from the end of its turn: another thread could overtake it.
     private static func soon(_ body: @escaping @Sendable () -> Void) {
-        MultiThreadedEventLoopGroup.singleton.next().scheduleTask(in: Self.answerTime, body)
+        let group = MultiThreadedEventLoopGroup.self
+        let loop = group.currentEventLoop ?? group.singleton.next()
+        loop.execute { loop.scheduleTask(in: Self.answerTime, body) }
     }
 
     /// Replaces the process by a new one of the same program, with the same id and parent.
