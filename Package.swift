@@ -309,8 +309,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "NodeTests",
             """
             BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire FlagStore Flags GRDB Ledger LocalCluster Logging Node
-            PeerProtocol Raft RaftStorage Replica Service
+            BanderaTransport BanderaUsage BanderaWire FlagStore Flags GRDB Ledger LocalCluster
+            Logging NIOCore Node PeerProtocol Raft RaftStorage Replica Service
             """
         )
     ],

@@ -35,8 +35,8 @@ package struct NodeEnvironment: Sendable {
     package var disk: Disk?
     /// Ways to the other nodes.
     package var route: Route
-    /// By what the connection to a peer can be cut; `nil` when none can.
-    var linkSwitch: (@Sendable (_ peer: UInt64) -> LinkSwitch)?
+    /// By what the connection to a peer can be cut or delayed; `nil` when none can.
+    var linkSwitch: (@Sendable (_ peer: UInt64, _ region: String) -> LinkSwitch)?
     /// By what the process can be ended; `nil` when the node shares it with others.
     package var process: NodeProcess?
     /// Requests that take this long are logged as slow.

@@ -12,6 +12,12 @@ package enum NodeFault: Hashable, Sendable {
     case pause
     /// Nothing passes the connection that the node opened to a peer; 0 stands for all peers.
     case cut(peer: UInt64)
+    /// A round trip on that connection takes longer.
+    case delay(peer: UInt64, milliseconds: UInt32)
+    /// The same, beside any other delay: the peer is that far away during a whole drill.
+    case distance(peer: UInt64, milliseconds: UInt32)
+    /// That connection stalls, as if packets were lost and sent again.
+    case loss(peer: UInt64, percent: UInt32)
     /// Each synchronization of a file takes longer.
     case slowDisk(milliseconds: UInt32)
     /// Nothing can be written to the disk.

@@ -41,6 +41,9 @@ package enum DrillRunLimits {
     /// How long a certificate is valid that a drill lets expire: the node has to start with it, and its
     /// clients to return.
     static let certificateMilliseconds: Int64 = 15_000
+    /// How long a node keeps a distance, and how often it is told again: it forgets it at a restart.
+    static let distanceMilliseconds: Int64 = 10_000
+    static let distanceInterval = Duration.milliseconds(500)
     /// Large writes in flight at once, and the bytes of each value in them.
     static let bulkWritersMax = 8
     static let bulkValueBytes = 60_000

@@ -125,6 +125,7 @@ package struct ClusterFolder: Sendable {
         }
         if isJoining { file.join = true }
         if self.configuration.allowsDrills { file.drills = true }
+        file.roundTrips = self.configuration.roundTrips[node.region]
         file.serveWeb(self.configuration.web, port: node.webPort)
         file.tune(self.configuration.tuning)
         try file.write(to: node.configurationPath)

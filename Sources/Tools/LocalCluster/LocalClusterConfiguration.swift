@@ -49,6 +49,8 @@ package struct LocalClusterConfiguration: Sendable {
     package var tuning = Tuning()
     /// Whether operators may inject faults into the nodes.
     package var allowsDrills = false
+    /// The milliseconds that the nodes of a region add to round trips with other regions; needs drills.
+    package var roundTrips: [String: [String: Int64]] = [:]
     /// Whether and how the nodes serve HTTP.
     package var web = Web.none
     /// Further arguments of `bandera node`.

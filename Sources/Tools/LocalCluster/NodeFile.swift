@@ -53,9 +53,16 @@ package struct NodeFile: Codable, Sendable {
     package var web: Web?
     package var join: Bool?
     package var drills: Bool?
+    package var roundTrips: [String: Int64]?
     package var reads: [String: UInt64]?
     package var snapshots: [String: UInt64]?
     package var compaction: [String: UInt64]?
+
+    private enum CodingKeys: String, CodingKey {
+        case cluster, node, data, members, tls, tokens, listen, web, join, drills, reads, snapshots
+        case compaction
+        case roundTrips = "simulated_round_trips_ms"
+    }
 
     init(
         _ node: LocalNode,

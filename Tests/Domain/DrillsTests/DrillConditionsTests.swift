@@ -70,6 +70,19 @@ struct DrillConditionsTests {
         #expect(Self.conditions().problems(for: most).count == 1)
     }
 
+    @Test func aLinkHasTwoEndsAndLeavesAMajority() throws {
+        func problems(_ one: String, _ other: String) throws -> [String] {
+            let step = #"{"cut_link": "\#(one)", "to": "\#(other)", "for": "5s"}"#
+            return Self.conditions().problems(for: try Self.plan(step))
+        }
+        #expect(try problems("leader", "follower") == [])
+        #expect(try problems("leader", "all") == [])
+        #expect(
+            try problems("leader", "node 1") == ["there is no link between 'leader' and 'node 1'"]
+        )
+        #expect(try problems("all", "all").first?.contains("no node reaches a majority") == true)
+    }
+
     @Test func aHandoverNeedsNoPermission() throws {
         let plan = try Self.plan(#"{"transfer": "leader"}"#)
         #expect(Self.conditions(allows: false).problems(for: plan) == [])

@@ -34,7 +34,22 @@ struct DrillPlanTests {
         #expect(!plan.needsPermission)
     }
 
+    @Test func roundTripsApplyToRegionsOfAnyName() throws {
+        let plan = try self.plan(
+            #"{"drill": "x", "round_trips": ["40ms", "70ms", "50ms"], "faults": [{"transfer": "leader"}]}"#
+        )
+        #expect(plan.distances == .latinAmerica && plan.needsPermission)
+        let regions = ["MX", "MX", "CO", "AR", "CL"]
+        let times = plan.distances?.roundTrips(from: "AR", among: regions)
+        #expect(times == ["MX": 70, "CO": 50, "CL": 50])
+    }
+
     @Test(arguments: [
+        (#"{"drill": "x", "faults": [{"cut_link": "leader", "for": "5s"}]}"#, "the other end"),
+        (#"{"drill": "x", "faults": [{"delay": "all", "for": "5s", "by": "2s"}]}"#, "at most 1s"),
+        (#"{"drill": "x", "faults": [{"loss": "all", "for": "5s", "percent": 31}]}"#, "1 to 30"),
+        (#"{"drill": "x", "faults": [{"kill": "all", "for": "5s", "to": "all"}]}"#, "no meaning"),
+        (#"{"drill": "x", "faults": [{"transfer": "leader"}], "round_trips": []}"#, "1 to 64"),
         (#"{"faults": []}"#, "must have a member named drill"),
         (#"{"drill": "Leader kill", "faults": []}"#, "1 to 64 of a-z"),
         (#"{"drill": "x", "faults": []}"#, "from 1 to 32 faults"),

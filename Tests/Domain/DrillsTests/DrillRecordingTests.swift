@@ -6,6 +6,17 @@ struct DrillRecordingTests {
 
     private func at(_ milliseconds: UInt64) -> UInt64 { 5_000 + milliseconds * Self.millisecond }
 
+    @Test func timeWithoutALeaderIsCountedForEachNode() {
+        var recording = DrillRecording(startedAt: 0)
+        recording.heard(from: 1, hasLeader: false, at: 10)
+        recording.heard(from: 2, hasLeader: true, at: 20)
+        recording.heard(from: 1, hasLeader: true, at: 40)
+        recording.heard(from: 1, hasLeader: false, at: 90)
+        #expect(recording.longestWithoutLeader == 30)
+        recording.heard(from: 1, hasLeader: false, at: 190)
+        #expect(recording.longestWithoutLeader == 100)
+    }
+
     @Test func theLongestTimeWithoutWritesCountsFromTheFault() {
         var recording = DrillRecording(startedAt: self.at(0))
         recording.acknowledged(begunAt: self.at(1), at: self.at(2))

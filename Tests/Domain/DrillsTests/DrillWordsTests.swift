@@ -53,6 +53,29 @@ struct DrillWordsTests {
         }
     }
 
+    @Test func linksAndDistancesAreTold() {
+        var report = DrillReportFixture.leaderKill()
+        report.faults = [
+            DrillReport.Fault(.cutLink, nodes: [2], peers: [3], from: 0, to: 5_000),
+            DrillReport.Fault(
+                .loss,
+                percent: 5,
+                nodes: [1, 3],
+                peers: [1, 3],
+                from: 0,
+                to: 5_000
+            ),
+        ]
+        #expect(
+            Self.english.summary(of: report).hasPrefix(
+                "The drill blocked the traffic of the leader, node-2, with node-3 and dropped 5 % of the traffic between node-1 and node-3."
+            )
+        )
+        #expect(Self.english.network(of: report).contains("one machine"))
+        report.roundTrips = RegionDistances.latinAmerica.pairs(among: ["MX", "CO", "AR"])
+        #expect(Self.spanish.network(of: report).contains("MX–CO 40 ms, MX–AR 70 ms y CO–AR 50 ms"))
+    }
+
     @Test func theLeaderIsTheOneOfTheMoment() throws {
         var report = DrillReportFixture.leaderKill()
         report.faults = [

@@ -20,6 +20,11 @@ extension ClusterTests {
                 var found: Int
             }
 
+            struct Interval: Decodable {
+                var maxLatency: Double?
+            }
+
+            var series: [Interval]
             var verdict: String
             var reason: String
             var timeline: [Event]
@@ -111,6 +116,36 @@ extension ClusterTests {
                 let outcome = try await program.outcome(["drill", "run", next])
                 #expect(outcome.code == 0, "\(outcome.error)")
                 #expect(try await client.tenancy().organizations.map(\.id) == ["acme"])
+            }
+        }
+
+        @Test func aDelayBetweenNodesSlowsWritesDown() async throws {
+            try await ClusterTests.withCluster(Self.configuration) { cluster, _ in
+                let file = try Self.file("{delay: all, by: 80ms, for: 1s}", in: cluster)
+                let report = try Self.report(
+                    try await Program(cluster).outcome(["drill", "run", file])
+                )
+                #expect(report.series.contains { $0.maxLatency ?? 0 >= 80 }, "\(report.reason)")
+                #expect(report.writes.found == report.writes.acknowledged)
+            }
+        }
+
+        @Test func aClientIsAsFarFromANodeAsItsRegion() async throws {
+            var configuration = Self.configuration
+            configuration.roundTrips = ["MX": ["CL": 80]]
+            try await ClusterTests.withCluster(configuration) { cluster, _ in
+                let access = try cluster.access(to: 1)
+                var settings = AdministrationConfiguration(
+                    endpoints: access.endpoints,
+                    credentials: access.credentials
+                )
+                settings.region = "cl"
+                let client = try AdministrationClient(settings)
+                defer { client.shutdown() }
+                _ = try await client.whoAmI()
+                let start = ContinuousClock.now
+                _ = try await client.whoAmI()
+                #expect(ContinuousClock.now - start >= .milliseconds(80))
             }
         }
 

@@ -1,8 +1,29 @@
 import BanderaClientProtocol
+import BanderaTransport
+import NIOCore
 import Node
 import Testing
 
 struct ActiveFaultsTests {
+    @Test func aDelayAddsToTheDistanceOfItsLink() {
+        var faults = ActiveFaults()
+        faults.begin(.distance(peer: 2, milliseconds: 40), until: 50, now: 0)
+        faults.begin(.distance(peer: 2, milliseconds: 40), until: 100, now: 0)
+        faults.begin(.delay(peer: 2, milliseconds: 40), until: 50, now: 0)
+        faults.begin(.loss(peer: 2, percent: 5), until: 50, now: 0)
+        let both = LinkConditions(roundTrip: .milliseconds(80), lossPercent: 5)
+        #expect(faults.conditions(of: 2, now: 1) == both)
+        #expect(faults.conditions(of: 2, now: 50) == LinkConditions(roundTrip: .milliseconds(40)))
+        #expect(faults.conditions(of: 3, now: 1).isClear)
+    }
+
+    @Test func delayAndLossHaveLimits() {
+        #expect(NodeFault.delay(peer: 2, milliseconds: 1_000).excess == nil)
+        #expect(NodeFault.distance(peer: 2, milliseconds: 1_001).excess != nil)
+        #expect(NodeFault.loss(peer: 2, percent: 30).excess == nil)
+        #expect(NodeFault.loss(peer: 2, percent: 31).excess != nil)
+    }
+
     @Test func aFaultEndsByItself() {
         var faults = ActiveFaults()
         faults.begin(.fullDisk, until: 50, now: 10)

@@ -40,9 +40,11 @@ extension DrillPage {
             let name = self.words.name(of: fault.fault, fault.direction)
             let amount = self.words.duration(milliseconds: Double(fault.amount))
             let length = self.words.duration(milliseconds: fault.to - fault.from)
-            let nodes = self.words.names(ofNodes: fault.nodes, in: self.report)
+            let size = fault.percent.map { ", \($0) %" } ?? (fault.amount > 0 ? ", \(amount)" : "")
+            let nodes = [fault.nodes, fault.peers].compactMap(\.self)
+                .map { self.words.names(ofNodes: $0, in: self.report) }.joined(separator: " – ")
             return """
-                <tr><th scope="row">\(name)\(fault.amount > 0 ? ", \(amount)" : "")</th>\
+                <tr><th scope="row">\(name)\(size)</th>\
                 <td><span class="name">\(nodes)</span></td>\
                 <td class="r num">\(self.words.moment(fault.from, in: self.report))</td>\
                 <td class="r num">\(length)</td></tr>

@@ -93,7 +93,8 @@ package struct DrillPage: Sendable {
             <header class="now \(kind)">\(icon.html)
             <div><h1>\(self.words.verdict(of: self.report))</h1>
             <p>\(self.words.summary(of: self.report))</p>
-            <small>\(place). \(actor.isEmpty ? "" : starter)</small></div>
+            <small>\(place). \(actor.isEmpty ? "" : starter) \
+            \(self.words.network(of: self.report))</small></div>
             </header>
             """
     }

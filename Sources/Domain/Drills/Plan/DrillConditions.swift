@@ -69,6 +69,7 @@ package struct DrillConditions: Sendable {
                 problems.append("'\(step.target.text)' leaves no node to be isolated from")
             }
         }
+        problems += self.linkProblems(for: plan)
         let clocks = plan.steps.filter { $0.fault == .clock }
         if self.mostFailing(in: clocks) > (self.nodes.count - 1) / 2 {
             problems.append(
@@ -84,6 +85,41 @@ package struct DrillConditions: Sendable {
                     + "\(self.nodes.count) nodes would fail at one time: the others are no majority; if "
                     + "that is what you want, set the objective 'without_writes: none'"
             )
+        }
+        return problems
+    }
+
+    private func linkProblems(for plan: DrillPlan) -> [String] {
+        let voters = self.nodes.map(\.node)
+        var problems: [String] = []
+        if plan.distances?.pairs(among: voters.map(\.region)).isEmpty == true {
+            problems.append(
+                "the drill adds round trips between regions, and the cluster has only one"
+            )
+        }
+        for step in plan.steps where step.fault.concernsLinks {
+            let all = step.target.nodes(among: voters)
+            let nodes = step.target == .each ? Array(all.prefix(1)) : all
+            let peers = step.peers(of: nodes, among: voters)
+            let ends = "'\(step.target.text)' and '\((step.peers ?? .all).text)'"
+            if peers.isEmpty, !nodes.isEmpty { problems.append("there is no link between \(ends)") }
+            guard step.fault == .cutLink, plan.objectives.limits[.withoutWrites] != nil else {
+                continue
+            }
+            let hasMajority = voters.contains { one in
+                let reached = voters.count { other in
+                    one == other
+                        || !(nodes.contains(one) && peers.contains(other)
+                            || nodes.contains(other) && peers.contains(one))
+                }
+                return reached * 2 > voters.count
+            }
+            if !hasMajority {
+                problems.append(
+                    "without the links between \(ends), no node reaches a majority; if that is what you "
+                        + "want, set the objective 'without_writes: none'"
+                )
+            }
         }
         return problems
     }

@@ -10,6 +10,12 @@ package enum DrillFault: String, CaseIterable, Codable, Sendable {
     case transfer
     /// Nothing passes between the nodes and the others.
     case isolate
+    /// Nothing passes between the nodes and certain others.
+    case cutLink = "cut_link"
+    /// Round trips between the nodes and others take longer.
+    case delay
+    /// Packets between the nodes and others are lost, and sent again.
+    case loss
     /// Each synchronization of a file takes longer.
     case slowDisk = "slow_disk"
     /// Nothing can be written to the disk.
@@ -26,11 +32,14 @@ package enum DrillFault: String, CaseIterable, Codable, Sendable {
     /// Whether the node must allow drills: it is asked to fail.
     package var needsPermission: Bool { self != .transfer && self != .nothing }
 
+    /// Whether it affects links, which have a node at the other end.
+    package var concernsLinks: Bool { self == .cutLink || self == .delay || self == .loss }
+
     /// Whether a node with this fault has no part in the cluster.
     package var removesNode: Bool {
         switch self {
         case .kill, .pause, .restart, .isolate, .fullDisk, .corruptLog, .expireCertificate: true
-        case .transfer, .slowDisk, .clock, .nothing: false
+        case .transfer, .cutLink, .delay, .loss, .slowDisk, .clock, .nothing: false
         }
     }
 }

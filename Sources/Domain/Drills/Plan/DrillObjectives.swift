@@ -10,6 +10,10 @@ package enum DrillMeasure: String, CaseIterable, Codable, Sendable {
     case writesAccepted = "writes_accepted"
     /// The longest time between two acknowledged writes.
     case withoutWrites = "without_writes"
+    /// The longest time that a node answered and had no leader.
+    case withoutLeader = "without_leader"
+    /// Elections since the first fault, handovers included.
+    case leaderChanges = "leader_changes"
     /// Changes that some client does not have afterwards.
     case pushesMissed = "pushes_missed"
     /// Changes that a client was told twice.
@@ -35,7 +39,7 @@ package enum DrillMeasure: String, CaseIterable, Codable, Sendable {
     /// Whether it is a time, in milliseconds; otherwise a number.
     package var isDuration: Bool {
         switch self {
-        case .withoutWrites, .pushDelay, .clientsBack, .converged: true
+        case .withoutWrites, .withoutLeader, .pushDelay, .clientsBack, .converged: true
         default: false
         }
     }

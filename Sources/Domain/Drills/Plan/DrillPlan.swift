@@ -8,6 +8,10 @@ package struct DrillPlan: Sendable {
     static let delayMillisecondsMax: Int64 = 3_600_000
     /// The longest that the synchronization of a file may be delayed; nodes refuse more.
     static let diskDelayMillisecondsMax: Int64 = 10_000
+    /// The longest that a round trip may be delayed; nodes refuse more.
+    static let linkDelayMillisecondsMax: Int64 = 1_000
+    /// The most packets that a link may lose; nodes refuse more.
+    static let lossPercentMax = 30
     package static let stepsMax = 32
     static let nodesMax = 64
     static let textBytesMax = 2_000
@@ -22,6 +26,8 @@ package struct DrillPlan: Sendable {
     package var quiet: Int64 = 3_000
     /// How long it runs after all nodes are well again, in milliseconds.
     package var settle: Int64 = 2_000
+    /// The round trips that are added between regions during the whole drill.
+    package var distances: RegionDistances?
     package var steps: [DrillStep]
     package var load = DrillLoad()
     package var objectives = DrillObjectives.standard
@@ -30,7 +36,7 @@ package struct DrillPlan: Sendable {
 
     private static let names = [
         "drill", "title", "hypothesis", "nodes", "quiet", "settle", "faults", "load", "objectives",
-        "stop_when",
+        "stop_when", "round_trips",
     ]
 
     /// Reads the description of a drill.
@@ -85,6 +91,7 @@ package struct DrillPlan: Sendable {
         guard max(self.quiet, self.settle) <= Self.faultMillisecondsMax else {
             throw FlagsError(.invalidDocument, "'quiet' and 'settle' last at most 10m")
         }
+        self.distances = try RegionDistances("round_trips", of: reader)
         self.load = try DrillLoad("load", of: reader)
         self.objectives = standard
         try self.objectives.change(by: "objectives", of: reader)
@@ -92,5 +99,7 @@ package struct DrillPlan: Sendable {
     }
 
     /// Whether nodes must allow drills.
-    package var needsPermission: Bool { self.steps.contains { $0.fault.needsPermission } }
+    package var needsPermission: Bool {
+        self.distances != nil || self.steps.contains { $0.fault.needsPermission }
+    }
 }

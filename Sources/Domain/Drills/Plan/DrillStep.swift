@@ -10,18 +10,30 @@ package struct DrillStep: Hashable, Sendable {
     package var duration: Int64 = 0
     /// Which way is cut.
     package var direction = CutDirection.both
-    /// By how much a disk is slower or a clock is ahead, in milliseconds.
+    /// By how much a disk or a round trip is slower or a clock is ahead, in milliseconds.
     package var amount: Int64 = 0
+    /// The nodes at the other end of the links; `nil` for all.
+    package var peers: DrillTarget?
+    /// How many packets are lost.
+    package var percent = 0
 
     package init(_ fault: DrillFault, _ target: DrillTarget) {
         self.fault = fault
         self.target = target
     }
+
+    /// The voters at the other end of the links of some nodes; none if the fault affects no links.
+    package func peers(of nodes: [DrillNode], among voters: [DrillNode]) -> [DrillNode] {
+        guard self.fault.concernsLinks else { return [] }
+        return (self.peers ?? .all).nodes(among: voters).filter { peer in
+            nodes.contains { $0.id != peer.id }
+        }
+    }
 }
 
 extension DrillStep: Documented {
     private static let names =
-        DrillFault.allCases.map(\.rawValue) + ["after", "for", "direction", "by"]
+        DrillFault.allCases.map(\.rawValue) + ["after", "for", "direction", "by", "to", "percent"]
 
     package init(document: Value) throws(FlagsError) {
         let reader = try DocumentReader(document, "a fault", Self.names)
@@ -33,20 +45,9 @@ extension DrillStep: Documented {
                     + "'kill: leader'"
             )
         }
-        let text: String
-        if case .number(let id) = reader.value(fault.rawValue) {
-            text = "\(id)"
-        } else {
-            text = try reader.text(fault.rawValue)
-        }
-        guard let target = DrillTarget(text) else {
-            throw FlagsError(
-                .invalidDocument,
-                "'\(text)' is no node of a drill; expected one of: \(DrillTarget.forms)",
-                member: fault.rawValue
-            )
-        }
-        self.init(fault, target)
+        self.init(fault, try reader.target(fault.rawValue))
+        if reader.has("to") { self.peers = try reader.target("to") }
+        self.percent = try reader.whole("percent", default: 0)
         self.after = try reader.durationIfAny("after") ?? 0
         self.duration = try reader.durationIfAny("for") ?? 0
         self.direction = try reader.choiceIfAny("direction") ?? .both
@@ -57,9 +58,10 @@ extension DrillStep: Documented {
                 "a fault must say how long it lasts, such as 'for: 5s'"
             )
         }
-        let hasAmount = fault == .slowDisk || fault == .clock
+        let hasAmount = fault == .slowDisk || fault == .clock || fault == .delay
         for (name, isPossible) in [
             ("by", hasAmount), ("direction", fault == .isolate), ("for", fault != .transfer),
+            ("to", fault.concernsLinks), ("percent", fault == .loss),
         ]
         where reader.has(name) && !isPossible {
             throw FlagsError(
@@ -83,6 +85,25 @@ extension DrillStep: Documented {
         guard fault != .slowDisk || self.amount <= DrillPlan.diskDelayMillisecondsMax else {
             throw FlagsError(.invalidDocument, "a disk is slower by at most 10s", member: "by")
         }
+        try self.checkLinks()
+    }
+
+    private func checkLinks() throws(FlagsError) {
+        guard self.fault != .cutLink || self.peers != nil else {
+            throw FlagsError(
+                .invalidDocument,
+                "cut_link must name the other end, such as 'to: follower'"
+            )
+        }
+        guard self.fault != .delay || self.amount <= DrillPlan.linkDelayMillisecondsMax else {
+            throw FlagsError(.invalidDocument, "a link is slower by at most 1s", member: "by")
+        }
+        guard self.fault != .loss || (1...DrillPlan.lossPercentMax).contains(self.percent) else {
+            throw FlagsError(
+                .invalidDocument,
+                "loss must have a percent from 1 to \(DrillPlan.lossPercentMax), such as 'percent: 5'"
+            )
+        }
     }
 
     package var document: Value {
@@ -94,6 +115,10 @@ extension DrillStep: Documented {
         add("after", self.after)
         add("for", self.duration)
         add("by", self.amount)
+        if let peers { fields.append(Value.Field(name: "to", value: .string(peers.text))) }
+        if self.percent > 0 {
+            fields.append(Value.Field(name: "percent", value: .number(Double(self.percent))))
+        }
         if self.direction != .both {
             fields.append(Value.Field(name: "direction", value: .string(self.direction.rawValue)))
         }
@@ -102,6 +127,23 @@ extension DrillStep: Documented {
 }
 
 extension DocumentReader {
+    fileprivate func target(_ name: String) throws(FlagsError) -> DrillTarget {
+        let text: String
+        if case .number(let id) = self.value(name) {
+            text = "\(id)"
+        } else {
+            text = try self.text(name)
+        }
+        guard let target = DrillTarget(text) else {
+            throw FlagsError(
+                .invalidDocument,
+                "'\(text)' is no node of a drill; expected one of: \(DrillTarget.forms)",
+                member: name
+            )
+        }
+        return target
+    }
+
     /// A duration such as `5s` or `200ms`, in milliseconds; `nil` when it is missing.
     func durationIfAny(_ name: String) throws(FlagsError) -> Int64? {
         if case .number = self.value(name) {

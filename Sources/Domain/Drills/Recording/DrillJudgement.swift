@@ -26,6 +26,9 @@ extension DrillObjectives {
                 case .writesFailed: Double(recording.writes.failed)
                 case .writesAccepted: Double(recording.acceptedDuringFaults)
                 case .withoutWrites: findings.withoutWrites
+                case .withoutLeader: DrillRecording.milliseconds(recording.longestWithoutLeader)
+                case .leaderChanges:
+                    Double(recording.timeline.count { $0.kind == .elected && $0.at >= 0 })
                 case .pushesMissed: Double(recording.pushes.missed)
                 case .pushesRepeated: Double(recording.pushes.repeated)
                 case .pushDelay: DrillRecording.milliseconds(recording.longestPushDelay)

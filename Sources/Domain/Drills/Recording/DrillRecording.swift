@@ -27,6 +27,9 @@ package struct DrillRecording: Sendable {
     package private(set) var longestPushDelay: UInt64 = 0
     /// Writes that were begun and acknowledged while nodes failed.
     package private(set) var acceptedDuringFaults = 0
+    /// The longest time that a node answered and had no leader.
+    package private(set) var longestWithoutLeader: UInt64 = 0
+    private var leaderlessSince: [UInt64: UInt64] = [:]
     private(set) var slots: [Slot] = []
     private var events: [(at: UInt64, event: DrillReport.Event)] = []
     private var lastWriteAt: UInt64
@@ -61,6 +64,13 @@ package struct DrillRecording: Sendable {
         at moment: UInt64
     ) {
         self.events.append((moment, DrillReport.Event(kind, at: 0, node: node, text: text)))
+    }
+
+    /// A node said whether it has a leader.
+    package mutating func heard(from node: UInt64, hasLeader: Bool, at moment: UInt64) {
+        let since = self.leaderlessSince[node] ?? moment
+        self.longestWithoutLeader = max(self.longestWithoutLeader, moment - since)
+        self.leaderlessSince[node] = hasLeader ? nil : since
     }
 
     // MARK: - The load

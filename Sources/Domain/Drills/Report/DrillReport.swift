@@ -31,6 +31,8 @@ package struct DrillReport: Codable, Hashable, Sendable {
     /// Why it was stopped; empty otherwise.
     package var reason: String
     package var faults: [Fault]
+    /// The round trips that the drill added between regions; `nil` for none.
+    package var roundTrips: [RegionDistances.Pair]?
     package var objectives: [Objective]
     package var timeline: [Event]
     package var writes: Writes
@@ -88,9 +90,13 @@ extension DrillReport {
     package struct Fault: Codable, Hashable, Sendable {
         package var fault: DrillFault
         package var direction: CutDirection
-        /// By how much a disk was slower or a clock ahead, in milliseconds.
+        /// By how much a disk or a round trip was slower or a clock ahead, in milliseconds.
         package var amount: Int64
+        /// How many packets were lost; `nil` for other faults.
+        package var percent: Int?
         package var nodes: [UInt64]
+        /// The nodes at the other end of the links; `nil` for other faults.
+        package var peers: [UInt64]?
         package var from: Double
         package var to: Double
 
@@ -98,14 +104,18 @@ extension DrillReport {
             _ fault: DrillFault,
             direction: CutDirection = .both,
             amount: Int64 = 0,
+            percent: Int? = nil,
             nodes: [UInt64],
+            peers: [UInt64]? = nil,
             from: Double,
             to: Double
         ) {
             self.fault = fault
             self.direction = direction
             self.amount = amount
+            self.percent = percent
             self.nodes = nodes
+            self.peers = peers
             self.from = from
             self.to = to
         }

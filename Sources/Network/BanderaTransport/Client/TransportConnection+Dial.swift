@@ -41,8 +41,8 @@ extension TransportConnection {
     /// Dials like `connect`, for callers that live on an event loop.
     ///
     /// Fails with `TransportError` only. May be called from anywhere. With a `proxy`, that looks up the host and
-    /// connects to it. `resolver` replaces the system's lookup of host names. `linkSwitch` can cut the
-    /// connection.
+    /// connects to it. `resolver` replaces the system's lookup of host names. `linkSwitch` can cut or
+    /// delay the connection.
     package static func dial(
         host: String,
         port: Int,

@@ -52,6 +52,16 @@ package final class ServerConnection {
         self.handler?.close(reason, telling: self.goaway(status))
     }
 
+    /// Lets a switch decide from now on how long bytes are under way.
+    package func route(through link: LinkSwitch) {
+        guard let tls = self.handler?.tls, let context = self.handler?.context else { return }
+        // Fails only if the connection has closed.
+        try? context.pipeline.syncOperations.addHandler(
+            LinkGate(link, before: tls),
+            position: .first
+        )
+    }
+
     var service: any TransportService { self.server.service }
 
     private func goaway(_ status: Status) -> Goaway {

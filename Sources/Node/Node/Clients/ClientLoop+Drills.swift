@@ -28,13 +28,11 @@ extension ClientLoop {
                 message: "a fault lasts at most \(DrillLimits.faultMillisecondsMax) ms"
             )
         }
-        if case .slowDisk(let delay) = request.fault, delay > DrillLimits.diskDelayMillisecondsMax {
-            throw Status(
-                code: .invalidArgument,
-                message: "a disk is slowed by at most \(DrillLimits.diskDelayMillisecondsMax) ms"
-            )
+        if let excess = request.fault.excess {
+            throw Status(code: .invalidArgument, message: excess)
         }
-        if request.fault != .none {
+        // A drill renews its distances all the time.
+        if request.fault != .none, !drills.suffers(request.fault) {
             self.surroundings.logger.notice(
                 "a drill injects a fault",
                 metadata: [

@@ -24,7 +24,7 @@ final class PeerLink {
         let limits: TransportLimits
         /// Where to connect in place of an address.
         let way: NodeEnvironment.Route
-        /// By what a connection can be cut.
+        /// By what a connection can be cut or delayed.
         let linkSwitch: LinkSwitch?
     }
 

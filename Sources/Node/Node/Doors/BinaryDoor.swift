@@ -12,15 +12,17 @@ final class BinaryDoor: TransportService {
     private let host: any DoorHost
     private let metrics: ClientMetrics
     private let logger: Logger
+    private let drills: DrillFaults?
     /// Memory for decoding one acknowledgement at a time.
     private let arena = Arena()
     /// The revoked certificates that were logged.
     private var refusedCertificates = KnownCauses()
 
-    init(host: any DoorHost, metrics: ClientMetrics, logger: Logger) {
+    init(host: any DoorHost, metrics: ClientMetrics, logger: Logger, drills: DrillFaults?) {
         self.host = host
         self.metrics = metrics
         self.logger = logger
+        self.drills = drills
     }
 
     // MARK: Calls
@@ -60,6 +62,7 @@ final class BinaryDoor: TransportService {
 
     func connectionOpened(_ connection: ServerConnection) {
         self.metrics.count { $0.connections += 1 }
+        self.drills?.place(connection)
     }
 
     func connectionClosed(_ connection: ServerConnection, reason: TransportError) {

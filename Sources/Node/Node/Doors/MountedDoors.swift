@@ -10,7 +10,12 @@ struct MountedDoors {
     init(on loop: ClientLoop) {
         let node = loop.surroundings
         let tasks = RequestTasks()
-        self.binary = BinaryDoor(host: loop, metrics: loop.metrics, logger: node.logger)
+        self.binary = BinaryDoor(
+            host: loop,
+            metrics: loop.metrics,
+            logger: node.logger,
+            drills: node.drills
+        )
         self.web = WebRouter(
             host: loop,
             doors: [

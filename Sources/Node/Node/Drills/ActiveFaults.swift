@@ -1,4 +1,6 @@
 package import BanderaClientProtocol
+package import BanderaTransport
+internal import NIOCore
 
 /// The faults that a node is asked to have, and until when.
 ///
@@ -51,7 +53,22 @@ package struct ActiveFaults: Sendable {
         self.faults(now).contains { $0 == .cut(peer: peer) || $0 == .cut(peer: 0) }
     }
 
-    private func faults(_ now: UInt64) -> [NodeFault] {
+    /// The state of the connection to a peer.
+    package func conditions(of peer: UInt64, now: UInt64) -> LinkConditions {
+        var conditions = LinkConditions(isCut: self.isCut(peer, now: now))
+        for fault in self.faults(now) {
+            switch fault {
+            case .delay(peer, let milliseconds), .distance(peer, let milliseconds):
+                conditions.roundTrip += .milliseconds(Int64(milliseconds))
+            case .loss(peer, let percent): conditions.lossPercent = Int(percent)
+            default: break
+            }
+        }
+        return conditions
+    }
+
+    /// The faults that are under way.
+    func faults(_ now: UInt64) -> [NodeFault] {
         self.active.filter { $0.until > now }.map(\.fault)
     }
 }
@@ -61,14 +78,31 @@ extension NodeFault {
     var concernsProcess: Bool {
         switch self {
         case .kill, .restart, .pause, .corruptLog, .certificate: true
-        case .none, .end, .cut, .slowDisk, .fullDisk, .clock: false
+        case .none, .end, .cut, .delay, .distance, .loss, .slowDisk, .fullDisk, .clock: false
+        }
+    }
+
+    /// The limit that it exceeds, as a sentence; `nil` if it keeps all.
+    package var excess: String? {
+        switch self {
+        case .slowDisk(let delay) where delay > DrillLimits.diskDelayMillisecondsMax:
+            "a disk is slowed by at most \(DrillLimits.diskDelayMillisecondsMax) ms"
+        case .delay(_, let delay), .distance(_, let delay):
+            delay > DrillLimits.linkDelayMillisecondsMax
+                ? "a link is delayed by at most \(DrillLimits.linkDelayMillisecondsMax) ms" : nil
+        case .loss(_, let percent) where percent > DrillLimits.lossPercentMax:
+            "a link loses at most \(DrillLimits.lossPercentMax) % of its packets"
+        default: nil
         }
     }
 
     fileprivate func isSameKind(as other: Self) -> Bool {
         switch (self, other) {
         case (.slowDisk, .slowDisk), (.fullDisk, .fullDisk), (.clock, .clock): true
-        case (.cut(let peer), .cut(let another)): peer == another
+        case (.cut(let peer), .cut(let another)), (.delay(let peer, _), .delay(let another, _)),
+            (.distance(let peer, _), .distance(let another, _)),
+            (.loss(let peer, _), .loss(let another, _)):
+            peer == another
         default: false
         }
     }

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaTransport
+internal import BanderaWire
 internal import Flags
 internal import NIOCore
 internal import NIOPosix
@@ -13,8 +14,9 @@ internal import Synchronization
 final class DrillFaults: Sendable {
     private struct State {
         var faults = ActiveFaults()
-        /// One for each peer that was dialled.
-        var switches: [UInt64: LinkSwitch] = [:]
+        /// One for each peer that was dialled, with the configured distance.
+        var switches: [UInt64: (link: LinkSwitch, roundTrip: TimeAmount)] = [:]
+        var timer: Scheduled<Void>?
         var snapshots: UInt32 = 0
         var compacted = LogIndex.zero
     }
@@ -23,16 +25,24 @@ final class DrillFaults: Sendable {
     private let process: NodeProcess?
     /// The node's data folder.
     private let folder: String
+    private let roundTrips: [String: UInt32]
     private let left: DrillRemains
     private let state = Mutex(State())
 
     /// - Parameters:
     ///   - folder: the node's data folder.
+    ///   - roundTrips: the simulated distance of regions, as in the configuration.
     ///   - left: what the last drill has left for this start.
-    init(_ environment: NodeEnvironment, in folder: String, left: DrillRemains) {
+    init(
+        _ environment: NodeEnvironment,
+        in folder: String,
+        roundTrips: [String: UInt32],
+        left: DrillRemains
+    ) {
         self.clock = environment.clock
         self.process = environment.process
         self.folder = folder
+        self.roundTrips = roundTrips
         self.left = left
     }
 
@@ -59,9 +69,18 @@ final class DrillFaults: Sendable {
         environment.route = { peer, address in
             self.ask { $0.isCut(peer, now: $1) } ? nil : base.route(peer, address)
         }
-        environment.linkSwitch = { self.linkSwitch(of: $0) }
+        environment.linkSwitch = { self.linkSwitch(of: $0, in: $1) }
         return environment
     }
+
+    /// Delays a client's connection by the simulated distance of its region.
+    func place(_ connection: ServerConnection) {
+        let conditions = LinkConditions(roundTrip: self.roundTrip(to: connection.settings.region))
+        if !conditions.isClear { connection.route(through: LinkSwitch(conditions)) }
+    }
+
+    /// Whether a fault is under way.
+    func suffers(_ fault: NodeFault) -> Bool { self.ask { $0.faults($1).contains(fault) } }
 
     /// A snapshot from another node was installed.
     func countSnapshot() { self.state.withLock { $0.snapshots += 1 } }
@@ -83,7 +102,7 @@ final class DrillFaults: Sendable {
                 }
             }
             if fault == .end { self.left.end() }
-            return self.followCuts()
+            return self.followLinks()
         }
         guard let process = self.process else {
             throw NodeError(.configuration, "this node shares its process with others")
@@ -113,26 +132,34 @@ final class DrillFaults: Sendable {
         return self.state.withLock { question($0.faults, now) }
     }
 
-    private func linkSwitch(of peer: UInt64) -> LinkSwitch {
-        self.state.withLock { state in
-            if let found = state.switches[peer] { return found }
-            let made = LinkSwitch()
-            state.switches[peer] = made
-            return made
+    private func roundTrip(to region: String) -> TimeAmount {
+        .milliseconds(Int64(self.roundTrips[region.uppercased()] ?? 0))
+    }
+
+    private func linkSwitch(of peer: UInt64, in region: String) -> LinkSwitch {
+        defer { self.followLinks() }
+        return self.state.withLock { state in
+            let link = state.switches[peer]?.link ?? LinkSwitch()
+            state.switches[peer] = (link, self.roundTrip(to: region))
+            return link
         }
     }
 
-    /// Has the connections go by the cuts that there are now, and again when the next fault ends.
-    private func followCuts() {
+    /// Has the connections go by the faults that there are now, and again when the next one ends.
+    private func followLinks() {
         let now = self.now
-        let (cuts, end) = self.state.withLock { state in
-            let cuts = state.switches.map { ($0.value, state.faults.isCut($0.key, now: now)) }
-            return (cuts, state.faults.nextEnd(now: now))
+        self.state.withLock { state in
+            for (peer, (link, roundTrip)) in state.switches {
+                var conditions = state.faults.conditions(of: peer, now: now)
+                conditions.roundTrip += roundTrip
+                link.set(conditions)
+            }
+            state.timer?.cancel()
+            state.timer = state.faults.nextEnd(now: now).map { end in
+                MultiThreadedEventLoopGroup.singleton.next().scheduleTask(
+                    in: .milliseconds(Int64(end - now) + 1)
+                ) { self.followLinks() }
+            }
         }
-        for (link, isCut) in cuts { link.set(isCut: isCut) }
-        guard let end else { return }
-        MultiThreadedEventLoopGroup.singleton.next().scheduleTask(
-            in: .milliseconds(Int64(end - now) + 1)
-        ) { self.followCuts() }
     }
 }

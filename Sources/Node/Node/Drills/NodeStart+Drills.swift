@@ -28,6 +28,7 @@ extension NodeStart {
         let drills = DrillFaults(
             environment,
             in: configuration.data,
+            roundTrips: configuration.simulatedRoundTrips,
             left: try await start.serveDrill()
         )
         start.drills = drills

@@ -45,7 +45,7 @@ extension NodeConfiguration {
     private static let names = [
         "cluster", "node", "data", "members", "tls", "tokens", "timing", "listen", "client_threads",
         "join", "priorities", "reads", "snapshots", "compaction", "drills", "web", "backup",
-        "notifications", "prometheus",
+        "notifications", "prometheus", "simulated_round_trips_ms",
     ]
 
     private init(_ file: Value, in folder: String) throws {
@@ -83,6 +83,7 @@ extension NodeConfiguration {
         )
         self.join = try reader.bool("join", default: false)
         self.allowsDrills = try reader.bool("drills", default: false)
+        self.simulatedRoundTrips = try Self.simulatedRoundTrips(reader, self.allowsDrills)
         let files = NotificationFiles(resolve: resolve)
         self.notifications = try NotificationSettings(in: reader, files: files)
         self.prometheus = try PrometheusServer.servers(in: reader, files: files)
@@ -115,6 +116,25 @@ extension NodeConfiguration {
         var priorities: [String: UInt32] = [:]
         for region in regions { priorities[region] = try part.whole(region) }
         return priorities
+    }
+
+    private static func simulatedRoundTrips(
+        _ reader: DocumentReader,
+        _ allowsDrills: Bool
+    ) throws -> [String: UInt32] {
+        let name = "simulated_round_trips_ms"
+        let regions = try reader.members(name).map(\.name)
+        guard let part = try reader.partIfAny(name, regions) else { return [:] }
+        var times: [String: UInt32] = [:]
+        for region in regions { times[region.uppercased()] = try part.whole(region) as UInt32 }
+        let limit = DrillLimits.linkDelayMillisecondsMax
+        guard allowsDrills, times.values.allSatisfy({ $0 <= limit }) else {
+            throw NodeError(
+                .configuration,
+                "configuration: \"\(name)\" needs \"drills\": true, and values of at most \(limit)"
+            )
+        }
+        return times
     }
 
     private static func members(

@@ -118,6 +118,8 @@ package struct NodeConfiguration: Sendable {
     package var compaction = CompactionPolicy()
     /// Whether operators may inject faults into the node, to rehearse failures.
     package var allowsDrills = false
+    /// The milliseconds that the node adds to round trips with peers and clients, by their region in upper case.
+    package var simulatedRoundTrips: [String: UInt32] = [:]
     /// How many bytes of snapshots the node makes and sends in a second.
     package var snapshotBytesPerSecond = ReplicaLimits.snapshotBytesPerSecond
     /// `nil` schedules no backups.

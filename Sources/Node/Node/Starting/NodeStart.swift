@@ -334,7 +334,7 @@ struct NodeStart {
                     settings: self.hello(self.peerLimits),
                     limits: self.peerLimits,
                     way: self.environment.route,
-                    linkSwitch: self.environment.linkSwitch?(member.id.rawValue)
+                    linkSwitch: self.environment.linkSwitch?(member.id.rawValue, member.region)
                 ),
                 consensus: consensus,
                 logger: self.logger

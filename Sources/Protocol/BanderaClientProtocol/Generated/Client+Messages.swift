@@ -2876,6 +2876,24 @@ extension NodeFault {
                 message.certificate = arena.bytes(certificate)
                 message.key = arena.bytes(key)
             }
+        case .delay(let peer, let milliseconds):
+            message.fault_case = BANDERA__V1__INJECT_REQUEST__FAULT_DELAY
+            message.delay = arena.message(bandera__v1__delay_fault__init) { message in
+                message.peer = peer
+                message.milliseconds = milliseconds
+            }
+        case .distance(let peer, let milliseconds):
+            message.fault_case = BANDERA__V1__INJECT_REQUEST__FAULT_DISTANCE
+            message.distance = arena.message(bandera__v1__delay_fault__init) { message in
+                message.peer = peer
+                message.milliseconds = milliseconds
+            }
+        case .loss(let peer, let percent):
+            message.fault_case = BANDERA__V1__INJECT_REQUEST__FAULT_LOSS
+            message.loss = arena.message(bandera__v1__loss_fault__init) { message in
+                message.peer = peer
+                message.percent = percent
+            }
         }
     }
 
@@ -2910,6 +2928,15 @@ extension NodeFault {
                 certificate: try raw.certificate.text("certificate"),
                 key: try raw.key.text("key")
             )
+        case BANDERA__V1__INJECT_REQUEST__FAULT_DELAY:
+            let raw = try require(message.delay, "delay").pointee
+            self = .delay(peer: raw.peer, milliseconds: raw.milliseconds)
+        case BANDERA__V1__INJECT_REQUEST__FAULT_DISTANCE:
+            let raw = try require(message.distance, "distance").pointee
+            self = .distance(peer: raw.peer, milliseconds: raw.milliseconds)
+        case BANDERA__V1__INJECT_REQUEST__FAULT_LOSS:
+            let raw = try require(message.loss, "loss").pointee
+            self = .loss(peer: raw.peer, percent: raw.percent)
         default:
             throw WireError(code: .missing, message: "inject request without a known fault")
         }

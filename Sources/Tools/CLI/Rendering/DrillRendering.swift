@@ -32,9 +32,10 @@ enum DrillRendering {
         plan.steps.map { step in
             let time = HoldText.text(milliseconds: step.duration).map { " for \($0)" } ?? ""
             let direction = step.direction == .both ? "" : ", \(step.direction.rawValue)"
+            let peers = step.peers.map { " to \($0.text)" } ?? ""
             return step.fault == .nothing
                 ? "none\(time)"
-                : "\(step.fault.rawValue): \(step.target.text)\(time)\(direction)"
+                : "\(step.fault.rawValue): \(step.target.text)\(peers)\(time)\(direction)"
         }.joined(separator: ", ")
     }
 
@@ -92,6 +93,7 @@ enum DrillRendering {
         ]
         if !report.moves.isEmpty { parts.append(self.moves(report).text) }
         parts.append(self.nodes(report).text)
+        parts.append(self.words.network(of: report))
         return parts.joined(separator: "\n\n")
     }
 

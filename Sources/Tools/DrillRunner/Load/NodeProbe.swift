@@ -87,7 +87,9 @@ final class NodeProbe {
             isWell: own?.health == .healthy && answer.leader != nil
         )
         self.well[index] = view.isWell
-        for news in self.watch.heard(view, from: self.ids[index]) { self.tell(news) }
+        let node = self.ids[index]
+        self.recorder.record { $0.heard(from: node, hasLeader: view.leader != nil, at: $1) }
+        for news in self.watch.heard(view, from: node) { self.tell(news) }
     }
 
     private func tell(_ news: FailoverWatch.News) {

@@ -182,9 +182,14 @@ struct DrillCourse: Sendable {
         self.run.progress(.failing(step.fault, nodes.map(\.id)))
         let removed = step.fault.removesNode || step.fault == .transfer ? nodes.map(\.id) : []
         try await self.clients.use { $0.probe.began(failing: removed) }
+        let voters = step.fault.concernsLinks ? try await self.voters() : []
+        let peers = step.peers(of: nodes, among: voters)
+        if step.fault.concernsLinks, peers.isEmpty {
+            return "cannot begin '\(step.fault.rawValue)': both ends are the same node"
+        }
         var moment: UInt64
         do {
-            moment = try await self.faults.begin(step, on: nodes)
+            moment = try await self.faults.begin(step, on: nodes, to: peers)
         } catch {
             return "cannot begin '\(step.fault.rawValue)': \(error)"
         }
@@ -200,7 +205,7 @@ struct DrillCourse: Sendable {
             }
             recording.set(isFailing: true, at: moment)
         }
-        schedule.began(step, on: nodes, then: next, at: moment)
+        schedule.began(step, on: nodes, to: peers, then: next, at: moment)
         return nil
     }
 

@@ -46,7 +46,9 @@ package struct DrillRun: Sendable {
             tenant: tenant
         )
         do {
-            let report = try await course.run(actor: actor)
+            let report = try await faults.keeping(self.plan.distances) {
+                try await course.run(actor: actor)
+            }
             try? await tenant.remove(client)
             return report
         } catch {
@@ -76,6 +78,22 @@ package struct DrillRun: Sendable {
         let conditions = DrillConditions(nodes: nodes, hasAuthority: self.authority != nil)
         let problems = conditions.problems(for: self.plan)
         guard problems.isEmpty else { throw DrillError(problems) }
+        try await self.checkRelease(faults)
+    }
+
+    /// Refuses to delay links unless every node can: earlier releases cannot.
+    private func checkRelease(_ faults: FaultInjector) async throws {
+        let delays = self.plan.steps.contains { $0.fault == .delay || $0.fault == .loss }
+        guard delays || self.plan.distances != nil else { return }
+        for node in self.site.nodes {
+            do throws(BanderaError) {
+                try await faults.ask(node.id, .distance(peer: node.id, milliseconds: 0))
+            } catch {
+                throw DrillError([
+                    "\(node.name) cannot delay links, and may need an upgrade: \(error)"
+                ])
+            }
+        }
     }
 }
 

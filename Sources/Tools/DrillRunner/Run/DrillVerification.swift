@@ -74,7 +74,7 @@ struct DrillVerification {
         let hasPassed = objectives.allSatisfy(\.isMet)
         let injected = recording.injectedAt ?? recording.startedAt
         let sinceInjection = Int64((DrillRecorder.now - injected) / 1_000_000)
-        return DrillReport(
+        var report = DrillReport(
             drill: plan.name,
             title: plan.title,
             hypothesis: plan.hypothesis,
@@ -90,7 +90,9 @@ struct DrillVerification {
                     fault.step.fault,
                     direction: fault.step.direction,
                     amount: fault.step.amount,
+                    percent: fault.step.fault == .loss ? fault.step.percent : nil,
                     nodes: fault.nodes.map(\.id),
+                    peers: fault.peers.isEmpty ? nil : fault.peers.map(\.id),
                     from: recording.offset(fault.begunAt),
                     to: recording.offset(fault.endsAt)
                 )
@@ -104,6 +106,8 @@ struct DrillVerification {
             moves: moves,
             series: recording.series(until: result.endedAt)
         )
+        report.roundTrips = plan.distances?.pairs(among: self.course.run.site.nodes.map(\.region))
+        return report
     }
 
     /// Looks on every node for every acknowledged write, and compares the nodes' records.

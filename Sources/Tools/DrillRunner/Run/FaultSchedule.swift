@@ -9,8 +9,10 @@ struct FaultSchedule {
     struct Active {
         let step: DrillStep
         let nodes: [DrillNode]
+        /// The nodes at the other end of their links.
+        let peers: [DrillNode]
         let begunAt: UInt64
-        let endsAt: UInt64
+        var endsAt: UInt64
         /// Whom it comes to next, one after the other.
         let next: [DrillNode]
     }
@@ -27,7 +29,7 @@ struct FaultSchedule {
     var isFailing: Bool { !self.active.isEmpty }
 
     /// The nodes that fail at the moment.
-    var failing: [UInt64] { self.active.flatMap { $0.nodes.map(\.id) } }
+    var failing: [UInt64] { self.active.flatMap { ($0.nodes + $0.peers).map(\.id) } }
 
     /// The next step that is due; `nil` for none.
     ///
@@ -41,6 +43,7 @@ struct FaultSchedule {
     mutating func began(
         _ step: DrillStep,
         on nodes: [DrillNode],
+        to peers: [DrillNode],
         then next: [DrillNode],
         at moment: UInt64
     ) {
@@ -48,6 +51,7 @@ struct FaultSchedule {
             Active(
                 step: step,
                 nodes: nodes,
+                peers: peers,
                 begunAt: moment,
                 endsAt: moment + UInt64(step.duration) * 1_000_000,
                 next: next
@@ -57,14 +61,8 @@ struct FaultSchedule {
 
     /// Has everything that lasts end now.
     mutating func endEarly(at moment: UInt64) {
-        self.active = self.active.map { fault in
-            Active(
-                step: fault.step,
-                nodes: fault.nodes,
-                begunAt: fault.begunAt,
-                endsAt: min(fault.endsAt, moment),
-                next: fault.next
-            )
+        for index in self.active.indices where self.active[index].endsAt > moment {
+            self.active[index].endsAt = moment
         }
     }
 

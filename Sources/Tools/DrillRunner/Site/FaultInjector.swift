@@ -46,8 +46,12 @@ final class FaultInjector: Sendable {
         return answer
     }
 
-    /// Begins a fault on some nodes at once; says when it began.
-    func begin(_ step: DrillStep, on nodes: [DrillNode]) async throws -> UInt64 {
+    /// Begins a fault on some nodes at once, or on their links to `peers`; says when it began.
+    func begin(
+        _ step: DrillStep,
+        on nodes: [DrillNode],
+        to peers: [DrillNode]
+    ) async throws -> UInt64 {
         if step.fault == .transfer { return try await self.transfer(from: nodes) }
         var requests: [(UInt64, NodeFault)] = []
         for node in nodes {
@@ -61,6 +65,13 @@ final class FaultInjector: Sendable {
             case .clock: requests.append((node.id, .clock(millisecondsAhead: step.amount)))
             case .corruptLog: requests.append((node.id, .corruptLog))
             case .expireCertificate: requests.append((node.id, try self.certificate(for: node)))
+            case .cutLink: requests += Self.links(node, peers) { .cut(peer: $0) }
+            case .delay:
+                let time = UInt32(clamping: step.amount)
+                requests += Self.links(node, peers) { .delay(peer: $0, milliseconds: time) }
+            case .loss:
+                let percent = UInt32(clamping: step.percent)
+                requests += Self.links(node, peers) { .loss(peer: $0, percent: percent) }
             case .isolate, .transfer, .nothing: break
             }
         }
@@ -75,6 +86,49 @@ final class FaultInjector: Sendable {
             try await group.waitForAll()
         }
         return DrillRecorder.now
+    }
+
+    /// A fault for both ends of each link: each has a connection of its own to the other.
+    private static func links(
+        _ node: DrillNode,
+        _ peers: [DrillNode],
+        _ fault: (UInt64) -> NodeFault
+    ) -> [(UInt64, NodeFault)] {
+        peers.filter { $0.id != node.id }.flatMap { peer -> [(UInt64, NodeFault)] in
+            [(node.id, fault(peer.id)), (peer.id, fault(node.id))]
+        }
+    }
+
+    /// Puts the nodes of other regions at a distance from a node, for some seconds.
+    func place(_ node: DrillNode, at distances: RegionDistances) async throws(BanderaError) {
+        let times = distances.roundTrips(from: node.region, among: self.site.nodes.map(\.region))
+        for peer in self.site.nodes {
+            guard let time = times[peer.region] else { continue }
+            let fault = NodeFault.distance(peer: peer.id, milliseconds: UInt32(clamping: time))
+            try await self.ask(node.id, fault, for: DrillRunLimits.distanceMilliseconds)
+        }
+    }
+
+    /// Keeps all nodes at their distances while `body` runs.
+    func keeping(
+        _ distances: RegionDistances?,
+        during body: () async throws -> DrillReport
+    ) async throws -> DrillReport {
+        guard let distances else { return try await body() }
+        let keepers = self.site.nodes.map { node in
+            Task {
+                while !Task.isCancelled {
+                    try? await self.place(node, at: distances)
+                    try? await Task.sleep(for: DrillRunLimits.distanceInterval)
+                }
+            }
+        }
+        let outcome: Result<DrillReport, any Error>
+        do { outcome = .success(try await body()) } catch { outcome = .failure(error) }
+        for keeper in keepers { keeper.cancel() }
+        for keeper in keepers { await keeper.value }
+        await self.end()
+        return try outcome.get()
     }
 
     /// Has the leader hand over, as soon as another node can take over.

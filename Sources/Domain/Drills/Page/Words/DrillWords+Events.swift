@@ -76,6 +76,9 @@ extension DrillWords {
             self.either("\(node) stopped for a restart", "\(node) detenido para reiniciar")
         case .transfer: self.either("\(node) handed over leadership", "\(node) cedió el liderazgo")
         case .isolate: self.either("\(node) isolated from the network", "\(node) aislado de la red")
+        case .cutLink: self.either("Link of \(node) cut", "Enlace de \(node) cortado")
+        case .delay: self.either("Network of \(node) slowed down", "Red de \(node) ralentizada")
+        case .loss: self.either("Packet loss at \(node)", "Pérdida de paquetes en \(node)")
         case .slowDisk: self.either("Disk of \(node) slowed down", "Disco de \(node) ralentizado")
         case .fullDisk: self.either("Disk of \(node) full", "Disco de \(node) lleno")
         case .clock: self.either("Clock of \(node) set ahead", "Reloj de \(node) adelantado")
@@ -100,7 +103,7 @@ extension DrillWords {
         return switch fault {
         case .kill, .restart, .corruptLog: self.either("\(node) restarted", "\(node) reiniciado")
         case .pause: self.either("\(node) resumed", "\(node) reanudado")
-        case .isolate:
+        case .isolate, .cutLink, .delay, .loss:
             self.either("Network of \(node) restored", "Red de \(node) restablecida")
         case .slowDisk, .fullDisk:
             self.either("Disk of \(node) restored", "Disco de \(node) restablecido")

@@ -6,6 +6,7 @@ extension DrillWords {
             let index = faults.firstIndex { earlier in
                 (earlier.fault, earlier.direction, earlier.amount)
                     == (fault.fault, fault.direction, fault.amount)
+                    && earlier.percent == fault.percent && earlier.peers == fault.peers
             }
             if let index {
                 let known = faults[index].nodes
@@ -32,6 +33,15 @@ extension DrillWords {
             isLeader
             ? self.either("the leader, \(nodes)", "del líder, \(nodes)")
             : self.either(nodes, "de \(nodes)")
+        let peers = self.names(ofNodes: fault.peers ?? [], in: report)
+        let traffic =
+            Set(fault.nodes) == Set(fault.peers ?? [])
+            ? self.either("traffic between \(nodes)", "tráfico entre \(nodes)")
+            : self.either(
+                "traffic of \(of)\(isLeader ? "," : "") with \(peers)",
+                "tráfico \(of)\(isLeader ? "," : "") con \(peers)"
+            )
+        let percent = fault.percent ?? 0
         return switch (fault.fault, fault.direction) {
         case (.kill, _): self.either("killed \(object)", "detuvo \(object)")
         case (.pause, _): self.either("paused \(object)", "pausó \(object)")
@@ -44,6 +54,14 @@ extension DrillWords {
             self.either("blocked outgoing traffic of \(of)", "bloqueó el tráfico de salida \(of)")
         case (.isolate, .incoming):
             self.either("blocked incoming traffic of \(of)", "bloqueó el tráfico de entrada \(of)")
+        case (.cutLink, _): self.either("blocked the \(traffic)", "bloqueó el \(traffic)")
+        case (.delay, _):
+            self.either("delayed the \(traffic) by \(amount)", "retrasó \(amount) el \(traffic)")
+        case (.loss, _):
+            self.either(
+                "dropped \(percent) % of the \(traffic)",
+                "descartó el \(percent) % del \(traffic)"
+            )
         case (.slowDisk, _):
             self.either(
                 "delayed disk writes of \(of) by \(amount)",

@@ -10,6 +10,12 @@ extension DrillWords {
             self.either("Writes accepted during the fault", "Escrituras aceptadas durante la falla")
         case .withoutWrites:
             self.either("Longest time without writes", "Tiempo máximo sin escrituras")
+        case .withoutLeader:
+            self.either(
+                "Longest time of a node without a leader",
+                "Tiempo máximo de un nodo sin líder"
+            )
+        case .leaderChanges: self.either("Leader changes", "Cambios de líder")
         case .pushesMissed:
             self.either("Changes not delivered", "Cambios no entregados")
         case .pushesRepeated:
@@ -43,6 +49,9 @@ extension DrillWords {
             self.either("Outgoing traffic blocked", "Tráfico de salida bloqueado")
         case (.isolate, .incoming):
             self.either("Incoming traffic blocked", "Tráfico de entrada bloqueado")
+        case (.cutLink, _): self.either("Broken link", "Enlace roto")
+        case (.delay, _): self.either("Network delay", "Retraso de red")
+        case (.loss, _): self.either("Packet loss", "Pérdida de paquetes")
         case (.slowDisk, _): self.either("Slow disk", "Disco lento")
         case (.fullDisk, _): self.either("Full disk", "Disco lleno")
         case (.clock, _): self.either("Clock skew", "Reloj adelantado")

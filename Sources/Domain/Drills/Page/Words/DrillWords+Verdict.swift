@@ -55,6 +55,25 @@ extension DrillWords {
         return sentences.filter { !$0.isEmpty }.joined(separator: " ")
     }
 
+    /// The network of the drill: where its clients ran, and which distances it added.
+    package func network(of report: DrillReport) -> String {
+        let clients = self.either(
+            "The clients of all regions ran on one machine, and had its latency to the nodes.",
+            "Los clientes de todas las regiones se ejecutaron en una máquina y tuvieron su latencia a los nodos."
+        )
+        guard let pairs = report.roundTrips else { return clients }
+        let times = self.list(pairs.map(self.roundTrip))
+        return self.either(
+            "Round trips added between nodes: \(times). \(clients)",
+            "Tiempos de ida y vuelta agregados entre nodos: \(times). \(clients)"
+        )
+    }
+
+    /// The distance of two regions: `MX–CO 40 ms`.
+    package func roundTrip(_ pair: RegionDistances.Pair) -> String {
+        "\(Self.line(pair.from))–\(Self.line(pair.to)) \(self.number(pair.milliseconds)) ms"
+    }
+
     /// How the cluster went on: with which leader, and how long it took.
     private func recovery(of report: DrillReport) -> String {
         guard let election = report.timeline.first(where: { $0.kind == .elected && $0.at >= 0 }),
@@ -79,7 +98,7 @@ extension DrillWords {
             self.counted(value, self.either(one.0, one.1), self.either(many.0, many.1))
         }
         return switch objective.measure {
-        case .withoutWrites, .pushDelay, .clientsBack, .converged:
+        case .withoutWrites, .withoutLeader, .pushDelay, .clientsBack, .converged:
             self.lateness(objective.measure, self.duration(milliseconds: value))
         case .writesLost:
             counted(
@@ -98,6 +117,11 @@ extension DrillWords {
                     "# writes were accepted during the fault",
                     "se aceptaron # escrituras durante la falla"
                 )
+            )
+        case .leaderChanges:
+            counted(
+                ("the leader changed # time", "el líder cambió # vez"),
+                ("the leader changed # times", "el líder cambió # veces")
             )
         case .pushesMissed:
             counted(
@@ -137,6 +161,8 @@ extension DrillWords {
         switch measure {
         case .withoutWrites:
             self.either("no writes for \(time)", "\(time) sin escrituras")
+        case .withoutLeader:
+            self.either("a node had no leader for \(time)", "un nodo estuvo \(time) sin líder")
         case .pushDelay:
             self.either(
                 "a client had a change \(time) late",

@@ -1,4 +1,5 @@
 internal import BanderaClient
+internal import Drills
 internal import LocalCluster
 
 /// A cluster of processes on this machine, with example data, that is gone when the program ends.
@@ -6,10 +7,16 @@ enum DemoCluster {
     static let standardRegions = "MX,CO,AR"
 
     /// Starts a node in each region and loads the example.
-    static func start(regions: [String]) async throws -> LocalCluster {
+    static func start(
+        regions: [String],
+        distances: RegionDistances? = nil
+    ) async throws -> LocalCluster {
         var configuration = LocalClusterConfiguration(cluster: "demo", regions: regions)
         configuration.executable = BanderaExecutable.running
         configuration.allowsDrills = true
+        for region in regions {
+            configuration.roundTrips[region] = distances?.roundTrips(from: region, among: regions)
+        }
         configuration.nodeArguments = ["--with-parent"]
         OpenFiles.raiseLimit()
         ScratchFolder.removeAbandoned(under: configuration.parentFolder)

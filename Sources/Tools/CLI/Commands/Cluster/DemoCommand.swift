@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BanderaClient
+internal import Drills
 internal import LocalCluster
 
 /// `bandera demo`.
@@ -16,15 +17,29 @@ struct DemoCommand: AsyncParsableCommand {
     @Option(help: "The regions, separated by commas. Each region has one node.")
     var regions: String = DemoCluster.standardRegions
 
+    @ArgumentParser.Flag(
+        help: """
+            Simulate round trips of 40, 50 and 70 ms between the regions, for nodes and for \
+            clients that name their region.
+            """
+    )
+    var distance = false
+
     func run() async throws {
         let regions = try DemoCluster.regions(self.regions)
+        let distances = self.distance ? RegionDistances.latinAmerica : nil
+        let pairs = distances?.pairs(among: regions) ?? []
+        guard !self.distance || !pairs.isEmpty else {
+            throw CommandFailure.usage("--distance needs at least two regions")
+        }
         Interruption.endsCommand()
-        let cluster = try await DemoCluster.start(regions: regions)
+        let cluster = try await DemoCluster.start(regions: regions, distances: distances)
         StandardStreams.output(
             Self.introduction(
                 endpoints: cluster.nodes.map(\.client.address),
                 regions: regions,
-                certificates: cluster.certificates?.folder ?? ""
+                certificates: cluster.certificates?.folder ?? "",
+                distances: Self.guide(to: pairs)
             )
         )
         while !Interruption.isRequested {
@@ -36,11 +51,27 @@ struct DemoCommand: AsyncParsableCommand {
     /// Between two looks whether the user wants the cluster to stop.
     private static let interval = Duration.milliseconds(50)
 
+    /// The distances, and commands that show them; empty without any.
+    private static func guide(to pairs: [RegionDistances.Pair]) -> String {
+        guard let far = pairs.max(by: { $0.milliseconds < $1.milliseconds }) else { return "" }
+        let times = pairs.map(DrillWords(.english).roundTrip).joined(separator: ", ")
+        let evaluate = "time bandera evaluate new_search --user ana --region \(far.to)"
+        return """
+            Simulated round trips: \(times).
+            A client is in the region that it names. Compare a near answer with a distant one:
+              \(evaluate)
+              \(evaluate) --served-by \(far.from)
+
+
+            """
+    }
+
     /// What the program prints when the cluster is running.
     private static func introduction(
         endpoints: [String],
         regions: [String],
-        certificates: String
+        certificates: String,
+        distances: String
     ) -> String {
         let nodes = zip(regions, endpoints).map { "  \($0)  \($1)\n" }.joined()
         return """
@@ -63,7 +94,7 @@ struct DemoCommand: AsyncParsableCommand {
               bandera flag emergency-rollback new_search --wait 5s
               bandera drill run leader-kill
 
-            Press Ctrl-C to stop the cluster and delete its data.
+            \(distances)Press Ctrl-C to stop the cluster and delete its data.
 
             """
     }

@@ -3607,6 +3607,96 @@ void   bandera__v1__cut_fault__free_unpacked
   assert(message->base.descriptor == &bandera__v1__cut_fault__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__delay_fault__init
+                     (Bandera__V1__DelayFault         *message)
+{
+  static const Bandera__V1__DelayFault init_value = BANDERA__V1__DELAY_FAULT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__delay_fault__get_packed_size
+                     (const Bandera__V1__DelayFault *message)
+{
+  assert(message->base.descriptor == &bandera__v1__delay_fault__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__delay_fault__pack
+                     (const Bandera__V1__DelayFault *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__delay_fault__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__delay_fault__pack_to_buffer
+                     (const Bandera__V1__DelayFault *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__delay_fault__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__DelayFault *
+       bandera__v1__delay_fault__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__DelayFault *)
+     protobuf_c_message_unpack (&bandera__v1__delay_fault__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__delay_fault__free_unpacked
+                     (Bandera__V1__DelayFault *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__delay_fault__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__loss_fault__init
+                     (Bandera__V1__LossFault         *message)
+{
+  static const Bandera__V1__LossFault init_value = BANDERA__V1__LOSS_FAULT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__loss_fault__get_packed_size
+                     (const Bandera__V1__LossFault *message)
+{
+  assert(message->base.descriptor == &bandera__v1__loss_fault__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__loss_fault__pack
+                     (const Bandera__V1__LossFault *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__loss_fault__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__loss_fault__pack_to_buffer
+                     (const Bandera__V1__LossFault *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__loss_fault__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__LossFault *
+       bandera__v1__loss_fault__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__LossFault *)
+     protobuf_c_message_unpack (&bandera__v1__loss_fault__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__loss_fault__free_unpacked
+                     (Bandera__V1__LossFault *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__loss_fault__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__slow_disk_fault__init
                      (Bandera__V1__SlowDiskFault         *message)
 {
@@ -11905,7 +11995,7 @@ const ProtobufCMessageDescriptor bandera__v1__state_hash_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__state_hash_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__inject_request__field_descriptors[12] =
+static const ProtobufCFieldDescriptor bandera__v1__inject_request__field_descriptors[15] =
 {
   {
     "milliseconds",
@@ -12051,25 +12141,65 @@ static const ProtobufCFieldDescriptor bandera__v1__inject_request__field_descrip
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "delay",
+    140,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__InjectRequest, fault_case),
+    offsetof(Bandera__V1__InjectRequest, delay),
+    &bandera__v1__delay_fault__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "distance",
+    141,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__InjectRequest, fault_case),
+    offsetof(Bandera__V1__InjectRequest, distance),
+    &bandera__v1__delay_fault__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "loss",
+    142,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__InjectRequest, fault_case),
+    offsetof(Bandera__V1__InjectRequest, loss),
+    &bandera__v1__loss_fault__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__inject_request__field_indices_by_name[] = {
   10,   /* field[10] = certificate */
   8,   /* field[8] = clock */
   9,   /* field[9] = corrupt_log */
   5,   /* field[5] = cut */
+  12,   /* field[12] = delay */
+  13,   /* field[13] = distance */
   1,   /* field[1] = end */
   7,   /* field[7] = full_disk */
   2,   /* field[2] = kill */
+  14,   /* field[14] = loss */
   0,   /* field[0] = milliseconds */
   11,   /* field[11] = none */
   4,   /* field[4] = pause */
   3,   /* field[3] = restart */
   6,   /* field[6] = slow_disk */
 };
-static const ProtobufCIntRange bandera__v1__inject_request__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__inject_request__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 140, 12 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor bandera__v1__inject_request__descriptor =
 {
@@ -12079,10 +12209,10 @@ const ProtobufCMessageDescriptor bandera__v1__inject_request__descriptor =
   "Bandera__V1__InjectRequest",
   "bandera.v1",
   sizeof(Bandera__V1__InjectRequest),
-  12,
+  15,
   bandera__v1__inject_request__field_descriptors,
   bandera__v1__inject_request__field_indices_by_name,
-  1,  bandera__v1__inject_request__number_ranges,
+  2,  bandera__v1__inject_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__inject_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -12212,6 +12342,108 @@ const ProtobufCMessageDescriptor bandera__v1__cut_fault__descriptor =
   bandera__v1__cut_fault__field_indices_by_name,
   1,  bandera__v1__cut_fault__number_ranges,
   (ProtobufCMessageInit) bandera__v1__cut_fault__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__delay_fault__field_descriptors[2] =
+{
+  {
+    "peer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__DelayFault, peer),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "milliseconds",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__DelayFault, milliseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__delay_fault__field_indices_by_name[] = {
+  1,   /* field[1] = milliseconds */
+  0,   /* field[0] = peer */
+};
+static const ProtobufCIntRange bandera__v1__delay_fault__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__delay_fault__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.DelayFault",
+  "DelayFault",
+  "Bandera__V1__DelayFault",
+  "bandera.v1",
+  sizeof(Bandera__V1__DelayFault),
+  2,
+  bandera__v1__delay_fault__field_descriptors,
+  bandera__v1__delay_fault__field_indices_by_name,
+  1,  bandera__v1__delay_fault__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__delay_fault__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__loss_fault__field_descriptors[2] =
+{
+  {
+    "peer",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__LossFault, peer),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "percent",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__LossFault, percent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__loss_fault__field_indices_by_name[] = {
+  0,   /* field[0] = peer */
+  1,   /* field[1] = percent */
+};
+static const ProtobufCIntRange bandera__v1__loss_fault__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__loss_fault__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.LossFault",
+  "LossFault",
+  "Bandera__V1__LossFault",
+  "bandera.v1",
+  sizeof(Bandera__V1__LossFault),
+  2,
+  bandera__v1__loss_fault__field_descriptors,
+  bandera__v1__loss_fault__field_indices_by_name,
+  1,  bandera__v1__loss_fault__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__loss_fault__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__slow_disk_fault__field_descriptors[1] =

@@ -98,6 +98,8 @@ typedef struct Bandera__V1__KillFault Bandera__V1__KillFault;
 typedef struct Bandera__V1__RestartFault Bandera__V1__RestartFault;
 typedef struct Bandera__V1__PauseFault Bandera__V1__PauseFault;
 typedef struct Bandera__V1__CutFault Bandera__V1__CutFault;
+typedef struct Bandera__V1__DelayFault Bandera__V1__DelayFault;
+typedef struct Bandera__V1__LossFault Bandera__V1__LossFault;
 typedef struct Bandera__V1__SlowDiskFault Bandera__V1__SlowDiskFault;
 typedef struct Bandera__V1__FullDiskFault Bandera__V1__FullDiskFault;
 typedef struct Bandera__V1__ClockFault Bandera__V1__ClockFault;
@@ -2069,7 +2071,10 @@ typedef enum {
   BANDERA__V1__INJECT_REQUEST__FAULT_FULL_DISK = 8,
   BANDERA__V1__INJECT_REQUEST__FAULT_CLOCK = 9,
   BANDERA__V1__INJECT_REQUEST__FAULT_CORRUPT_LOG = 10,
-  BANDERA__V1__INJECT_REQUEST__FAULT_CERTIFICATE = 11
+  BANDERA__V1__INJECT_REQUEST__FAULT_CERTIFICATE = 11,
+  BANDERA__V1__INJECT_REQUEST__FAULT_DELAY = 140,
+  BANDERA__V1__INJECT_REQUEST__FAULT_DISTANCE = 141,
+  BANDERA__V1__INJECT_REQUEST__FAULT_LOSS = 142
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__INJECT_REQUEST__FAULT__CASE)
 } Bandera__V1__InjectRequest__FaultCase;
 
@@ -2129,6 +2134,18 @@ struct  Bandera__V1__InjectRequest
      * The node starts again with this certificate, and returns to its own when the fault is over.
      */
     Bandera__V1__CertificateFault *certificate;
+    /*
+     * A round trip on the connection that the node opened to a peer takes longer.
+     */
+    Bandera__V1__DelayFault *delay;
+    /*
+     * The same, beside any other delay: the peer is that far away during a whole drill.
+     */
+    Bandera__V1__DelayFault *distance;
+    /*
+     * The connection that the node opened to a peer stalls, as if packets were lost and sent again.
+     */
+    Bandera__V1__LossFault *loss;
   };
 };
 #define BANDERA__V1__INJECT_REQUEST__INIT \
@@ -2192,6 +2209,28 @@ struct  Bandera__V1__CutFault
 #define BANDERA__V1__CUT_FAULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__cut_fault__descriptor) \
     , 0 }
+
+
+struct  Bandera__V1__DelayFault
+{
+  ProtobufCMessage base;
+  uint64_t peer;
+  uint32_t milliseconds;
+};
+#define BANDERA__V1__DELAY_FAULT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__delay_fault__descriptor) \
+    , 0, 0 }
+
+
+struct  Bandera__V1__LossFault
+{
+  ProtobufCMessage base;
+  uint64_t peer;
+  uint32_t percent;
+};
+#define BANDERA__V1__LOSS_FAULT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__loss_fault__descriptor) \
+    , 0, 0 }
 
 
 struct  Bandera__V1__SlowDiskFault
@@ -5450,6 +5489,44 @@ Bandera__V1__CutFault *
 void   bandera__v1__cut_fault__free_unpacked
                      (Bandera__V1__CutFault *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__DelayFault methods */
+void   bandera__v1__delay_fault__init
+                     (Bandera__V1__DelayFault         *message);
+size_t bandera__v1__delay_fault__get_packed_size
+                     (const Bandera__V1__DelayFault   *message);
+size_t bandera__v1__delay_fault__pack
+                     (const Bandera__V1__DelayFault   *message,
+                      uint8_t             *out);
+size_t bandera__v1__delay_fault__pack_to_buffer
+                     (const Bandera__V1__DelayFault   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__DelayFault *
+       bandera__v1__delay_fault__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__delay_fault__free_unpacked
+                     (Bandera__V1__DelayFault *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__LossFault methods */
+void   bandera__v1__loss_fault__init
+                     (Bandera__V1__LossFault         *message);
+size_t bandera__v1__loss_fault__get_packed_size
+                     (const Bandera__V1__LossFault   *message);
+size_t bandera__v1__loss_fault__pack
+                     (const Bandera__V1__LossFault   *message,
+                      uint8_t             *out);
+size_t bandera__v1__loss_fault__pack_to_buffer
+                     (const Bandera__V1__LossFault   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__LossFault *
+       bandera__v1__loss_fault__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__loss_fault__free_unpacked
+                     (Bandera__V1__LossFault *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__SlowDiskFault methods */
 void   bandera__v1__slow_disk_fault__init
                      (Bandera__V1__SlowDiskFault         *message);
@@ -6870,6 +6947,12 @@ typedef void (*Bandera__V1__PauseFault_Closure)
 typedef void (*Bandera__V1__CutFault_Closure)
                  (const Bandera__V1__CutFault *message,
                   void *closure_data);
+typedef void (*Bandera__V1__DelayFault_Closure)
+                 (const Bandera__V1__DelayFault *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__LossFault_Closure)
+                 (const Bandera__V1__LossFault *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__SlowDiskFault_Closure)
                  (const Bandera__V1__SlowDiskFault *message,
                   void *closure_data);
@@ -7564,6 +7647,8 @@ extern const ProtobufCMessageDescriptor bandera__v1__kill_fault__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__restart_fault__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__pause_fault__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__cut_fault__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__delay_fault__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__loss_fault__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__slow_disk_fault__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__full_disk_fault__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__clock_fault__descriptor;
