@@ -27,6 +27,8 @@ package enum PeerProtocolLimits {
     package static let memberNameBytesMax = 128
     /// The longest `host:port`: a DNS name has at most 253 bytes.
     package static let addressBytesMax = 261
+    /// Bytes of a node's URL: an address and its scheme.
+    package static let webURLBytesMax = addressBytesMax + 8
     /// How many requests or answers of administration a batch may hold, each.
     package static let administrationMax = 256
     /// The largest part of a snapshot.

@@ -16,6 +16,7 @@ extension Vitals {
             message.durable = self.durable.rawValue
             message.snapshot_bytes = self.snapshot?.bytes ?? 0
             message.snapshot_received_bytes = self.snapshot?.receivedBytes ?? 0
+            message.web_url = arena.bytes(self.webURL)
             guard let network = self.network else { return }
             message.heartbeat_ms = network.heartbeatMilliseconds
             message.election_ms = network.electionMilliseconds
@@ -48,7 +49,11 @@ extension Vitals {
                 bytes: message.snapshot_bytes,
                 receivedBytes: message.snapshot_received_bytes
             ),
-            network: message.heartbeat_ms == 0 ? nil : try Network(message)
+            network: message.heartbeat_ms == 0 ? nil : try Network(message),
+            webURL: try message.web_url.string(
+                byteCountMax: PeerProtocolLimits.webURLBytesMax,
+                "web_url"
+            )
         )
     }
 }

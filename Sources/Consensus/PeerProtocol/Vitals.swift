@@ -81,6 +81,8 @@ package struct Vitals: Hashable, Sendable {
     package var snapshot: SnapshotProgress?
     /// `nil` from an earlier release.
     package var network: Network?
+    /// Where HTTP clients reach it; empty if nowhere, or from an earlier release.
+    package var webURL: String
 
     package init(
         role: Role,
@@ -92,7 +94,8 @@ package struct Vitals: Hashable, Sendable {
         condition: Condition = .well,
         durable: LogIndex = .zero,
         snapshot: SnapshotProgress? = nil,
-        network: Network? = nil
+        network: Network? = nil,
+        webURL: String = ""
     ) {
         self.role = role
         self.term = term
@@ -104,5 +107,6 @@ package struct Vitals: Hashable, Sendable {
         self.durable = durable
         self.snapshot = snapshot
         self.network = network
+        self.webURL = webURL
     }
 }

@@ -20,6 +20,12 @@ package struct ConditionWatch: Sendable {
 
     package init() {}
 
+    /// For how long there has been no leader; 0 for less than the time that makes a node behind.
+    var leaderlessMilliseconds: UInt64 {
+        guard self.leaderless > ReplicaLimits.behindObservations else { return 0 }
+        return UInt64(self.leaderless) * ReplicaLimits.vitalsIntervalMilliseconds
+    }
+
     /// Looks again; called every `ReplicaLimits.vitalsIntervalMilliseconds`.
     ///
     /// - Parameter committed: the greatest index that another node said to be committed.

@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import FlagStore
 internal import PeerProtocol
 internal import Raft
@@ -105,7 +106,7 @@ struct PeerLinks: Sendable {
     /// The reachable node of a region with the shortest measured round trip; unmeasured ones last.
     func nearest(in region: String) -> NodeID? {
         self.links
-            .filter { $0.isUp && $0.member.region == region }
+            .filter { $0.isUp && $0.member.region.isSameRegion(as: region) }
             .min { $0.distance < $1.distance }?
             .member.id
     }

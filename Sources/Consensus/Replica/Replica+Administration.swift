@@ -23,6 +23,10 @@ extension Replica {
             self.fail(call, Status.halted(haltReason))
             return
         }
+        guard !self.hasLostLeader else {
+            self.fail(call, Status.noLeader)
+            return
+        }
         guard self.administrations.count < ReplicaLimits.administrationMax else {
             self.fail(call, Status.overloaded(.tooManyChanges))
             return

@@ -50,6 +50,10 @@ extension Replica {
             self.fail(submission.call, Status.tooLarge(size))
             return
         }
+        guard !self.hasLostLeader else {
+            self.fail(submission.call, Status.noLeader)
+            return
+        }
         let organization = submission.organization
         guard self.shares.hasRoom(for: size, of: organization, isUrgent: submission.isUrgent) else {
             self.fail(submission.call, Status.overloaded(.tooManyWrites))
@@ -277,7 +281,7 @@ extension Replica {
         for call in self.waiting {
             guard let proposal = self.pending[call] else { continue }
             let limit = proposal.acceptedAt + ReplicaLimits.leaderWaitMillisecondsMax
-            if limit <= now {
+            if limit <= now || self.hasLostLeader {
                 self.giveUp(call, status)
             } else {
                 kept.append(call)

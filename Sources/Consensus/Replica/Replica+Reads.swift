@@ -10,7 +10,7 @@ extension Replica {
     /// `StatusCode.unavailable` when no leader could be confirmed in time. Evaluate on what is
     /// published with the reply.
     package mutating func read(_ call: CallID, now: Tick) {
-        guard self.haltReason == nil else {
+        guard self.haltReason == nil, !self.hasLostLeader else {
             self.fail(call, Status.unreadable)
             return
         }

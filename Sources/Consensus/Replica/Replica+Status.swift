@@ -75,12 +75,21 @@ extension Replica {
             condition: self.conditionWatch.condition(isDiskFull: self.isDiskFull),
             durable: min(self.raft.commit, self.raft.stable),
             snapshot: self.receiver.progress,
-            network: self.networkReport(self.lastTick)
+            network: self.networkReport(self.lastTick),
+            webURL: self.configuration.webURL
         )
     }
 
     /// Whether this node is cut off from the cluster or behind it, so that its flags may be old.
     package var isBehind: Bool { self.conditionWatch.isBehind }
+
+    /// Whether this node has had no leader for longer than an election takes, even a repeated one.
+    ///
+    /// Callers are then told at once, so that they can try another node.
+    var hasLostLeader: Bool {
+        self.raft.leader == nil
+            && self.conditionWatch.leaderlessMilliseconds > 2 * self.raft.timing.electionTimeoutMax
+    }
 
     mutating func observeCondition() {
         self.conditionWatch.observe(

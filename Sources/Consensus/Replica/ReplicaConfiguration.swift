@@ -20,6 +20,8 @@ package struct ReplicaConfiguration: Sendable {
     package var startNumber: UInt64 = 0
     /// Whether heartbeats and timeouts grow with the measured round trips.
     package var adaptsTiming = false
+    /// Where HTTP clients reach this node; empty if nowhere.
+    package var webURL = ""
     /// How much of the log is kept for followers that are behind.
     package var compaction = CompactionPolicy()
     /// How many bytes of snapshots this node sends at most, in all.

@@ -6,10 +6,13 @@ package struct End: Hashable, Sendable {
     package var status: Status
     /// The answer of a unary call, packed; empty when the status is an error.
     package var body: [UInt8]
+    /// Whether the node is cut off from the cluster or behind it, so that the result may be out of date.
+    package var isStale: Bool
 
-    package init(status: Status, body: [UInt8] = []) {
+    package init(status: Status, body: [UInt8] = [], isStale: Bool = false) {
         self.status = status
         self.body = body
+        self.isStale = isStale
     }
 
     /// No less than what the packed message takes, told without packing it.
@@ -18,7 +21,7 @@ package struct End: Hashable, Sendable {
     package var packedBytesMax: Int {
         // A tag and a number or a length: never more than 11 bytes.
         let fieldBytes = 11
-        var bytes = 4 * fieldBytes + self.status.message.utf8.count + self.body.count
+        var bytes = 5 * fieldBytes + self.status.message.utf8.count + self.body.count
         if let detail = self.status.detail {
             bytes += 4 * fieldBytes + detail.reason.utf8.count + detail.leaderAddress.utf8.count
             for field in detail.metadata {
@@ -41,6 +44,7 @@ extension End: WireMessage {
                     }
                 }
                 message.body = arena.bytes(self.body)
+                message.stale = self.isStale ? 1 : 0
             }
         )
     }
@@ -62,7 +66,7 @@ extension End: WireMessage {
             if let detail = message.detail {
                 status.detail = try ErrorDetail(detail.pointee)
             }
-            return End(status: status, body: message.body.array())
+            return End(status: status, body: message.body.array(), isStale: message.stale != 0)
         }
     }
 }

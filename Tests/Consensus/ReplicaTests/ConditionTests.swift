@@ -41,6 +41,20 @@ struct ConditionTests {
         #expect(cluster.replica(lost).raft.applied == cluster.replica(leader).raft.applied)
     }
 
+    @Test func aNodeThatHasLongHadNoLeaderRefusesWritesAndReadsAtOnce() {
+        let cluster = TestCluster(voters: 3)
+        let lost = cluster.elect() % 3 + 1
+        cluster.gate = { from, to, _ in from != NodeID(lost) && to != NodeID(lost) }
+        cluster.run(1_000)
+        let early = cluster.write(lost, Self.request)
+        cluster.run(500)
+        #expect(cluster.result(early) == nil, "it may be an election")
+        cluster.run(3_000)
+        let calls = [early, cluster.write(lost, Self.request), cluster.read(lost)]
+        cluster.run(10)
+        for call in calls { #expect(cluster.result(call)?.reason == "NO_LEADER") }
+    }
+
     @Test func aLeaderWhoseDiskIsFullHandsOver() {
         let cluster = TestCluster(voters: 3)
         let leader = cluster.elect()

@@ -39,6 +39,8 @@ package final class ClientCall: StreamHolder, DeadlineHolder {
     package let deadline: NIODeadline
     /// Whatever the caller wants to find again with the call.
     package var userState: AnyObject?
+    /// Whether the server ended the call with a result that may be out of date.
+    package internal(set) var isStale = false
 
     /// Nil once the caller was told how the call ended.
     var caller: Caller?

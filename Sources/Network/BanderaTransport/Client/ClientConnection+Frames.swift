@@ -75,6 +75,7 @@ extension ClientConnection: FrameReceiver {
         case .finish:
             guard let call = self.calls.find(stream) else { return }
             self.remove(call)
+            call.isStale = end.isStale
             call.finish(end.status, body: end.body)
         case .ignore:
             break

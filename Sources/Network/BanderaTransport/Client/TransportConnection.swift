@@ -126,23 +126,42 @@ package final class TransportConnection: Sendable {
         timeout: TimeAmount? = nil,
         metadata: [MetadataField] = []
     ) async throws(Status) -> [UInt8] {
+        let end = await self.result(of: method, body: body, timeout: timeout, metadata: metadata)
+        guard end.status.code == .ok else { throw end.status }
+        return end.body
+    }
+
+    /// Makes a unary call and waits for its end, whether that is an answer or an error.
+    package func result(
+        of method: String,
+        body: [UInt8],
+        timeout: TimeAmount? = nil,
+        metadata: [MetadataField] = []
+    ) async -> End {
         let ticket = NIOLoopBoundBox.makeBoxSendingValue(
             UnaryTicket.waiting,
             eventLoop: self.eventLoop
         )
-        let result: Result<[UInt8], Status> = await withTaskCancellationHandler {
-            await withCheckedContinuation { continuation in
+        return await withTaskCancellationHandler {
+            await withCheckedContinuation { (continuation: CheckedContinuation<End, Never>) in
                 self.eventLoop.execute {
                     if case .cancelled = ticket.value {
-                        return continuation.resume(returning: .failure(Status(code: .cancelled)))
+                        return continuation.resume(returning: End(status: Status(code: .cancelled)))
                     }
                     let call = self.unary(
                         method,
                         body: body,
                         timeout: timeout,
-                        metadata: metadata,
-                        completion: { continuation.resume(returning: $0) }
-                    )
+                        metadata: metadata
+                    ) { result in
+                        var end = End(status: .ok)
+                        if case .made(let call) = ticket.value { end.isStale = call.isStale }
+                        switch result {
+                        case .success(let body): end.body = body
+                        case .failure(let status): end.status = status
+                        }
+                        continuation.resume(returning: end)
+                    }
                     ticket.value = .made(call)
                 }
             }
@@ -152,7 +171,6 @@ package final class TransportConnection: Sendable {
                 ticket.value = .cancelled
             }
         }
-        return try result.get()
     }
 
     /// Closes the connection; open calls end with UNAVAILABLE.

@@ -16,6 +16,8 @@ package final class ServerCall: StreamHolder, DeadlineHolder {
     package let deadline: NIODeadline
     /// Whatever the service wants to find again with the call.
     package var userState: AnyObject?
+    /// Whether the result may be out of date; sent with the end of the call.
+    package var isStale = false
     /// Whether the caller said that it sends no more.
     package internal(set) var isHalfClosed: Bool
 

@@ -59,7 +59,7 @@ extension ServerConnection {
 
     func end(_ call: ServerCall, status: Status, body: [UInt8]) {
         guard call.isActive, self.streams.end(call.stream) == .send else { return }
-        self.sendEnd(call.stream, End(status: status, body: body))
+        self.sendEnd(call.stream, End(status: status, body: body, isStale: call.isStale))
         self.remove(call)
     }
 

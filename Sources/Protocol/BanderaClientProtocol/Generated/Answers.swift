@@ -151,6 +151,7 @@ extension TopologyResponse: JSONAnswer {
         json.member("round_trips", self.roundTrips)
         json.member("answered_by", self.answeredBy)
         if self.time != 0 { json.member("time_ms", self.time) }
+        if self.regionMap != [] { json.member("region_map", self.regionMap) }
         json.endObject()
     }
 }
@@ -164,6 +165,7 @@ extension TopologyNode: JSONAnswer {
         json.member("zone", self.zone)
         json.member("health", self.health.rawValue)
         json.member("client_address", self.clientAddress)
+        if self.webURL != "" { json.member("web_url", self.webURL) }
         json.endObject()
     }
 }
@@ -174,6 +176,15 @@ extension RoundTrip: JSONAnswer {
         json.member("from", self.from)
         json.member("to", self.to)
         json.member("microseconds", self.microseconds)
+        json.endObject()
+    }
+}
+
+extension RegionMapping: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("region", self.region)
+        json.member("served_by", self.servedBy)
         json.endObject()
     }
 }

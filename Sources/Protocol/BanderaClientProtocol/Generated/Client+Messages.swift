@@ -3270,6 +3270,10 @@ package struct TopologyNode: Hashable, Sendable {
     package var health: NodeHealth
     /// Where it takes clients, as `host:port`.
     package var clientAddress: String
+    /// Where it takes HTTP clients, such as `https://flags-1.example.com`.
+    ///
+    /// Empty = nowhere, or not known.
+    package var webURL: String
 
     package init(
         id: UInt64,
@@ -3277,7 +3281,8 @@ package struct TopologyNode: Hashable, Sendable {
         region: String,
         zone: String,
         health: NodeHealth,
-        clientAddress: String
+        clientAddress: String,
+        webURL: String = ""
     ) {
         self.id = id
         self.name = name
@@ -3285,13 +3290,14 @@ package struct TopologyNode: Hashable, Sendable {
         self.zone = zone
         self.health = health
         self.clientAddress = clientAddress
+        self.webURL = webURL
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.id == rhs.id && lhs.name.isSame(as: rhs.name) && lhs.region.isSame(as: rhs.region)
             && lhs.zone.isSame(as: rhs.zone) && lhs.health == rhs.health
-            && lhs.clientAddress.isSame(as: rhs.clientAddress)
+            && lhs.clientAddress.isSame(as: rhs.clientAddress) && lhs.webURL.isSame(as: rhs.webURL)
     }
 }
 
@@ -3307,6 +3313,7 @@ extension TopologyNode: WireStruct {
         message.zone = arena.bytes(self.zone)
         message.health = self.health.raw
         message.client_address = arena.bytes(self.clientAddress)
+        message.web_url = arena.bytes(self.webURL)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__TopologyNode>) throws(WireError) {
@@ -3317,7 +3324,45 @@ extension TopologyNode: WireStruct {
             region: try raw.region.identifier("region"),
             zone: try raw.zone.identifier("zone"),
             health: NodeHealth(raw.health),
-            clientAddress: try raw.client_address.identifier("client address")
+            clientAddress: try raw.client_address.identifier("client address"),
+            webURL: try raw.web_url.text("web url")
+        )
+    }
+}
+
+/// The operator's choice of nodes for the clients of a region.
+package struct RegionMapping: Hashable, Sendable {
+    /// Where the clients are.
+    package var region: String
+    /// The region whose nodes they use.
+    package var servedBy: String
+
+    package init(region: String, servedBy: String) {
+        self.region = region
+        self.servedBy = servedBy
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.region.isSame(as: rhs.region) && lhs.servedBy.isSame(as: rhs.servedBy)
+    }
+}
+
+extension RegionMapping: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__RegionMapping>?) {
+        bandera__v1__region_mapping__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__RegionMapping, in arena: Arena) {
+        message.region = arena.bytes(self.region)
+        message.served_by = arena.bytes(self.servedBy)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__RegionMapping>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            region: try raw.region.identifier("region"),
+            servedBy: try raw.served_by.identifier("served by")
         )
     }
 }
@@ -3367,17 +3412,21 @@ package struct TopologyResponse: Hashable, Sendable {
     ///
     /// 0 = not said.
     package var time: Int64
+    /// Regions whose clients use the nodes of another region.
+    package var regionMap: [RegionMapping]
 
     package init(
         nodes: [TopologyNode],
         roundTrips: [RoundTrip],
         answeredBy: UInt64,
-        time: Int64 = 0
+        time: Int64 = 0,
+        regionMap: [RegionMapping] = []
     ) {
         self.nodes = nodes
         self.roundTrips = roundTrips
         self.answeredBy = answeredBy
         self.time = time
+        self.regionMap = regionMap
     }
 }
 
@@ -3393,6 +3442,8 @@ extension TopologyResponse: WireStruct {
         message.round_trips = arena.messages(self.roundTrips)
         message.answered_by = self.answeredBy
         message.time_ms = self.time
+        message.n_region_map = self.regionMap.count
+        message.region_map = arena.messages(self.regionMap)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__TopologyResponse>) throws(WireError) {
@@ -3406,7 +3457,13 @@ extension TopologyResponse: WireStruct {
                 "round trips"
             ),
             answeredBy: raw.answered_by,
-            time: raw.time_ms
+            time: raw.time_ms,
+            regionMap: try readMessages(
+                raw.n_region_map,
+                raw.region_map,
+                max: ListMax.regionMapping,
+                "region map"
+            )
         )
     }
 }

@@ -62,6 +62,7 @@ enum ListMax {
     static let nodeStatus = 1_024
     static let revokedCertificates = 4_096
     static let topologyNode = 1_024
+    static let regionMapping = 1_024
     static let roundTrip = 16_384
     static let auditRow = 4_096
     static let hourlyCalls = 4_096

@@ -4192,6 +4192,51 @@ void   bandera__v1__topology_node__free_unpacked
   assert(message->base.descriptor == &bandera__v1__topology_node__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__region_mapping__init
+                     (Bandera__V1__RegionMapping         *message)
+{
+  static const Bandera__V1__RegionMapping init_value = BANDERA__V1__REGION_MAPPING__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__region_mapping__get_packed_size
+                     (const Bandera__V1__RegionMapping *message)
+{
+  assert(message->base.descriptor == &bandera__v1__region_mapping__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__region_mapping__pack
+                     (const Bandera__V1__RegionMapping *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__region_mapping__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__region_mapping__pack_to_buffer
+                     (const Bandera__V1__RegionMapping *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__region_mapping__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__RegionMapping *
+       bandera__v1__region_mapping__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__RegionMapping *)
+     protobuf_c_message_unpack (&bandera__v1__region_mapping__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__region_mapping__free_unpacked
+                     (Bandera__V1__RegionMapping *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__region_mapping__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__round_trip__init
                      (Bandera__V1__RoundTrip         *message)
 {
@@ -12909,7 +12954,7 @@ const ProtobufCMessageDescriptor bandera__v1__topology_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__topology_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__topology_node__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__v1__topology_node__field_descriptors[7] =
 {
   {
     "id",
@@ -12983,6 +13028,18 @@ static const ProtobufCFieldDescriptor bandera__v1__topology_node__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "web_url",
+    120,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__TopologyNode, web_url),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__topology_node__field_indices_by_name[] = {
   5,   /* field[5] = client_address */
@@ -12990,12 +13047,14 @@ static const unsigned bandera__v1__topology_node__field_indices_by_name[] = {
   0,   /* field[0] = id */
   1,   /* field[1] = name */
   2,   /* field[2] = region */
+  6,   /* field[6] = web_url */
   3,   /* field[3] = zone */
 };
-static const ProtobufCIntRange bandera__v1__topology_node__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__topology_node__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 120, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__topology_node__descriptor =
 {
@@ -13005,11 +13064,62 @@ const ProtobufCMessageDescriptor bandera__v1__topology_node__descriptor =
   "Bandera__V1__TopologyNode",
   "bandera.v1",
   sizeof(Bandera__V1__TopologyNode),
-  6,
+  7,
   bandera__v1__topology_node__field_descriptors,
   bandera__v1__topology_node__field_indices_by_name,
-  1,  bandera__v1__topology_node__number_ranges,
+  2,  bandera__v1__topology_node__number_ranges,
   (ProtobufCMessageInit) bandera__v1__topology_node__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__region_mapping__field_descriptors[2] =
+{
+  {
+    "region",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RegionMapping, region),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "served_by",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RegionMapping, served_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__region_mapping__field_indices_by_name[] = {
+  0,   /* field[0] = region */
+  1,   /* field[1] = served_by */
+};
+static const ProtobufCIntRange bandera__v1__region_mapping__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__region_mapping__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.RegionMapping",
+  "RegionMapping",
+  "Bandera__V1__RegionMapping",
+  "bandera.v1",
+  sizeof(Bandera__V1__RegionMapping),
+  2,
+  bandera__v1__region_mapping__field_descriptors,
+  bandera__v1__region_mapping__field_indices_by_name,
+  1,  bandera__v1__region_mapping__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__region_mapping__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__round_trip__field_descriptors[3] =
@@ -13076,7 +13186,7 @@ const ProtobufCMessageDescriptor bandera__v1__round_trip__descriptor =
   (ProtobufCMessageInit) bandera__v1__round_trip__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__topology_response__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__topology_response__field_descriptors[5] =
 {
   {
     "nodes",
@@ -13126,17 +13236,31 @@ static const ProtobufCFieldDescriptor bandera__v1__topology_response__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "region_map",
+    120,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TopologyResponse, n_region_map),
+    offsetof(Bandera__V1__TopologyResponse, region_map),
+    &bandera__v1__region_mapping__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__topology_response__field_indices_by_name[] = {
   2,   /* field[2] = answered_by */
   0,   /* field[0] = nodes */
+  4,   /* field[4] = region_map */
   1,   /* field[1] = round_trips */
   3,   /* field[3] = time_ms */
 };
-static const ProtobufCIntRange bandera__v1__topology_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__topology_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 120, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__topology_response__descriptor =
 {
@@ -13146,10 +13270,10 @@ const ProtobufCMessageDescriptor bandera__v1__topology_response__descriptor =
   "Bandera__V1__TopologyResponse",
   "bandera.v1",
   sizeof(Bandera__V1__TopologyResponse),
-  4,
+  5,
   bandera__v1__topology_response__field_descriptors,
   bandera__v1__topology_response__field_indices_by_name,
-  1,  bandera__v1__topology_response__number_ranges,
+  2,  bandera__v1__topology_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__topology_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

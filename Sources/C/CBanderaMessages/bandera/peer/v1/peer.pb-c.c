@@ -2917,7 +2917,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[14] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[15] =
 {
   {
     "role",
@@ -3087,6 +3087,18 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "web_url",
+    120,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, web_url),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
@@ -3103,11 +3115,13 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   9,   /* field[9] = snapshot_received_bytes */
   1,   /* field[1] = term */
   5,   /* field[5] = time_ms */
+  14,   /* field[14] = web_url */
 };
-static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 14 }
+  { 120, 14 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3117,10 +3131,10 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  14,
+  15,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
-  1,  bandera__peer__v1__vitals__number_ranges,
+  2,  bandera__peer__v1__vitals__number_ranges,
   (ProtobufCMessageInit) bandera__peer__v1__vitals__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

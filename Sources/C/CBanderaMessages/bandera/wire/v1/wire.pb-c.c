@@ -676,7 +676,7 @@ const ProtobufCMessageDescriptor bandera__wire__v1__request__descriptor =
   (ProtobufCMessageInit) bandera__wire__v1__request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__wire__v1__end__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__wire__v1__end__field_descriptors[5] =
 {
   {
     "status",
@@ -726,17 +726,31 @@ static const ProtobufCFieldDescriptor bandera__wire__v1__end__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stale",
+    120,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Wire__V1__End, stale),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__wire__v1__end__field_indices_by_name[] = {
   3,   /* field[3] = body */
   2,   /* field[2] = detail */
   1,   /* field[1] = message */
+  4,   /* field[4] = stale */
   0,   /* field[0] = status */
 };
-static const ProtobufCIntRange bandera__wire__v1__end__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__wire__v1__end__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 120, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__wire__v1__end__descriptor =
 {
@@ -746,10 +760,10 @@ const ProtobufCMessageDescriptor bandera__wire__v1__end__descriptor =
   "Bandera__Wire__V1__End",
   "bandera.wire.v1",
   sizeof(Bandera__Wire__V1__End),
-  4,
+  5,
   bandera__wire__v1__end__field_descriptors,
   bandera__wire__v1__end__field_indices_by_name,
-  1,  bandera__wire__v1__end__number_ranges,
+  2,  bandera__wire__v1__end__number_ranges,
   (ProtobufCMessageInit) bandera__wire__v1__end__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

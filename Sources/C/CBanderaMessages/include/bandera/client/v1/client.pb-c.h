@@ -111,6 +111,7 @@ typedef struct Bandera__V1__RevokedCertificates Bandera__V1__RevokedCertificates
 typedef struct Bandera__V1__RevocationsResponse Bandera__V1__RevocationsResponse;
 typedef struct Bandera__V1__TopologyRequest Bandera__V1__TopologyRequest;
 typedef struct Bandera__V1__TopologyNode Bandera__V1__TopologyNode;
+typedef struct Bandera__V1__RegionMapping Bandera__V1__RegionMapping;
 typedef struct Bandera__V1__RoundTrip Bandera__V1__RoundTrip;
 typedef struct Bandera__V1__TopologyResponse Bandera__V1__TopologyResponse;
 typedef struct Bandera__V1__TenancyRequest Bandera__V1__TenancyRequest;
@@ -2432,10 +2433,34 @@ struct  Bandera__V1__TopologyNode
    * Where it takes clients, as `host:port`.
    */
   ProtobufCBinaryData client_address;
+  /*
+   * Where it takes HTTP clients, such as `https://flags-1.example.com`. Empty = nowhere, or not known.
+   */
+  ProtobufCBinaryData web_url;
 };
 #define BANDERA__V1__TOPOLOGY_NODE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__topology_node__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL} }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL} }
+
+
+/*
+ * The operator's choice of nodes for the clients of a region.
+ */
+struct  Bandera__V1__RegionMapping
+{
+  ProtobufCMessage base;
+  /*
+   * Where the clients are.
+   */
+  ProtobufCBinaryData region;
+  /*
+   * The region whose nodes they use.
+   */
+  ProtobufCBinaryData served_by;
+};
+#define BANDERA__V1__REGION_MAPPING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__region_mapping__descriptor) \
+    , {0,NULL}, {0,NULL} }
 
 
 /*
@@ -2486,10 +2511,15 @@ struct  Bandera__V1__TopologyResponse
    * The cluster's clock, in milliseconds since 1970. 0 = not said.
    */
   int64_t time_ms;
+  /*
+   * Regions whose clients use the nodes of another region.
+   */
+  size_t n_region_map;
+  Bandera__V1__RegionMapping **region_map;
 };
 #define BANDERA__V1__TOPOLOGY_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__topology_response__descriptor) \
-    , 0,NULL, 0,NULL, 0, 0 }
+    , 0,NULL, 0,NULL, 0, 0, 0,NULL }
 
 
 /*
@@ -5736,6 +5766,25 @@ Bandera__V1__TopologyNode *
 void   bandera__v1__topology_node__free_unpacked
                      (Bandera__V1__TopologyNode *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__RegionMapping methods */
+void   bandera__v1__region_mapping__init
+                     (Bandera__V1__RegionMapping         *message);
+size_t bandera__v1__region_mapping__get_packed_size
+                     (const Bandera__V1__RegionMapping   *message);
+size_t bandera__v1__region_mapping__pack
+                     (const Bandera__V1__RegionMapping   *message,
+                      uint8_t             *out);
+size_t bandera__v1__region_mapping__pack_to_buffer
+                     (const Bandera__V1__RegionMapping   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__RegionMapping *
+       bandera__v1__region_mapping__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__region_mapping__free_unpacked
+                     (Bandera__V1__RegionMapping *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__RoundTrip methods */
 void   bandera__v1__round_trip__init
                      (Bandera__V1__RoundTrip         *message);
@@ -6986,6 +7035,9 @@ typedef void (*Bandera__V1__TopologyRequest_Closure)
 typedef void (*Bandera__V1__TopologyNode_Closure)
                  (const Bandera__V1__TopologyNode *message,
                   void *closure_data);
+typedef void (*Bandera__V1__RegionMapping_Closure)
+                 (const Bandera__V1__RegionMapping *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__RoundTrip_Closure)
                  (const Bandera__V1__RoundTrip *message,
                   void *closure_data);
@@ -7660,6 +7712,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__revoked_certificates__descr
 extern const ProtobufCMessageDescriptor bandera__v1__revocations_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__topology_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__topology_node__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__region_mapping__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__round_trip__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__topology_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__tenancy_request__descriptor;

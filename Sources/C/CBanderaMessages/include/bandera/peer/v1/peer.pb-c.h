@@ -554,10 +554,14 @@ struct  Bandera__Peer__V1__Vitals
    * Whether they are configured, instead of following the network.
    */
   protobuf_c_boolean is_timing_fixed;
+  /*
+   * Where HTTP clients reach it. Empty = it serves no HTTP, or does not say.
+   */
+  ProtobufCBinaryData web_url;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL} }
 
 
 /*

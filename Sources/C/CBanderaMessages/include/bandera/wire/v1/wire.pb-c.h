@@ -157,10 +157,14 @@ struct  Bandera__Wire__V1__End
    * The answer of a unary call, packed.
    */
   ProtobufCBinaryData body;
+  /*
+   * The node is cut off from the cluster or behind it, so that the answer or the error may be out of date.
+   */
+  protobuf_c_boolean stale;
 };
 #define BANDERA__WIRE__V1__END__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__wire__v1__end__descriptor) \
-    , 0, {0,NULL}, NULL, {0,NULL} }
+    , 0, {0,NULL}, NULL, {0,NULL}, 0 }
 
 
 /*
