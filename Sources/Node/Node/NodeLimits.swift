@@ -10,6 +10,9 @@ enum NodeLimits {
     static let peerConnectionsMax = 256
     /// The configuration file's size.
     static let configurationBytesMax = 1 << 20
+    /// Entries of `region_map`, and bytes of each name in it.
+    static let mappedRegionsMax = 256
+    static let regionBytesMax = 64
     static let membersMax = 64
     /// How much of the log is read at once when a node starts.
     static let recoveryReadBytesMax = 8 << 20

@@ -51,7 +51,8 @@ extension TopologyRequest: ServedRequest {
                         region: view.member.region,
                         zone: view.member.zone,
                         health: report.health(view, seenFrom: context.local),
-                        clientAddress: view.member.clientAddress
+                        clientAddress: view.member.clientAddress,
+                        webURL: view.vitals?.webURL ?? ""
                     )
                 },
                 roundTrips: report.nodes.compactMap { view in
@@ -65,7 +66,8 @@ extension TopologyRequest: ServedRequest {
                     )
                 },
                 answeredBy: own,
-                time: context.now.milliseconds
+                time: context.now.milliseconds,
+                regionMap: context.regionMap
             )
         }
     }

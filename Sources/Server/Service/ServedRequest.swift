@@ -81,6 +81,8 @@ package struct ServiceContext {
     package var packed: [UInt8] = []
     /// Whether the node is cut off from the cluster or behind it, so that its flags may be old.
     package var isBehind = false
+    /// Regions whose clients use the nodes of another region.
+    package var regionMap: [RegionMapping] = []
     /// Whether the caller has flags pushed from this node.
     package var isWatching = false
     /// The client certificate by which the call is made; `nil` without one.

@@ -21,6 +21,10 @@ package protocol ServiceCall: AnyObject {
     var isRepeated: Bool { get }
     /// Whether the node counts the evaluation of one flag, because the door's clients do not report it.
     var countsEvaluation: Bool { get }
+    /// Whether the answer comes from a node that is cut off from the cluster or behind it.
+    ///
+    /// The host sets it for every method; the transport must tell its caller, or refuse such calls.
+    var isStale: Bool { get set }
     /// Turns answers into what is sent.
     var packer: any AnswerPacker { get }
     /// What the node waits for on behalf of the call, so that it can be abandoned with it.

@@ -34,6 +34,20 @@ struct NodeConfigurationTests {
         )
     }
 
+    @Test func aNodeThatListensOnAllInterfacesIsReachedAtItsClientHost() throws {
+        var local = try Folder().load(Self.text()).local
+        local.clientAddress = "flags-2.example.com:7001"
+        var web = NodeConfiguration.Web(
+            address: "0.0.0.0:443",
+            certificate: .init(path: "", key: "")
+        )
+        #expect(web.origin(of: local) == "https://flags-2.example.com")
+        web.address = "[::]:8443"
+        #expect(web.ownURL(of: local) == "https://flags-2.example.com:8443")
+        (web.url, web.nodeURL) = ("https://flags.example.com", "https://co.example.com")
+        #expect(web.origin(of: local) == web.url && web.ownURL(of: local) == web.nodeURL)
+    }
+
     @Test func listensElsewhereThanTheOthersReachIt() throws {
         let listen = "\"listen\": {\"peer\": \"10.0.0.2:7102\"}, \"cluster\""
         let text = Self.text().replacing("\"cluster\"", with: listen, maxReplacements: 1)

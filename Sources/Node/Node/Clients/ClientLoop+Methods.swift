@@ -20,6 +20,7 @@ extension ClientLoop {
         var organization = ""
         var name = name
         self.metrics.count { $0.requests += 1 }
+        call.isStale = self.isBehind
         do throws(Status) {
             let caller = try self.caller(of: call, in: store)
             known = caller
@@ -100,6 +101,7 @@ extension ClientLoop {
     ) {
         let freshness = request.freshness
         self.whenReadable(freshness.atLeast, freshness.isLinearizable, for: call) {
+            call.isStale = self.isBehind && !freshness.isLinearizable
             do throws(Status) {
                 let context = self.context(of: call, caller, packed: packed)
                 try self.finish(call, caller, from: try request.answer(in: context))
@@ -128,7 +130,10 @@ extension ClientLoop {
             }
         case .nodes(let answer):
             self.ask(.nodes(call) { call.answer(answer($0)) }) { .nodes($0) }
-        case .node(let work): try self.perform(work, for: call, caller)
+        case .node(let work):
+            // Its result does not come from this node's copy of the state.
+            call.isStale = false
+            try self.perform(work, for: call, caller)
         }
     }
 
@@ -196,6 +201,7 @@ extension ClientLoop {
         context.signals = self.surroundings.signals
         context.channels = self.surroundings.notifier
         context.isBehind = self.isBehind
+        context.regionMap = self.surroundings.regionMap
         context.isWatching = call.isWatching
         context.certificate = call.certificate
         context.authorityExpiresAt = self.surroundings.certificates.authorityExpiresAt

@@ -10,7 +10,11 @@ extension ClientLoop {
     /// The past is the same everywhere, so that it is always read here.
     func isElsewhere(_ request: EvaluateRequest) -> Bool {
         request.asOf == .zero && !request.isPast(in: self.store) && !request.region.isEmpty
-            && request.region != self.surroundings.local.region
+            && !self.region(of: request).isSameRegion(as: self.surroundings.local.region)
+    }
+
+    private func region(of request: EvaluateRequest) -> String {
+        self.surroundings.regionMap.region(serving: request.region)
     }
 
     /// Has a node of the region evaluate; this one does when none answers in time.
@@ -34,7 +38,7 @@ extension ClientLoop {
             .route(
                 RoutedCall(
                     call: id,
-                    region: request.region,
+                    region: self.region(of: request),
                     body: request.encode(),
                     timeoutMilliseconds: UInt32(timeout)
                 )

@@ -9,7 +9,7 @@ extension ClientLoop {
     func createSignInLink(for call: any ServiceCall, _ caller: Caller) throws(Status) {
         var secret = SignInSecret()
         let link = try SignIn.link(secret, for: call, of: caller, now: self.now)
-        let origin = self.surroundings.web?.origin ?? ""
+        let origin = self.surroundings.web?.origin(of: self.surroundings.local) ?? ""
         self.submit(SignInChange(begins: link), for: call) { revision in
             secret.revision = revision
             call.answer(

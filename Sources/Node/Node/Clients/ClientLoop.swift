@@ -243,6 +243,8 @@ final class ClientLoop: DoorHost {
         case (.signIn(let call, _), .judged(.refused(let refusal))):
             call.refuse(Status(refusal))
         case (.routed(let call, _), .routed(let body)):
+            // The other node says in its answer whether that is stale.
+            call.isStale = false
             call.answer(evaluation: body)
         case (.routed(let call, let request), .routeUnavailable):
             self.answerHere(request, call)

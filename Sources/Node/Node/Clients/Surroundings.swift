@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import Flags
 internal import Logging
 internal import NIOCore
@@ -15,6 +16,7 @@ extension ClientLoop {
         let incarnation: UInt64
         let access: AccessPolicy
         let web: NodeConfiguration.Web?
+        let regionMap: [RegionMapping]
         let requestLog: RequestLog
         let signIn: SignInSettings
         let signInRate = SignInRateLimit()

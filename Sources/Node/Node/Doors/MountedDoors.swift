@@ -1,5 +1,7 @@
 internal import Gateway
 internal import MCP
+internal import PeerProtocol
+internal import Raft
 internal import WebAssets
 
 /// The doors of one client loop, by the port that they listen on.
@@ -27,6 +29,10 @@ struct MountedDoors {
                 MonitoringDoor(loop: loop),
                 FileDoor(),
             ],
+            commonHeaders: NodeHeaders.identity(
+                node: node.local.id.rawValue,
+                region: node.local.region
+            ),
             observe: node.requestLog.observe
         )
     }

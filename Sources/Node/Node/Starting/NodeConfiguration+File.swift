@@ -1,4 +1,5 @@
 internal import Backups
+internal import BanderaClientProtocol
 internal import Flags
 internal import FoundationEssentials
 internal import Notifications
@@ -45,7 +46,7 @@ extension NodeConfiguration {
     private static let names = [
         "cluster", "node", "data", "members", "tls", "tokens", "timing", "listen", "client_threads",
         "join", "priorities", "reads", "snapshots", "compaction", "drills", "web", "backup",
-        "notifications", "prometheus", "simulated_round_trips_ms",
+        "notifications", "prometheus", "simulated_round_trips_ms", "region_map",
     ]
 
     private init(_ file: Value, in folder: String) throws {
@@ -90,6 +91,7 @@ extension NodeConfiguration {
         self.backup = try reader.partIfAny("backup", BackupSettings.names).map {
             try BackupSettings($0, resolve: resolve)
         }
+        self.regionMap = try Self.regionMap(reader)
         self.reads = try Reads(reader)
         if self.timing.adapts { self.timing.outlast(self.reads.leaseMilliseconds) }
         self.compaction = try CompactionPolicy(reader)
@@ -135,6 +137,35 @@ extension NodeConfiguration {
             )
         }
         return times
+    }
+
+    private static func regionMap(_ reader: DocumentReader) throws -> [RegionMapping] {
+        let regions = try reader.members("region_map").map(\.name)
+        try Self.require(
+            regions.count <= NodeLimits.mappedRegionsMax,
+            "\"region_map\" has more than \(NodeLimits.mappedRegionsMax) regions"
+        )
+        guard let part = try reader.partIfAny("region_map", regions) else { return [] }
+        var map: [RegionMapping] = []
+        for region in regions {
+            let mapping = RegionMapping(region: region, servedBy: try part.text(region))
+            try Self.require(
+                [region, mapping.servedBy].allSatisfy(Self.isRegionName),
+                "\"region_map\" needs names of 1 to \(NodeLimits.regionBytesMax) bytes, "
+                    + "without control characters"
+            )
+            try Self.require(
+                !map.contains { $0.region.isSameRegion(as: region) },
+                "\"region_map\" lists the region \(region) twice"
+            )
+            map.append(mapping)
+        }
+        return map
+    }
+
+    private static func isRegionName(_ name: String) -> Bool {
+        (1...NodeLimits.regionBytesMax).contains(name.utf8.count)
+            && name.unicodeScalars.allSatisfy { $0.properties.generalCategory != .control }
     }
 
     private static func members(

@@ -1,13 +1,35 @@
 internal import Flags
 internal import FoundationEssentials
 internal import OpenID
+package import PeerProtocol
 internal import WebClient
 
 extension NodeConfiguration.Web {
     static let names = [
         "address", "certificate", "key", "drill_reports", "url", "identity_providers",
-        "metrics_token_sha256",
+        "metrics_token_sha256", "node_url",
     ]
+
+    /// The scheme, host and port of links to the panel.
+    ///
+    /// A node that listens on all interfaces is reached at the host of its client address.
+    package func origin(of local: Member) -> String {
+        if let url = self.url ?? self.nodeURL { return url }
+        let scheme = self.certificate == nil ? "http" : "https"
+        guard let endpoint = SocketEndpoint(self.address),
+            ["0.0.0.0", "::"].contains(endpoint.host),
+            let colon = local.clientAddress.lastIndex(of: ":")
+        else { return "\(scheme)://\(self.address)" }
+        let isDefaultPort = endpoint.port == (self.certificate == nil ? 80 : 443)
+        let port = isDefaultPort ? "" : ":\(endpoint.port)"
+        return "\(scheme)://\(local.clientAddress[..<colon])\(port)"
+    }
+
+    /// The URL of this node in the topology; empty if it is too long for its peers.
+    package func ownURL(of local: Member) -> String {
+        let url = self.nodeURL ?? self.origin(of: local)
+        return url.utf8.count <= PeerProtocolLimits.webURLBytesMax ? url : ""
+    }
 
     /// Reads the part `web` of the configuration file.
     ///
@@ -27,11 +49,8 @@ extension NodeConfiguration.Web {
                 ?? true,
             "\"web.metrics_token_sha256\" must be the SHA-256 of the token: 64 hexadecimal digits"
         )
-        self.url = try web.textIfAny("url")
-        try NodeConfiguration.require(
-            self.url.map { RemoteURL($0)?.isOrigin == true } ?? true,
-            "\"web.url\" must be an HTTPS URL without a path, such as https://flags.example.com"
-        )
+        self.url = try Self.url("url", in: web)
+        self.nodeURL = try Self.url("node_url", in: web)
         let names = [
             "organization", "issuer", "client_id", "client_secret_file", "claim", "ca",
             "assume_recent_sign_in",
@@ -43,6 +62,15 @@ extension NodeConfiguration.Web {
                 "\"web.identity_providers\" lists the organization \(provider.organization) twice"
             )
         }
+    }
+
+    private static func url(_ name: String, in web: DocumentReader) throws -> String? {
+        let url = try web.textIfAny(name)
+        try NodeConfiguration.require(
+            url.map { RemoteURL($0)?.isOrigin == true } ?? true,
+            "\"web.\(name)\" must be an HTTPS URL without a path, such as https://flags.example.com"
+        )
+        return url
     }
 }
 

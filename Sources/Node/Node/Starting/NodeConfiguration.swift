@@ -1,4 +1,5 @@
 package import Backups
+package import BanderaClientProtocol
 internal import FoundationEssentials
 package import Notifications
 package import OpenID
@@ -72,17 +73,14 @@ package struct NodeConfiguration: Sendable {
         package var certificate: Certificate?
         /// Where browsers reach the node, if not at `address`: `https://flags.example.com`.
         package var url: String?
+        /// Where clients reach this node alone, if several nodes share `url`.
+        package var nodeURL: String?
         /// The folder of the drill reports that the panel shows to operators.
         package var drillReports: String?
         /// The SHA-256 of a token that may only read `/metrics`, in lowercase hexadecimal.
         package var metricsTokenHash: String?
         /// The OpenID Connect providers, by organization.
         package var providers: [String: ProviderSettings] = [:]
-
-        /// The scheme, host and port of links to the panel.
-        package var origin: String {
-            self.url ?? "\(self.certificate == nil ? "http" : "https")://\(self.address)"
-        }
 
         package struct Certificate: Sendable, Equatable {
             package var path: String
@@ -131,6 +129,8 @@ package struct NodeConfiguration: Sendable {
     var prometheus: [String: PrometheusServer] = [:]
     /// `nil` serves no HTTP.
     package var web: Web?
+    /// Regions whose clients use the nodes of another region.
+    package var regionMap: [RegionMapping] = []
     /// Threads that serve clients.
     ///
     /// With 0 the consensus loop serves them: the shortest way for a write on a small machine, but a

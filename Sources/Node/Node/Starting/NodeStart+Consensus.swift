@@ -50,6 +50,7 @@ extension NodeStart {
             )
         replica.startNumber = recovery.startNumber
         replica.adaptsTiming = self.configuration.timing.adapts
+        replica.webURL = self.configuration.web?.ownURL(of: local) ?? ""
         replica.compaction = self.configuration.compaction
         replica.snapshotBytesPerSecond = self.configuration.snapshotBytesPerSecond
         replica.partialSnapshot = recovery.partial

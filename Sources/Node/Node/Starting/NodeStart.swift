@@ -212,13 +212,14 @@ struct NodeStart {
             incarnation: incarnation,
             access: access,
             web: self.configuration.web,
+            regionMap: self.configuration.regionMap,
             requestLog: RequestLog(
                 logger: self.logger,
                 slowMilliseconds: Int64(self.environment.slowMilliseconds)
             ),
             signIn: SignInSettings(
                 address: self.configuration.web?.address ?? "",
-                origin: self.configuration.web?.origin ?? "",
+                origin: self.configuration.web?.origin(of: self.configuration.local) ?? "",
                 providers: self.configuration.web?.providers ?? [:]
             ),
             certificates: certificates,

@@ -9,6 +9,8 @@ final class FollowedAnswer: ServiceCall {
     let web: WebCall
     var packer: any AnswerPacker = MessagePacker()
     var userState: AnyObject?
+    /// Never sent: `FollowedAnswers` ends the stream on a node that is behind.
+    var isStale = false
     /// The caller's organization; `nil` before the first call, and empty for the platform.
     var organization: String?
     private var tag = ""

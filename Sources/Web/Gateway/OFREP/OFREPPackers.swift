@@ -16,7 +16,7 @@ struct SinglePacker: AnswerPacker {
             response.evaluation,
             of: self.key,
             isFractional: response.isFractional,
-            revision: response.revision
+            origin: (response.revision, response.isStale)
         )
         var packed = PackedAnswer(body: json.bytes)
         switch response.evaluation.errorCode {
@@ -44,19 +44,17 @@ struct BulkPacker: AnswerPacker {
                 one.evaluation,
                 of: one.flag.rawValue,
                 isFractional: one.isFractional,
-                revision: nil
+                origin: nil
             )
         }
         // After a 304 a client keeps its stream, so the tag also covers whom that stream is for.
-        let tag = EntityTag.text(of: json.bytes + (self.ticket?.contents ?? []))
+        var tag = EntityTag.text(of: json.bytes + (self.ticket?.contents ?? []))
+        // It keeps its metadata, too.
+        if response.isStale { tag += "-stale" }
         if let ticket {
             json.eventStream("/" + (OFREPRouter.events + [ticket.text]).joined(separator: "/"))
         }
-        json.name("metadata")
-        json.beginObject()
-        json.member("revision", response.revision.rawValue)
-        if response.isStale { json.member("stale", true) }
-        json.endObject()
+        json.metadata(response.revision, isStale: response.isStale)
         json.endObject()
         var packed = PackedAnswer(body: json.bytes)
         packed.tag = tag
@@ -80,12 +78,21 @@ extension JSONWriter {
         self.endArray()
     }
 
-    /// Writes an evaluation as OFREP has it.
+    /// Writes which state an answer comes from.
+    fileprivate mutating func metadata(_ revision: Revision, isStale: Bool) {
+        self.name("metadata")
+        self.beginObject()
+        self.member("revision", revision.rawValue)
+        if isStale { self.member("stale", true) }
+        self.endObject()
+    }
+
+    /// Writes an evaluation as OFREP has it; `origin` is `nil` for one of many.
     fileprivate mutating func write(
         _ evaluation: Evaluation,
         of key: String,
         isFractional: Bool,
-        revision: Revision?
+        origin: (revision: Revision, isStale: Bool)?
     ) {
         self.beginObject()
         self.member("key", key)
@@ -100,16 +107,12 @@ extension JSONWriter {
             }
             self.member("reason", evaluation.reason.inOFREP)
             self.member("variant", evaluation.variation ?? "")
-            if let revision {
-                self.name("metadata")
-                self.beginObject()
-                self.member("revision", revision.rawValue)
-                self.endObject()
-            }
+        }
+        if let origin, origin.isStale || evaluation.errorCode == nil {
+            self.metadata(origin.revision, isStale: origin.isStale)
         }
         self.endObject()
     }
-
 }
 
 extension OFREPErrorCode {

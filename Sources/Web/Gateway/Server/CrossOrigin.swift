@@ -13,9 +13,7 @@ enum CrossOrigin {
             // A cache must not give a page what it keeps for a program.
             return [("vary", "origin")]
         }
-        return self.allow(origin) + [
-            ("access-control-expose-headers", "etag, link, retry-after, x-request-id")
-        ]
+        return self.allow(origin) + [self.exposed]
     }
 
     /// The response to a CORS preflight, or to another `OPTIONS` request.
@@ -45,7 +43,7 @@ enum CrossOrigin {
     }
 
     /// Lets every page read a failure, which shows nothing of a tenant.
-    static let failure: WebResponse.Field = (Self.allowed, "*")
+    static let failure: [WebResponse.Field] = [(Self.allowed, "*"), Self.exposed]
 
     /// Whether headers say who may read an answer.
     static func isAllowed(by headers: [WebResponse.Field]) -> Bool {
@@ -53,6 +51,10 @@ enum CrossOrigin {
     }
 
     private static let allowed = "access-control-allow-origin"
+    private static let exposed: WebResponse.Field = (
+        "access-control-expose-headers",
+        "etag, link, retry-after, x-request-id, " + NodeHeaders.names
+    )
 
     private static func allow(_ origin: String) -> [WebResponse.Field] {
         [(self.allowed, origin), ("vary", "origin")]

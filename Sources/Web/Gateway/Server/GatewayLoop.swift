@@ -11,6 +11,7 @@ internal import NIOHTTP2
 package final class GatewayLoop {
     let eventLoop: any EventLoop
     let service: any GatewayService
+    let commonHeaders: [WebResponse.Field]
     private let tlsBuffers = TLSLoopBuffers()
     private var exchanges: [WebExchange] = []
     /// Those of HTTP/2, whose streams come and go.
@@ -27,6 +28,7 @@ package final class GatewayLoop {
     package init(eventLoop: any EventLoop, service: any GatewayService) {
         self.eventLoop = eventLoop
         self.service = service
+        self.commonHeaders = service.commonHeaders
         self.now = eventLoop.now
     }
 

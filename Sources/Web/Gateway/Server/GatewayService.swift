@@ -1,5 +1,8 @@
 /// Answers the requests of one event loop's HTTP clients.
 package protocol GatewayService: AnyObject {
+    /// Headers of every response; read once.
+    var commonHeaders: [WebResponse.Field] { get }
+
     /// A request has arrived whole.
     ///
     /// MUST be answered, at once or later, unless it is cancelled.
@@ -10,4 +13,8 @@ package protocol GatewayService: AnyObject {
     func writable(_ call: WebCall)
     /// The node stops: streams must end.
     func stopping(_ call: WebCall)
+}
+
+extension GatewayService {
+    package var commonHeaders: [WebResponse.Field] { [] }
 }

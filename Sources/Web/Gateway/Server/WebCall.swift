@@ -21,6 +21,7 @@ package final class WebCall: HoldableCall {
     /// The right that the address has in it.
     package var ticket: (text: String, purpose: Ticket.Purpose)?
     package var countsEvaluation = false
+    package var isStale = false
     package let deadline: NIODeadline
 
     /// That of the token in hexadecimal; `nil` without one.
@@ -68,7 +69,9 @@ package final class WebCall: HoldableCall {
 
     package func answer(evaluation body: [UInt8]) {
         do throws(WireError) {
-            self.answer(try EvaluateResponse.decode(body))
+            let response = try EvaluateResponse.decode(body)
+            self.isStale = response.isStale
+            self.answer(response)
         } catch {
             self.refuse(
                 Status(code: .internal, message: "the answer of the other node cannot be read")
@@ -83,7 +86,7 @@ package final class WebCall: HoldableCall {
             of: self.request,
             requestID: self.requestID
         )
-        if !CrossOrigin.isAllowed(by: self.headers) { response.headers.append(CrossOrigin.failure) }
+        if !CrossOrigin.isAllowed(by: self.headers) { response.headers += CrossOrigin.failure }
         self.respond(response)
     }
 
@@ -94,6 +97,7 @@ package final class WebCall: HoldableCall {
         var response = response
         self.willRespond?(self, Int(response.status))
         response.headers += self.headers
+        if self.isStale { response.headers.append(NodeHeaders.stale) }
         exchange.respond(response, to: self)
     }
 

@@ -21,12 +21,19 @@ extension WebDoor {
 
 /// Hands each HTTP request of an event loop to the first door that serves its path.
 package final class WebRouter: GatewayService {
+    package let commonHeaders: [WebResponse.Field]
     private let host: any DoorHost
     private let doors: [any WebDoor]
     private let observe: (WebCall) -> Void
 
     /// - Parameter observe: sees each request whose URL is safe to log, before its door.
-    package init(host: any DoorHost, doors: [any WebDoor], observe: @escaping (WebCall) -> Void) {
+    package init(
+        host: any DoorHost,
+        doors: [any WebDoor],
+        commonHeaders: [WebResponse.Field] = [],
+        observe: @escaping (WebCall) -> Void
+    ) {
+        self.commonHeaders = commonHeaders
         self.host = host
         self.doors = doors
         self.observe = observe
@@ -34,6 +41,7 @@ package final class WebRouter: GatewayService {
 
     package func received(_ call: WebCall) {
         self.host.collect()
+        call.isStale = (try? self.host.checkCurrent()) == nil
         do throws(Status) {
             try SecretCheck.check(call.request)
         } catch {

@@ -189,7 +189,7 @@ final class WebExchange: ChannelInboundHandler {
             of: request,
             requestID: self.loop.requestID(for: request)
         )
-        response.headers.append(CrossOrigin.failure)
+        response.headers += CrossOrigin.failure
         self.write(response, id: nil)
     }
 
@@ -220,7 +220,11 @@ final class WebExchange: ChannelInboundHandler {
     }
 
     private func fields(_ headers: [WebResponse.Field], id: String?) -> [WebResponse.Field] {
-        var fields = headers
+        var fields: [WebResponse.Field] = []
+        // One allocation, also for the fields below and the content length.
+        fields.reserveCapacity(headers.count + self.loop.commonHeaders.count + 4)
+        fields += headers
+        fields += self.loop.commonHeaders
         fields.append(("date", self.loop.date))
         if let id { fields.append(("x-request-id", id)) }
         if !self.keepsAlive { fields.append(("connection", "close")) }

@@ -14,6 +14,8 @@ package final class TaskCall: ServiceCall {
     /// The audit log counts the visit of a page, not each call that renders it.
     package var isRepeated = true
     package var userState: AnyObject?
+    /// Never sent: a page of the panel has a notice, and the door of assistants refuses the request.
+    package var isStale = false
     private let deadline = NIODeadline.now() + GatewayLimits.taskCallTimeout
     private var continuation: Continuation?
     private var timeout: Scheduled<Void>?

@@ -68,7 +68,11 @@ package struct MCPServer: Sendable {
             return self.introduction.setting("supportedVersions", to: .array(RPCRequest.versions))
         case "ping": return [:]
         case "tools/list": return ["tools": .array(try await self.tools().map(\.listing))]
-        case "tools/call": return try await ToolCall(request).result(from: self.backend).document
+        case "tools/call":
+            let before = self.backend.staleAnswerCount
+            var result = try await ToolCall(request).result(from: self.backend)
+            if self.backend.staleAnswerCount > before { result.markStale() }
+            return result.document
         default:
             // After a handshake, 404 would mean that the session has ended.
             throw RPCError(

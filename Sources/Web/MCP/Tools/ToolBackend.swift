@@ -9,9 +9,14 @@ package protocol ToolBackend: Sendable {
     ) async throws(ToolFailure) -> Request.Answer
     /// Commits a change, at most once.
     func write(_ request: WriteRequest) async throws(ToolFailure) -> WriteResponse
+    /// How many answers so far came from a node that is cut off from the cluster or behind it.
+    var staleAnswerCount: Int { get }
 }
 
 extension ToolBackend {
+    /// For backends that refuse calls instead.
+    package var staleAnswerCount: Int { 0 }
+
     /// The caller's current permissions; fails for an application.
     func authority() async throws(ToolFailure) -> Authority {
         let authority = try await self.call(WhoAmIRequest()).authority
