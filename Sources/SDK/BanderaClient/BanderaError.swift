@@ -95,3 +95,8 @@ extension BanderaError: CustomStringConvertible {
     /// The code and the message.
     public var description: String { "\(self.code): \(self.message)" }
 }
+
+extension BanderaError {
+    /// Whether no node answered, so that the same call can succeed later.
+    package var isOutage: Bool { self.code == .unavailable || self.code == .timedOut }
+}

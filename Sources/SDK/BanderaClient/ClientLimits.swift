@@ -8,6 +8,23 @@ package enum ClientLimits {
     package static let endpointsMax = 256
     /// Endpoints that are dialled at one time.
     package static let dialsMax = 4
+    /// By how many microseconds, at least, a node must be nearer for a client to move there.
+    package static let nearerMicrosecondsMin: Int64 = 10_000
+    /// Round trips that are remembered of a node, and how many in a row must show that it is nearer.
+    package static let roundTripSamples = 8
+    package static let roundTripConfirmations = 3
+    /// How often a node is measured again that is not nearer than the current one.
+    package static let remeasureMilliseconds: Int64 = 300_000
+    /// How often a connected client asks who the nodes are.
+    package static let topologyIntervalMilliseconds: Int64 = 30_000
+    /// How long each dial of a command is ahead of the next one, so that a tie keeps the order.
+    package static let headStartMilliseconds: Int64 = 10
+    /// Nodes that a command dials at one time.
+    package static let racersMax = 9
+    /// How long a command looks for a node that is up to date before it shows a stale answer.
+    package static let searchMilliseconds: Int64 = 1_000
+    /// How long it shows stale answers before it looks again.
+    package static let searchPauseMilliseconds: Int64 = 5_000
     /// Contexts whose last values a last-known-good file keeps.
     package static let contextsKeptMax = 8
     /// Bytes of a token.

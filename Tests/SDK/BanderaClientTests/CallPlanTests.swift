@@ -3,6 +3,16 @@ import BanderaWire
 import PropertyTestKit
 import Testing
 
+extension CallPlan {
+    fileprivate mutating func failed(
+        _ failure: CallFailure,
+        now: Moment,
+        using generator: inout SeededGenerator
+    ) -> Decision {
+        self.failed(failure, at: Endpoint(host: "a", port: 1), now: now, using: &generator)
+    }
+}
+
 @Suite struct CallPlanTests {
     private var generator = SeededGenerator(seed: 3)
 
@@ -10,7 +20,6 @@ import Testing
         CallPlan(
             isWrite: isWrite,
             endpointCount: endpoints,
-            first: 0,
             deadline: Moment(deadline)
         )
     }
@@ -25,14 +34,14 @@ import Testing
         let failure = CallFailure.unreachable("refused")
         #expect(
             plan.failed(failure, now: Moment(0), using: &self.generator)
-                == .retry(endpoint: 1, at: Moment(0))
+                == .retry(at: Moment(0))
         )
         #expect(
             plan.failed(failure, now: Moment(1), using: &self.generator)
-                == .retry(endpoint: 2, at: Moment(1))
+                == .retry(at: Moment(1))
         )
         let round = plan.failed(failure, now: Moment(2), using: &self.generator)
-        guard case .retry(endpoint: 0, let moment) = round else {
+        guard case .retry(let moment) = round else {
             Issue.record("must begin the next round: \(round)")
             return
         }
@@ -89,7 +98,7 @@ import Testing
         let failure = CallFailure.ended(Status(code: .resourceExhausted, detail: detail))
         #expect(
             plan.failed(failure, now: Moment(0), using: &self.generator)
-                == .retry(endpoint: 1, at: Moment(300))
+                == .retry(at: Moment(300))
         )
     }
 
@@ -127,6 +136,41 @@ import Testing
         )
     }
 
+    @Test mutating func namesWhatItFoundAtEachNode() {
+        var plan = self.plan(true, endpoints: 2, deadline: 1_000)
+        let (mexico, other) = (ConnectionPlanTests.mexico, Endpoint(host: "co", port: 1))
+        _ = plan.failed(.unreachable("refused"), at: mexico, now: Moment(0), using: &self.generator)
+        _ = plan.failed(.unreachable("silent"), at: other, now: Moment(0), using: &self.generator)
+        // There is time for another attempt, but not for its answer.
+        let last = self.unavailable("NO_LEADER")
+        guard
+            case .giveUp(let error) = plan.failed(
+                last,
+                at: mexico,
+                now: Moment(900),
+                using: &self.generator
+            )
+        else {
+            Issue.record("must not risk an unknown outcome")
+            return
+        }
+        #expect(error.code == .unavailable)
+        #expect(
+            error.message
+                == "node 1 (MX) at mx:1 has no leader; co:1 is unreachable: silent; nothing was changed"
+        )
+    }
+
+    @Test mutating func waitsForALeaderUntilItsDeadline() {
+        var plan = self.plan(true, deadline: 120_000)
+        var now = Moment(0)
+        let failure = self.unavailable("NO_LEADER")
+        while case .retry(let moment) = plan.failed(failure, now: now, using: &self.generator) {
+            now = moment
+        }
+        #expect(now > Moment(119_000))
+    }
+
     @Test func anAttemptLeavesTimeToAskAnotherNode() {
         #expect(self.plan(false).attemptTimeout(now: Moment(0)) == 2_500)
         #expect(self.plan(false).attemptTimeout(now: Moment(4_500)) == 500)
@@ -146,7 +190,7 @@ import Testing
         var now = Moment(0)
         for _ in 0..<ClientLimits.attemptsMax {
             switch plan.failed(.unreachable(""), now: now, using: &self.generator) {
-            case .retry(_, let moment): now = moment
+            case .retry(let moment): now = moment
             case .giveUp: return
             }
         }

@@ -25,6 +25,7 @@ final class FakeCluster: Sendable {
         var refusal = StatusCode.unavailable
         var watches: [WatchRequest] = []
         var isBehind = false
+        var staleNodes: Set<UInt64> = []
         var clockAhead: Int64?
         var silentNode: UInt64?
     }
@@ -189,6 +190,11 @@ final class FakeCluster: Sendable {
         self.state.withLock { $0.acknowledged = max($0.acknowledged, revision) }
     }
 
+    /// Lets these nodes mark their answers as stale.
+    func setStale(_ nodes: Set<UInt64>) { self.state.withLock { $0.staleNodes = nodes } }
+
+    func isStale(_ node: UInt64) -> Bool { self.state.withLock { $0.staleNodes.contains(node) } }
+
     /// Lets the next `count` writes be made and their answers be lost.
     func loseAnswers(_ count: Int) { self.state.withLock { $0.answersToLose = count } }
 
@@ -285,7 +291,9 @@ private final class FakeService: TransportService {
     }
 
     func received(call: ServerCall, request: Request) {
+        call.isStale = self.cluster.isStale(self.id)
         switch ClientMethod(rawValue: request.method) {
+        case .whoAmI?: call.end(.ok)
         case .topology?:
             let answer = TopologyResponse(
                 nodes: self.cluster.topology,

@@ -16,7 +16,8 @@ extension AdministrationClient {
             let client = try? self.only(endpoint)
         else { return nil }
         defer { client.shutdown() }
-        let connection = try? await client.pool.connection(to: endpoint, within: milliseconds)
+        let left = max(1, client.deadline(.milliseconds(milliseconds)) - .now)
+        let connection = try? await client.pool.connection(to: endpoint, within: left)
         guard let certificate = connection?.certificate, certificate.identity.name == .node(node.id)
         else { return nil }
         return Timestamp(milliseconds: certificate.expiresAt * 1_000)

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 package import Flags
+internal import Synchronization
 
 extension AdministrationClient {
     /// What a followed environment tells.
@@ -34,11 +35,15 @@ extension AdministrationClient {
         var isServed = true
         while !Task.isCancelled {
             var isOpen = false
+            var node: Endpoint?
             do {
                 receiver.reopened()
                 var request = receiver.request
                 request.isStrict = request.hasBasis && !hasBegun
                 let events = try await self.watch(request)
+                node = self.state.withLock { $0.nodes.current }
+                let mover = node.flatMap { self.move(events, from: $0) }
+                defer { mover?.cancel() }
                 served()
                 (isOpen, isServed) = (true, true)
                 for try await event in events {
@@ -59,9 +64,7 @@ extension AdministrationClient {
             } catch let error as BanderaError {
                 guard !Task.isCancelled else { return }
                 // The files of credentials that were revoked may have been renewed since it was opened.
-                let isPassing =
-                    error.code == .unavailable || error.code == .timedOut
-                    || isOpen && error.code == .unauthorized
+                let isPassing = error.isOutage || isOpen && error.code == .unauthorized
                 // Opening has its own attempts and deadline; these are of a cluster never reached.
                 guard isPassing, hasBegun || failures < ClientLimits.attemptsMax else {
                     throw error
@@ -71,11 +74,21 @@ extension AdministrationClient {
                     interrupted(error)
                     isServed = false
                 }
-                self.leaveEndpoint()
+                if let node { self.state.withLock { $0.nodes.leave(node) } }
             }
             failures += 1
             let pause = backoff.delay(after: failures, using: &generator)
             try? await Task.sleep(for: .milliseconds(pause))
+        }
+    }
+
+    /// Ends a watch as soon as there is a better node to continue it at.
+    private func move(_ events: WatchStream, from node: Endpoint) -> Task<Void, Never>? {
+        guard self.configuration.choice != .asGiven else { return nil }
+        return Task {
+            guard let better = await self.betterNode(than: node), !Task.isCancelled else { return }
+            self.state.withLock { $0.nodes.settle(at: better) }
+            events.cancel()
         }
     }
 }

@@ -12,16 +12,19 @@ internal import Synchronization
 /// Writes go out with a session and a sequence, so a repetition is applied once; a write whose fate
 /// cannot be known fails with ``BanderaError/Code/outcomeUnknown``.
 package final class AdministrationClient: Sendable {
-    private struct State {
+    struct State {
         var sessions = WriteSessions()
-        /// The endpoint that answered last.
-        var preferred = 0
+        var nodes: NodeList
+        /// The request for the topology that went out with the first call.
+        var discovery: Task<Void, Never>?
+        /// Stale answers are accepted without a search before this moment.
+        var nextSearch = Moment(.min)
+        var staleAnswerCount = 0
     }
 
-    private let configuration: AdministrationConfiguration
-    private let endpoints: [Endpoint]
+    let configuration: AdministrationConfiguration
     let pool: ConnectionPool
-    private let state = Mutex(State())
+    let state: Mutex<State>
 
     /// Reads the certificates; connects when the first call is made.
     package init(_ configuration: AdministrationConfiguration) throws(BanderaError) {
@@ -29,10 +32,7 @@ package final class AdministrationClient: Sendable {
             throw BanderaError(.invalidConfiguration, "endpoints is empty")
         }
         self.configuration = configuration
-        let home = configuration.endpoints.filter { endpoint in
-            !configuration.region.isEmpty && endpoint.region == configuration.region
-        }
-        self.endpoints = home + configuration.endpoints.filter { !home.contains($0) }
+        self.state = Mutex(State(nodes: NodeList(configuration)))
         var options = Dialer.Options()
         options.cluster = configuration.cluster
         options.region = configuration.region
@@ -91,7 +91,8 @@ package final class AdministrationClient: Sendable {
                     request.isDryRun = true
                     _ = try await self.send(request, until: deadline)
                 }
-                throw error
+                guard error.isOutage else { throw error }
+                throw BanderaError(error.code, error.message + CallPlan.unchanged)
             }
             request.session = lease.session
             request.sequence = lease.sequence
@@ -112,8 +113,14 @@ package final class AdministrationClient: Sendable {
         )
     }
 
+    /// Gives up a session that is at rest, for a later client.
+    package func releaseSession() -> Revision? {
+        self.state.withLock { $0.sessions.lease()?.session }
+    }
+
     private func lease(until deadline: Moment) async throws(BanderaError) -> WriteSessions.Lease {
         if let lease = self.state.withLock({ $0.sessions.lease() }) { return lease }
+        if let lease = self.configuration.takeSession() { return lease }
         let opening = WriteRequest(command: .openSession)
         let session = try await self.send(opening, until: deadline).revision
         return self.state.withLock { $0.sessions.opened(session) }
@@ -214,14 +221,7 @@ package final class AdministrationClient: Sendable {
 
     /// The nodes, as the one that answers sees them: one that knows a leader, if there is any.
     package func status() async throws(BanderaError) -> StatusResponse {
-        let first = try await self.call(StatusRequest())
-        var answer = first
-        // A node that is cut off takes all others for unreachable.
-        for _ in 1..<max(1, self.endpoints.count) where answer.leader == nil {
-            self.leaveEndpoint()
-            answer = try await self.call(StatusRequest())
-        }
-        return answer.leader == nil ? first : answer
+        try await self.call(StatusRequest())
     }
 
     /// Where the nodes are, and how far from each other.
@@ -275,6 +275,7 @@ package final class AdministrationClient: Sendable {
         defer { client.shutdown() }
         return try await client.attempt(isWrite: false, until: client.deadline(nil)) {
             connection,
+            _,
             _ in connection.certificate?.serial.description
         }
     }
@@ -286,6 +287,7 @@ package final class AdministrationClient: Sendable {
     ) throws(BanderaError) -> AdministrationClient {
         var configuration = self.configuration
         configuration.endpoints = [endpoint]
+        (configuration.choice, configuration.topology) = (.asGiven, nil)
         configuration.timeout = min(timeout ?? configuration.timeout, configuration.timeout)
         return try AdministrationClient(configuration)
     }
@@ -297,95 +299,25 @@ package final class AdministrationClient: Sendable {
     /// It does not resume by itself: it ends when its connection does. A node that does not begin it
     /// in time is passed over.
     package func watch(_ request: WatchRequest) async throws(BanderaError) -> WatchStream {
-        try await self.attempt(isWrite: false, until: self.deadline(nil)) { connection, timeout in
-            try await WatchStream.open(on: connection, request: request, within: timeout)
+        let asksWhetherStale = self.configuration.choice != .asGiven && !request.hasBasis
+        return try await self.attempt(isWrite: false, until: self.deadline(nil)) {
+            connection,
+            endpoint,
+            timeout in
+            // A node that is behind begins a watch, and says so only at the end of a call.
+            async let isStale = asksWhetherStale ? connection.isStale(within: timeout) : false
+            let stream = try await WatchStream.open(
+                on: connection,
+                request: request,
+                within: timeout
+            )
+            if await isStale { self.noteStale(endpoint) }
+            return stream
         }
-    }
-
-    /// Lets the next call begin at another endpoint: the one that answered last sent this client away.
-    func leaveEndpoint() {
-        self.state.withLock { $0.preferred = ($0.preferred + 1) % self.endpoints.count }
     }
 
     /// Closes the connections.
     ///
     /// Calls in flight fail, and so do later ones.
     package func shutdown() { self.pool.close() }
-}
-
-// MARK: - Attempts
-
-extension AdministrationClient {
-    private func deadline(_ timeout: Duration?) -> Moment {
-        .now + (timeout ?? self.configuration.timeout).wholeMilliseconds
-    }
-
-    /// Makes a call, at one endpoint after the other until one answers.
-    package func call<Request: MethodRequest>(
-        _ request: Request,
-        until deadline: Moment? = nil
-    ) async throws(BanderaError) -> Request.Answer {
-        let method = Request.method
-        let body = request.encode()
-        let limit = deadline ?? self.deadline(nil)
-        let format = (request as? WriteRequest)?.format ?? FormatLevel.first
-        let bytes = try await self.attempt(isWrite: method.isWrite, until: limit) {
-            (connection, timeout) in
-            try connection.checkKnows(format)
-            return try await connection.unary(
-                method.rawValue,
-                body: body,
-                timeout: .milliseconds(timeout)
-            )
-        }
-        do throws(WireError) {
-            return try Request.Answer.decode(bytes)
-        } catch {
-            throw BanderaError(.protocolViolation, "\(method.rawValue): \(error.message)")
-        }
-    }
-
-    /// Does `body` on one endpoint after the other as the plan says.
-    private func attempt<Success: Sendable>(
-        isWrite: Bool,
-        until deadline: Moment,
-        _ body: @Sendable (TransportConnection, Int64) async throws -> Success
-    ) async throws(BanderaError) -> Success {
-        var generator = SystemRandomNumberGenerator()
-        var index = self.state.withLock { $0.preferred }
-        var plan = CallPlan(
-            isWrite: isWrite,
-            endpointCount: self.endpoints.count,
-            first: index,
-            deadline: deadline
-        )
-        while true {
-            let endpoint = self.endpoints[index]
-            let failure: CallFailure
-            do {
-                let connection = try await self.pool.connection(
-                    to: endpoint,
-                    within: plan.connectTimeout(now: .now)
-                )
-                let success = try await body(connection, plan.attemptTimeout(now: .now))
-                self.state.withLock { $0.preferred = index }
-                return success
-            } catch let error as BanderaError {
-                throw error
-            } catch let status as Status {
-                failure = .ended(status)
-            } catch {
-                failure = CallFailure(error, dialing: endpoint)
-            }
-            switch plan.failed(failure, now: .now, using: &generator) {
-            case .giveUp(let error):
-                throw error
-            case .retry(let next, let moment):
-                index = next
-                let pause = moment - Moment.now
-                if pause > 0 { try? await Task.sleep(for: .milliseconds(pause)) }
-            }
-            if Task.isCancelled { throw plan.cancelled() }
-        }
-    }
 }

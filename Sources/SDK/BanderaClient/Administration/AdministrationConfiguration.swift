@@ -1,8 +1,19 @@
+package import BanderaClientProtocol
 package import NIOCore
 package import NIOPosix
 
 /// What an ``AdministrationClient`` needs to know.
 package struct AdministrationConfiguration: Sendable {
+    /// How the node for a call is chosen.
+    package enum NodeChoice: Sendable {
+        /// Only the endpoints, in their order.
+        case asGiven
+        /// Also the nodes of the region, which come first. A stale answer is the last resort.
+        case byRegion
+        /// Like `byRegion`; outside of the region, whichever known node connects first.
+        case nearest
+    }
+
     /// Nodes to ask, best first.
     package var endpoints: [Endpoint]
     /// Nodes of this region are asked first, where the endpoints tell their region.
@@ -21,6 +32,17 @@ package struct AdministrationConfiguration: Sendable {
     package var resolver: (any Resolver & Sendable)?
     /// Told of what goes wrong beside calls: files of certificates that have changed and cannot be used.
     package var report: @Sendable (BanderaError) -> Void = { _ in }
+    package var choice = NodeChoice.asGiven
+    /// The nodes as an earlier client found them, with the one that it used as `answeredBy`.
+    package var topology: TopologyResponse?
+    /// Takes over the session of an earlier client, which saves the commit that opens one.
+    package var takeSession: @Sendable () -> WriteSessions.Lease? = { nil }
+    /// When all calls must be over, whatever their own timeout; asked at the start of each.
+    package var deadline: @Sendable () -> Moment? = { nil }
+    /// Told of each answer of a node that is cut off from the cluster or behind it, with its name.
+    package var reportStale: @Sendable (String) -> Void = { _ in }
+    /// Told what a call found when it has tried every node and goes on waiting for a leader.
+    package var reportWaiting: @Sendable (String) -> Void = { _ in }
 
     /// A configuration on the process's shared event loops.
     package init(

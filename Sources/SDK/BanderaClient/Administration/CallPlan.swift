@@ -10,41 +10,49 @@ package enum CallFailure: Equatable, Sendable {
     case ended(Status)
 }
 
-/// Decides where and when a call is tried again, and what to say when it is not.
+/// Decides when a call is tried again, and what to say when it is not.
 ///
 /// A read is repeated freely. A write is repeated too, because a repetition has the same session and
 /// sequence; but once an attempt may have reached the log, giving up means the outcome is unknown.
 package struct CallPlan: Sendable {
     /// What follows a failed attempt.
     package enum Decision: Equatable, Sendable {
-        /// Try this endpoint, not before this moment.
-        case retry(endpoint: Int, at: Moment)
+        /// Try the next endpoint, not before this moment.
+        case retry(at: Moment)
         /// Tell the caller.
         case giveUp(BanderaError)
     }
+
+    /// Ends the message of a write that no node has taken.
+    static let unchanged = "; nothing was changed"
+    /// The time that a distant node needs to say that it has no leader.
+    private static let answerMilliseconds: Int64 = 300
 
     private let isWrite: Bool
     private let endpointCount: Int
     private let deadline: Moment
     private let backoff: Backoff
-    private var endpoint: Int
     private var attempts = 0
+    /// Attempts since a node last said that it has no leader: an election may still come.
+    private var hopelessAttempts = 0
+    /// What was found last at each node, in the order of the first attempts.
+    private var findings: [(address: String, text: String)] = []
+    /// Whether a node said that it has no leader.
+    package private(set) var awaitsLeader = false
     /// Why a node did not accept us, if none has since.
     private var rejection: String?
     private var mayHaveHappened = false
 
-    /// A plan for a call that starts at `first` of `endpointCount` endpoints.
+    /// A plan for a call that asks `endpointCount` endpoints in each round.
     package init(
         isWrite: Bool,
         endpointCount: Int,
-        first: Int,
         deadline: Moment,
         backoff: Backoff = Backoff(millisecondsMin: 20, millisecondsMax: 500)
     ) {
-        precondition(endpointCount > 0 && first >= 0 && first < endpointCount)
+        precondition(endpointCount > 0)
         self.isWrite = isWrite
         self.endpointCount = endpointCount
-        self.endpoint = first
         self.deadline = deadline
         self.backoff = backoff
     }
@@ -66,25 +74,33 @@ package struct CallPlan: Sendable {
         return max(1, min(1_000, left / Int64(self.endpointCount + 1)))
     }
 
-    /// The attempt failed: decides what follows.
+    /// What was found at each node that was tried.
+    package var report: String { self.findings.map(\.text).joined(separator: "; ") }
+
+    /// The attempt at `endpoint` failed: decides what follows.
     package mutating func failed(
         _ failure: CallFailure,
+        at endpoint: Endpoint,
         now: Moment,
         using generator: inout some RandomNumberGenerator
     ) -> Decision {
         self.attempts += 1
+        self.hopelessAttempts += 1
+        self.note(failure, at: endpoint)
         var asked: Int64 = 0
         switch failure {
         case .unreachable: break
-        case .rejected(let message): self.rejection = self.rejection ?? message
+        case .rejected(let message): self.rejection = self.rejection ?? "\(endpoint): \(message)"
         case .ended(let status):
             // Whoever answers calls has accepted us.
             self.rejection = nil
             guard Self.isTransient(status) else { return .giveUp(self.judgement(status)) }
             self.mayHaveHappened = self.mayHaveHappened || !Self.isCertainlyNotDone(status)
             asked = Int64(status.detail?.retryAfterMilliseconds ?? 0)
+            if status.detail?.reason == "NO_LEADER" {
+                (self.awaitsLeader, self.hopelessAttempts) = (true, 0)
+            }
         }
-        self.endpoint = (self.endpoint + 1) % self.endpointCount
         // The other nodes are asked at once; only a whole round of failures earns a pause.
         let rounds = self.attempts / self.endpointCount
         let isRoundOver = self.attempts % self.endpointCount == 0
@@ -94,27 +110,41 @@ package struct CallPlan: Sendable {
         }
         let pause = isRoundOver ? self.backoff.delay(after: rounds, using: &generator) : 0
         let moment = now + max(pause, asked)
-        guard moment < self.deadline, self.attempts < ClientLimits.attemptsMax else {
-            return .giveUp(self.exhausted(failure))
-        }
-        return .retry(endpoint: self.endpoint, at: moment)
+        // An attempt in the last moment would turn a certain failure into an unknown outcome.
+        let reserve = self.awaitsLeader ? Self.answerMilliseconds : 0
+        guard moment + reserve < self.deadline, self.hopelessAttempts < ClientLimits.attemptsMax
+        else { return .giveUp(self.exhausted(failure)) }
+        return .retry(at: moment)
     }
 
     /// The caller stopped waiting.
     package func cancelled() -> BanderaError { self.final(.timedOut, "the call was cancelled") }
 
-    private func exhausted(_ failure: CallFailure) -> BanderaError {
-        switch failure {
-        case .unreachable(let message), .rejected(let message):
-            self.final(.unavailable, message)
-        case .ended(let status) where status.code == .deadlineExceeded:
-            self.final(.timedOut, Self.text(status, otherwise: "no answer in time"))
-        case .ended(let status):
-            self.final(
-                .unavailable,
-                Self.text(status, otherwise: "the node could not serve the call")
-            )
+    private mutating func note(_ failure: CallFailure, at endpoint: Endpoint) {
+        let finding =
+            switch failure {
+            case .unreachable(let message): "is unreachable: \(message)"
+            case .rejected(let message): "refused the connection: \(message)"
+            case .ended(let status) where status.detail?.reason == "NO_LEADER": "has no leader"
+            case .ended(let status) where status.code == .deadlineExceeded:
+                "did not answer in time"
+            case .ended(let status): "failed: \(Self.text(status, otherwise: "\(status.code)"))"
+            }
+        let entry = (address: endpoint.address, text: "\(endpoint.name) \(finding)")
+        if let index = self.findings.firstIndex(where: { $0.address == endpoint.address }) {
+            self.findings[index] = entry
+        } else {
+            self.findings.append(entry)
         }
+    }
+
+    private func exhausted(_ failure: CallFailure) -> BanderaError {
+        var code = BanderaError.Code.unavailable
+        if case .ended(let status) = failure, status.code == .deadlineExceeded, !self.awaitsLeader {
+            code = .timedOut
+        }
+        let isUnchanged = self.isWrite && !self.mayHaveHappened
+        return self.final(code, self.report + (isUnchanged ? Self.unchanged : ""))
     }
 
     private func final(_ code: BanderaError.Code, _ message: String) -> BanderaError {
@@ -129,14 +159,22 @@ package struct CallPlan: Sendable {
             // The replicated memory of this write is gone: an earlier attempt may have been applied.
             return self.final(.sessionExpired, message)
         }
-        var error = BanderaError(Self.code(of: status), message)
+        return Self.error(status)
+    }
+
+    /// A node's refusal as the caller sees it.
+    static func error(_ status: Status) -> BanderaError {
+        var error = BanderaError(
+            self.code(of: status),
+            self.text(status, otherwise: "\(status.code)")
+        )
         error.reason = status.detail?.reason ?? ""
         return error
     }
 
-    /// Whether the write's session is not known to the cluster any more.
+    /// Whether the write's session is not known to the cluster any more, or another client uses it.
     package static func isSessionLost(_ status: Status) -> Bool {
-        status.detail?.reason.uppercased() == "SESSION_EXPIRED"
+        ["SESSION_EXPIRED", "SEQUENCE_TOO_OLD"].contains(status.detail?.reason.uppercased())
     }
 
     /// What kind of failure a final status is.
@@ -153,7 +191,8 @@ package struct CallPlan: Sendable {
         }
     }
 
-    private static func isTransient(_ status: Status) -> Bool {
+    /// Whether another attempt may end differently.
+    static func isTransient(_ status: Status) -> Bool {
         switch status.code {
         case .unavailable, .deadlineExceeded, .cancelled, .unknown: true
         // A limit that passes says when; one of the tenant's own limits does not.
@@ -165,7 +204,8 @@ package struct CallPlan: Sendable {
     /// Whether the node said that the write never reached the log.
     private static func isCertainlyNotDone(_ status: Status) -> Bool {
         switch status.detail?.reason.uppercased() {
-        case "NO_LEADER", "NOT_LEADER", "OVERLOADED", "SHUTTING_DOWN", "QUOTA_EXCEEDED": true
+        case "NO_LEADER", "NOT_LEADER", "OVERLOADED", "SHUTTING_DOWN", "QUOTA_EXCEEDED", "GOAWAY":
+            true
         default: false
         }
     }

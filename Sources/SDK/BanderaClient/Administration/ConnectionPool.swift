@@ -4,6 +4,12 @@ internal import Synchronization
 
 /// One connection to each endpoint that was asked for, dialled when needed and shared by calls.
 final class ConnectionPool: Sendable {
+    /// The end of a wait for a connection.
+    struct Dial: Sendable {
+        let endpoint: Endpoint
+        let connection: Result<TransportConnection, any Error>
+    }
+
     private struct State {
         var connections: [String: EventLoopFuture<TransportConnection>] = [:]
         var isClosed = false
@@ -42,8 +48,47 @@ final class ConnectionPool: Sendable {
         }
         return try await future.get(
             within: .milliseconds(milliseconds),
-            otherwise: TransportError(.connectFailed, "no connection within \(milliseconds) ms")
+            otherwise: TransportError(.connectFailed, "no connection in time")
         )
+    }
+
+    /// Dials `endpoints`, each a moment after the one before, and returns the first dial that ends.
+    ///
+    /// Returns all of them, as failed, if none ends in time. The others go on, for a later call.
+    func race(_ endpoints: [Endpoint], within milliseconds: Int64) async -> [Dial] {
+        guard endpoints.count > 1 else {
+            return [await self.dial(endpoints[0], within: milliseconds)]
+        }
+        let end = Moment.now + milliseconds
+        return await withTaskGroup(of: Dial?.self) { group in
+            for (place, endpoint) in endpoints.enumerated() {
+                let delay = min(Int64(place) * ClientLimits.headStartMilliseconds, milliseconds / 2)
+                group.addTask {
+                    if delay > 0, (try? await Task.sleep(for: .milliseconds(delay))) == nil {
+                        return nil
+                    }
+                    return await self.dial(endpoint, within: max(1, end - .now))
+                }
+            }
+            var late: [Dial] = []
+            for await case let dial? in group {
+                guard case .failure = dial.connection, Moment.now >= end else {
+                    group.cancelAll()
+                    return [dial]
+                }
+                late.append(dial)
+            }
+            return late
+        }
+    }
+
+    private func dial(_ endpoint: Endpoint, within milliseconds: Int64) async -> Dial {
+        do {
+            let connection = try await self.connection(to: endpoint, within: milliseconds)
+            return Dial(endpoint: endpoint, connection: .success(connection))
+        } catch {
+            return Dial(endpoint: endpoint, connection: .failure(error))
+        }
     }
 
     /// Closes every connection; calls in flight end as unavailable.

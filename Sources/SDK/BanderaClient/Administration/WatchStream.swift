@@ -45,6 +45,9 @@ package struct WatchStream: AsyncSequence, Sendable {
         return WatchStream(events: events, flow: flow)
     }
 
+    /// Ends the watch; its consumer gets the events that have arrived, then an error.
+    func cancel() { self.flow.cancel() }
+
     /// Starts taking events.
     package func makeAsyncIterator() -> AsyncIterator {
         AsyncIterator(events: self.events.makeAsyncIterator(), flow: self.flow)

@@ -14,7 +14,7 @@ public struct ClientTiming: Hashable, Sendable {
     public var backoffMin = Duration.milliseconds(50)
     /// The maximum backoff for a failed endpoint.
     public var backoffMax = Duration.seconds(5)
-    /// The interval between probes of the home region while the client is connected elsewhere.
+    /// The interval between probes of the home region or a nearer node while the client is connected elsewhere.
     public var homeProbeInterval = Duration.seconds(1)
     /// The time that the home region must stay healthy before the client returns to it.
     public var homeStableFor = Duration.seconds(5)

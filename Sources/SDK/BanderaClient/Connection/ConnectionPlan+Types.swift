@@ -5,7 +5,9 @@ extension ConnectionPlan {
         case wait(until: Moment?)
         /// Open a connection that is to carry the watch, then report `connected` or `failed`.
         case dial(Endpoint)
-        /// Open a connection, ask for the topology, close it, then report `probed`.
+        /// Time a request for the topology, then report `probed`.
+        ///
+        /// The connection is opened for that and closed again, unless it is the current one.
         case probe(Endpoint)
         /// Close the connection to this endpoint: another one has taken over.
         case close(Endpoint)
@@ -73,8 +75,8 @@ extension ConnectionPlan {
         var isReportedHealthy = true
         /// Whether the topology says that it is behind: then it comes after all others, even at home.
         var isReportedLagging = false
-        /// Microseconds, as this client measured.
-        var measuredRoundTrip: Int64?
+        /// As this client measured.
+        var distance = Distance()
         /// Microseconds from the home region, as the nodes measured.
         var estimatedRoundTrip: Int64?
         /// Failures in a row; a connection that lasted clears it.
@@ -84,5 +86,7 @@ extension ConnectionPlan {
         /// Since when every look at it succeeded.
         var healthySince: Moment?
         var lastProbe = Moment(.min)
+        /// Percent of the usual pause until its next measurement, so that clients do not come in crowds.
+        var pausePercent: Int64 = 100
     }
 }

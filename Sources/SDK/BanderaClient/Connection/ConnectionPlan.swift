@@ -10,8 +10,8 @@
 /// region's nodes measured), then the configured order; nodes that lag come last. A connection that
 /// breaks is replaced at once by another node; only the endpoint that broke is left alone for a
 /// while. A server that asks for a retry window is obeyed, at a random moment within the window, so
-/// that the clients of a region that stops do not arrive elsewhere in one crowd. Going home is
-/// make-before-break.
+/// that the clients of a region that stops do not arrive elsewhere in one crowd. A client that is not at
+/// home measures the other nodes, and moves to one that is clearly nearer. Every move is make-before-break.
 package struct ConnectionPlan: Sendable {
     private enum Link {
         /// No connection carries the watch.
@@ -28,11 +28,15 @@ package struct ConnectionPlan: Sendable {
         case leaving(String)
     }
 
-    private let settings: Settings
-    private var candidates: [Candidate] = []
+    let settings: Settings
+    private(set) var candidates: [Candidate] = []
+    /// The region whose nodes are home, in lower case: the configured one, unless the cluster maps it.
+    private(set) var home: String
     private var link = Link.down
     /// Addresses of the dials in flight.
     private var dialing: [String] = []
+    /// Address of the dial by which the client moves to a nearer node.
+    private var nearer: String?
     /// When another dial may join those in flight.
     private var nextRace = Moment(.min)
     /// Address of the probe in flight.
@@ -47,6 +51,7 @@ package struct ConnectionPlan: Sendable {
     /// A plan that knows the configured endpoints.
     package init(endpoints: [Endpoint], settings: Settings) {
         self.settings = settings
+        self.home = settings.region
         for endpoint in endpoints.prefix(ClientLimits.endpointsMax)
         where self.index(of: endpoint.address) == nil {
             self.candidates.append(Candidate(endpoint: endpoint, order: self.candidates.count))
@@ -63,12 +68,11 @@ package struct ConnectionPlan: Sendable {
             let index = self.index(of: address)
         else { return false }
         self.dialing.remove(at: dial)
-        // Others may have won the race; only home still counts then.
-        if case .up(let winner, _) = self.link, self.isHome(winner) || !self.isHome(address) {
-            return false
-        }
-        self.candidates[index].measuredRoundTrip =
-            roundTrip ?? self.candidates[index].measuredRoundTrip
+        let isBetter = self.isHome(address) || self.nearer == address
+        if self.nearer == address { self.nearer = nil }
+        // Others may have won the race; only a better node still counts then.
+        if case .up(let winner, _) = self.link, self.isHome(winner) || !isBetter { return false }
+        if let roundTrip { self.candidates[index].distance.add(roundTrip) }
         self.candidates[index].healthySince = self.candidates[index].healthySince ?? now
         if let previous = self.currentAddress, previous != address,
             let old = self.index(of: previous)
@@ -88,6 +92,7 @@ package struct ConnectionPlan: Sendable {
         using generator: inout some RandomNumberGenerator
     ) {
         self.dialing.removeAll { $0 == address }
+        if self.nearer == address { self.nearer = nil }
         self.nextRace = now
         self.punish(address, retryAfter: retryAfter, now: now, using: &generator)
     }
@@ -131,9 +136,10 @@ package struct ConnectionPlan: Sendable {
         guard let index = self.index(of: address) else { return }
         guard let roundTrip else {
             self.candidates[index].healthySince = nil
+            self.candidates[index].distance.failed()
             return
         }
-        self.candidates[index].measuredRoundTrip = roundTrip
+        self.candidates[index].distance.add(roundTrip)
         self.candidates[index].healthySince = self.candidates[index].healthySince ?? now
     }
 
@@ -143,6 +149,9 @@ package struct ConnectionPlan: Sendable {
         self.candidates[index].endpoint.node = node
         self.candidates[index].endpoint.region = region
     }
+
+    /// The cluster told which region serves that of the client.
+    package mutating func mapped(to region: String) { self.home = region.lowercased() }
 
     /// The cluster told who its nodes are.
     ///
@@ -191,10 +200,10 @@ package struct ConnectionPlan: Sendable {
         case .down, .leaving:
             return self.nextDialAction(now)
         case .up(let address, _):
-            guard !self.isHome(address), self.candidates.contains(where: self.isHome) else {
-                return .wait(until: nil)
-            }
-            return self.nextHomewardAction(now, using: &generator)
+            guard !self.isHome(address), self.dialing.isEmpty, self.probing == nil,
+                let index = self.index(of: address)
+            else { return .wait(until: nil) }
+            return self.nextAwayAction(from: self.candidates[index], now, using: &generator)
         }
     }
 
@@ -233,33 +242,43 @@ package struct ConnectionPlan: Sendable {
         return .dial(best.endpoint)
     }
 
-    private mutating func nextHomewardAction(
+    /// Goes home or to a nearer node, or measures for that.
+    private mutating func nextAwayAction(
+        from current: Candidate,
         _ now: Moment,
         using generator: inout some RandomNumberGenerator
     ) -> Action {
-        guard self.dialing.isEmpty, self.probing == nil else { return .wait(until: nil) }
         let homes = self.candidates.filter(self.isHome)
-        let settled = homes.filter { candidate in
-            guard let since = candidate.healthySince, candidate.notBefore <= now else {
-                return false
-            }
-            return now - since >= self.settings.homeStableFor
-        }
-        if let best = settled.min(by: self.isPreferred) {
+        let best =
+            homes.filter { self.isStable($0, now) }.min(by: self.isPreferred)
+            ?? self.nearerCandidate(than: current, now)
+        if let best {
             self.dialing = [best.endpoint.address]
+            self.nearer = best.endpoint.address
             return .dial(best.endpoint)
         }
-        guard now >= self.nextProbe else { return .wait(until: self.nextProbe) }
+        let measurement = self.nextMeasurement(from: current)
+        if let (index, moment) = measurement, moment <= now {
+            self.candidates[index].pausePercent = .random(in: 100...150, using: &generator)
+            return self.probe(index, now)
+        }
         let due = homes.filter { $0.notBefore <= now }
-        guard let oldest = due.min(by: { $0.lastProbe < $1.lastProbe }),
+        guard now >= self.nextProbe, let oldest = due.min(by: { $0.lastProbe < $1.lastProbe }),
             let index = self.index(of: oldest.endpoint.address)
-        else { return .wait(until: homes.map(\.notBefore).min()) }
-        self.candidates[index].lastProbe = now
-        self.probing = oldest.endpoint.address
+        else {
+            let homeward = homes.map { max($0.notBefore, self.nextProbe) }.min()
+            return .wait(until: [homeward, measurement?.moment].compactMap(\.self).min())
+        }
         let interval = self.settings.homeProbeInterval
         self.nextProbe =
             now + Int64.random(in: interval...(interval + interval / 2), using: &generator)
-        return .probe(oldest.endpoint)
+        return self.probe(index, now)
+    }
+
+    private mutating func probe(_ index: Int, _ now: Moment) -> Action {
+        self.candidates[index].lastProbe = now
+        self.probing = self.candidates[index].endpoint.address
+        return .probe(self.candidates[index].endpoint)
     }
 
     /// Leaves an endpoint alone: for its back-off, and for the window that the server asked for.
@@ -272,6 +291,7 @@ package struct ConnectionPlan: Sendable {
         guard let index = self.index(of: address) else { return }
         self.candidates[index].failures += 1
         self.candidates[index].healthySince = nil
+        self.candidates[index].distance.failed()
         let backoff = self.settings.backoff.delay(
             after: self.candidates[index].failures,
             using: &generator
@@ -310,14 +330,19 @@ package struct ConnectionPlan: Sendable {
         self.index(of: address).map { self.isHome(self.candidates[$0]) } ?? false
     }
 
-    private func isHome(_ candidate: Candidate) -> Bool {
-        !self.settings.region.isEmpty
-            && candidate.endpoint.region.lowercased() == self.settings.region
+    func isHome(_ candidate: Candidate) -> Bool {
+        !self.home.isEmpty && candidate.endpoint.region.lowercased() == self.home
     }
 
-    private func isPreferred(_ lhs: Candidate, _ rhs: Candidate) -> Bool {
+    /// Whether a node has been healthy for long enough to return to it.
+    func isStable(_ candidate: Candidate, _ now: Moment) -> Bool {
+        guard let since = candidate.healthySince, candidate.notBefore <= now else { return false }
+        return now - since >= self.settings.homeStableFor
+    }
+
+    func isPreferred(_ lhs: Candidate, _ rhs: Candidate) -> Bool {
         func rank(_ candidate: Candidate) -> (Int, Int, Int, Int64, Int) {
-            let distance = candidate.measuredRoundTrip ?? candidate.estimatedRoundTrip ?? .max
+            let distance = candidate.distance.shortest ?? candidate.estimatedRoundTrip ?? .max
             return (
                 candidate.isReportedLagging ? 1 : 0, self.isHome(candidate) ? 0 : 1,
                 candidate.isReportedHealthy ? 0 : 1, distance, candidate.order

@@ -176,10 +176,9 @@ extension BanderaError {
 }
 
 extension CallFailure {
-    /// What a failed dial of `endpoint` means for a call.
-    init(_ error: any Error, dialing endpoint: Endpoint) {
+    /// What a failed dial means for a call.
+    init(dialing error: any Error) {
         let failure = BanderaError(dialing: error)
-        let message = "\(endpoint): \(failure.message)"
-        self = failure.isFinal ? .rejected(message) : .unreachable(message)
+        self = failure.isFinal ? .rejected(failure.message) : .unreachable(failure.message)
     }
 }

@@ -5,9 +5,6 @@ internal import NIOCore
 
 /// Dials, probes, and what becomes of connections.
 extension ClientDriver {
-    /// How often a connected client asks who the nodes are.
-    private static let topologyIntervalMilliseconds: Int64 = 30_000
-
     /// Opens the connection that is to carry the watch.
     func dial(_ endpoint: Endpoint) {
         guard let dialer = self.dialer else { return }
@@ -41,6 +38,9 @@ extension ClientDriver {
     /// Measures how far `endpoint` is and whether it serves, without moving to it.
     func probe(_ endpoint: Endpoint) {
         guard let dialer = self.dialer else { return }
+        if let watch = self.watch, watch.address == endpoint.address {
+            return self.askTopology(of: watch.address, on: watch.connection) {}
+        }
         let future = dialer.dial(endpoint, on: self.eventLoop, isLook: true).hop(to: self.eventLoop)
         future.assumeIsolated().whenComplete { result in
             guard case .success(let connection) = result else {
@@ -100,7 +100,7 @@ extension ClientDriver {
             self.lookAtExpiry(on: connection)
             self.timers.topology?.cancel()
             self.timers.topology = self.schedule(
-                at: .now + Self.topologyIntervalMilliseconds
+                at: .now + ClientLimits.topologyIntervalMilliseconds
             ) { driver in driver.refreshTopology(of: address, on: connection) }
         }
     }
@@ -125,7 +125,7 @@ extension ClientDriver {
                     at: CoarseSystemClock.now,
                     roundTripMicroseconds: elapsed
                 )
-                self.plan.learned(self.neighbours(topology))
+                self.plan.learned(topology, in: self.configuration.region)
                 self.plan.probed(address, roundTrip: elapsed, now: .now)
             } else {
                 self.plan.probed(address, roundTrip: nil, now: .now)
@@ -137,24 +137,5 @@ extension ClientDriver {
 
     private static func topology(_ bytes: [UInt8]) -> TopologyResponse? {
         do throws(WireError) { return try TopologyResponse.decode(bytes) } catch { return nil }
-    }
-
-    /// The nodes of a topology, each with its distance from the home region as the nodes measured it.
-    private func neighbours(_ topology: TopologyResponse) -> [ConnectionPlan.Neighbour] {
-        let region = self.configuration.region.lowercased()
-        let home = topology.nodes.filter { $0.region.lowercased() == region }.map(\.id)
-        return topology.nodes.compactMap { node in
-            guard var endpoint = Endpoint(node.clientAddress, region: node.region) else {
-                return nil
-            }
-            endpoint.node = node.id
-            let measured = topology.roundTrips.filter { home.contains($0.from) && $0.to == node.id }
-            return ConnectionPlan.Neighbour(
-                endpoint: endpoint,
-                isHealthy: node.health != .unreachable,
-                isLagging: node.health == .lagging,
-                roundTripFromHome: measured.map { Int64($0.microseconds) }.min()
-            )
-        }
     }
 }

@@ -29,7 +29,9 @@ extension ClientDriver {
         for event in untold { self.tell(event) }
         self.tellFreshness()
         self.outputs.reporter.metrics.reached(source.revision)
-        let isSettled = self.freshness == .live || self.fixed != nil
+        // Nobody waits for more than the stale flags of a node that is cut off.
+        let isSettled =
+            self.freshness == .live || self.fixed != nil || self.staleContext == self.contextNumber
         if isSettled { self.tellContext() }
         self.outputs.waiters.reached(
             source.revision,

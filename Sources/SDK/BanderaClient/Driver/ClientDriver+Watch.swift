@@ -16,6 +16,8 @@ extension ClientDriver {
         self.watch = Watch(number: number, address: address, connection: connection, call: nil)
         previous?.call?.cancel()
         guard self.contextRefusal?.code != .invalidContext else { return }
+        // A node that is behind refuses to continue a watch, but begins one. Its answers keep their order.
+        if !self.receiver.request.hasBasis { self.askWhetherStale(number) }
         let events = ClientCallEvents(
             message: { _, message in self.received(message, number) },
             ended: { _, status, _ in self.ended(status, number) }
@@ -24,6 +26,28 @@ extension ClientDriver {
             ClientMethod.watch.rawValue,
             body: self.receiver.request.encode(),
             credit: ClientLimits.watchCredit,
+            events: events
+        )
+    }
+
+    /// Finds out whether the node of a watch is behind, and asks again for as long as it is.
+    private func askWhetherStale(_ number: UInt64) {
+        guard let watch = self.watch, watch.number == number, !self.isStopped else { return }
+        let events = ClientCallEvents(ended: { call, status, _ in
+            guard status.code == .ok, let watch = self.watch, watch.number == number else { return }
+            self.watch?.isStale = call.isStale
+            if call.isStale {
+                let interval = self.configuration.timing.homeProbeInterval.wholeMilliseconds
+                _ = self.schedule(at: .now + interval) { $0.askWhetherStale(number) }
+            } else if watch.isStale, self.staleContext == self.contextNumber {
+                self.isHeard(changed: false)
+            }
+        })
+        _ = watch.connection.openStream(
+            ClientMethod.whoAmI.rawValue,
+            body: WhoAmIRequest().encode(),
+            credit: 0,
+            endStream: true,
             events: events
         )
     }
@@ -56,13 +80,15 @@ extension ClientDriver {
         self.isHeard(changed: outcome != .advanced)
     }
 
-    /// The node answered the watch: nothing is stale any more.
+    /// The node answered the watch: its flags are as fresh as the node is.
     private func isHeard(changed: Bool) {
         self.loaded = nil
         self.contextRefusal = nil
         self.trouble.ended()
         self.outputs.waiters.note(trouble: "")
-        self.freshness = .live
+        let isStale = self.watch?.isStale == true
+        self.staleContext = isStale ? self.contextNumber : nil
+        self.freshness = isStale ? .stale : .live
         self.timers.stale?.cancel()
         self.timers.stale = nil
         if changed { self.saveSoon() }

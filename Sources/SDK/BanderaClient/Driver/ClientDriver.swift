@@ -25,8 +25,12 @@ final class ClientDriver {
         var call: ClientCall?
         /// Messages that were taken and not yet given back as credit.
         var uncredited: UInt32 = 0
+        /// Whether the node said that it is cut off from the cluster or behind it.
+        var isStale = false
     }
 
+    /// The number of the context for which a node that is behind has sent flags, until a current one does.
+    var staleContext: UInt64?
     let configuration: ClientConfiguration
     let outputs: Outputs
     /// `nil` when no node is ever dialled.

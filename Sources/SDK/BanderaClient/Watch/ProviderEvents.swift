@@ -114,7 +114,7 @@ package struct ProviderTranslation: Sendable {
             self.hasFailed = false
             return .ready
         case .stale:
-            guard self.state == .ready else { return nil }
+            guard self.state != .stale else { return nil }
             self.state = .stale
             return .stale
         // Told ahead of time: the provider works.
