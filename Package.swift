@@ -174,9 +174,9 @@ let layers: KeyValuePairs<String, [Target]> = [
             "CLI",
             """
             ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
-            BanderaReleases BanderaTLS BanderaUsage BanderaValues DrillRunner Drills Experiments
-            FlagStore Flags LocalCluster Logging MCP Markup Node Service ServiceLifecycle
-            Spreadsheets TimeZones UnixSignals Yams
+            BanderaReleases BanderaTLS BanderaUsage BanderaValues BanderaWire DrillRunner Drills
+            Experiments FlagStore Flags LocalCluster Logging MCP Markup Node Service
+            ServiceLifecycle Spreadsheets TimeZones UnixSignals Yams
             """,
             embeds: "drills"
         ),

@@ -30,6 +30,11 @@ enum ProgramLimits {
     static let pageRows: UInt32 = 1_000
     /// Milliseconds that 'cluster status' waits for the certificate of a node.
     static let certificateTimeout: Int64 = 1_000
+    /// How long the nodes of a cluster are remembered between commands, and the size of that file.
+    static let nodeMemoryMilliseconds: Int64 = 3_600_000
+    static let nodeMemoryBytesMax = 1 << 20
+    /// How long a write session is kept for the next command: half of the time after which it expires.
+    static let sessionMemoryMilliseconds: UInt64 = 1_800_000
     /// The time between two requests of 'history export --follow'.
     static let historyInterval = Duration.seconds(1)
     /// The smallest clock difference in milliseconds that 'cluster status' warns about.

@@ -21,8 +21,11 @@ struct MCPCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        try await ClusterSession.run(self.connection, doing: Texts.cannot("serve", "the assistant"))
-        { session in
+        try await ClusterSession.run(
+            self.connection,
+            doing: Texts.cannot("serve", "the assistant"),
+            limiting: .request
+        ) { session in
             if case .certificate? = session.settings.credentials {
                 StandardStreams.warn(
                     "BANDERA_TOKEN is not in use: the assistant can read flags, but not change them"
@@ -58,6 +61,8 @@ struct MCPCommand: AsyncParsableCommand {
 /// Sends the calls of tools to any node that answers.
 private struct ClientTools: ToolBackend {
     let client: AdministrationClient
+
+    var staleAnswerCount: Int { self.client.staleAnswerCount }
 
     func call<Request: MethodRequest>(
         _ request: Request

@@ -19,7 +19,9 @@ final class FailoverSession {
     func discoverNodes() async {
         guard self.nextDiscovery <= .now else { return }
         self.nextDiscovery = .now + Self.discoveryInterval
-        guard let nodes = try? await self.session.client.topology().nodes,
+        // A node that is cut off does not tell; the view must not wait for that.
+        let end = Moment.now + ClientLimits.searchMilliseconds
+        guard let nodes = try? await self.session.client.call(TopologyRequest(), until: end).nodes,
             var configuration = try? self.session.settings.administration()
         else { return }
         let found = nodes.compactMap { Endpoint($0.clientAddress, region: $0.region) }
@@ -28,6 +30,7 @@ final class FailoverSession {
             found.first { $0.address == endpoint.address } ?? endpoint
         }
         configuration.endpoints = given + found.filter { !given.contains($0) }
+        ClusterSession.configure(&configuration, for: self.session.settings)
         guard let client = try? AdministrationClient(configuration) else { return }
         self.client?.shutdown()
         self.client = client
@@ -38,9 +41,4 @@ final class FailoverSession {
             format: self.session.format
         )
     }
-}
-
-extension BanderaError {
-    /// Whether no node answered, so that the same read can succeed later.
-    var isOutage: Bool { self.code == .unavailable || self.code == .timedOut }
 }

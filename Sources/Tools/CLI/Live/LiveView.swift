@@ -8,11 +8,12 @@ struct LiveView {
     /// Fails if the first query fails; later, it retries while the cluster is unavailable.
     func run(in session: ClusterSession) async throws {
         let cluster = FailoverSession(session)
-        let first = try await self.query(cluster.session)
+        let first = try await self.answer(in: cluster.session)
         await cluster.discoverNodes()
         guard session.format == .table, Terminal.isAvailable else {
             return try await self.stream(from: cluster, first: first)
         }
+        StaleWarning.silence()
         let screen = LiveScreen(first.text)
         try await withThrowingTaskGroup(of: Void.self) { group in
             // Exits at once, without waiting for a request in flight.
@@ -44,11 +45,20 @@ struct LiveView {
         }
     }
 
+    private func answer(in session: ClusterSession) async throws -> Document {
+        let before = session.client.staleAnswerCount
+        let document = try await self.query(session)
+        guard session.client.staleAnswerCount > before else { return document }
+        return document.markedStale(
+            adding: "stale: the node that answers is cut off from the cluster or behind it"
+        )
+    }
+
     private func next(from cluster: FailoverSession) async throws -> Result<Document, BanderaError>
     {
         try await Task.sleep(for: self.interval)
         do {
-            let document = try await self.query(cluster.session)
+            let document = try await self.answer(in: cluster.session)
             await cluster.discoverNodes()
             return .success(document)
         } catch let error as BanderaError where error.isOutage {

@@ -22,6 +22,10 @@ struct HelpTopic {
             Select a profile with --profile or BANDERA_PROFILE; otherwise the profile
             'default' is used, if it exists. The keys in the file are endpoints (a list),
             ca, certificate, key, token, region, cluster, timeout, environment and output.
+
+            A command uses a node of its region, or else the nearest node. The timeout
+            limits the whole command. For commands that follow or wait, it limits each
+            request. For bulk commands, such as apply, only --timeout limits the whole.
             """
     )
 

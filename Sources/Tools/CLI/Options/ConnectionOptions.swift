@@ -78,7 +78,7 @@ struct PlaceOptions: ParsableArguments, ConnectionSource {
 
     @Option(
         help: ArgumentHelp(
-            "The timeout, such as 500ms or 5s; also BANDERA_TIMEOUT.",
+            "The command's time limit, such as 500ms or 5s; also BANDERA_TIMEOUT.",
             valueName: "duration"
         )
     )

@@ -41,7 +41,11 @@ struct WatchOptions: ParsableArguments {
             throw CommandFailure.usage("--interval requires --watch")
         }
         let interval = try self.refresh.checked()
-        try await ClusterSession.run(connection, doing: what) { session in
+        try await ClusterSession.run(
+            connection,
+            doing: what,
+            limiting: self.watch ? .request : .command
+        ) { session in
             guard self.watch else { return session.answer(try await query(session)) }
             try await LiveView(interval: interval, query: query).run(in: session)
         }

@@ -13,6 +13,12 @@ struct Document: Equatable, Sendable {
         self.json = answer.json
     }
 
+    /// A document whose JSON is written already.
+    init(text: String, jsonText: String) {
+        self.text = text
+        self.json = jsonText
+    }
+
     /// A document whose text is a table.
     init(table: Table, json answer: some JSONAnswer) {
         self.init(text: table.text, json: answer)

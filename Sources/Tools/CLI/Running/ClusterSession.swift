@@ -14,15 +14,21 @@ struct ClusterSession: Sendable {
     static func run(
         _ options: some ConnectionSource,
         doing what: String,
+        limiting limit: TimeLimit = .command,
         _ body: (ClusterSession) async throws -> Void
     ) async throws {
         let settings = try options.settings(environment: Files.environment, read: Files.read)
         Interruption.endsProgram()
         SecretWarnings.check(settings.credentials)
+        if limit == .command || limit == .bulk && options.given.timeout != nil {
+            CommandClock.start(settings.timeout)
+        } else {
+            CommandClock.stop()
+        }
         do {
             var configuration = try settings.administration()
-            configuration.report = { StandardStreams.warn($0.message) }
-            let client = try await Self.client(configuration)
+            let memory = Self.configure(&configuration, for: settings)
+            let client = try AdministrationClient(configuration)
             defer { client.shutdown() }
             let session = ClusterSession(
                 settings: settings,
@@ -30,6 +36,12 @@ struct ClusterSession: Sendable {
                 format: OutputFormat.chosen(settings.output)
             )
             try await body(session)
+            if let memory, let topology = await client.knownTopology() {
+                memory.store(topology, now: SystemClock.now)
+            }
+            if let memory, let writes = client.releaseSession() {
+                memory.session.store(writes, now: SystemClock.now)
+            }
             await SecretWarnings.announceExpiry(in: session)
         } catch let failure as CommandFailure {
             failure.printProblems(settings)
@@ -39,26 +51,27 @@ struct ClusterSession: Sendable {
         }
     }
 
-    /// A client that asks nodes of the requested region first.
+    /// Lets a client choose the nearest node, keep the command's time and print its warnings.
     ///
-    /// Endpoints are given without their regions, which the cluster knows.
-    private static func client(
-        _ configuration: AdministrationConfiguration
-    ) async throws -> AdministrationClient {
-        let client = try AdministrationClient(configuration)
-        guard !configuration.region.isEmpty,
-            let nodes = try? await client.topology().nodes
-        else { return client }
-        let home = nodes.filter { $0.region == configuration.region }.compactMap {
-            Endpoint($0.clientAddress, region: $0.region)
+    /// - Returns: the memory of the cluster's nodes, if one is used.
+    @discardableResult
+    static func configure(
+        _ configuration: inout AdministrationConfiguration,
+        for settings: ConnectionSettings
+    ) -> NodeMemory? {
+        configuration.deadline = { CommandClock.deadline }
+        configuration.report = { StandardStreams.warn($0.message) }
+        configuration.reportStale = { StaleWarning.tell(of: $0) }
+        configuration.reportWaiting = { findings in
+            guard StandardStreams.isErrorTerminal, CommandClock.deadline != nil else { return }
+            StandardStreams.warn("\(findings); trying again until the timeout")
         }
-        guard !home.isEmpty else { return client }
-        client.shutdown()
-        var regional = configuration
-        let addresses = Set(home.map(\.address))
-        regional.endpoints =
-            home + configuration.endpoints.filter { !addresses.contains($0.address) }
-        return try AdministrationClient(regional)
+        configuration.choice = settings.endpoints.first?.isLoopback == true ? .byRegion : .nearest
+        guard configuration.choice == .nearest, let folder = Files.stateFolder else { return nil }
+        let memory = NodeMemory(settings, in: "\(folder)/nodes", now: SystemClock.now)
+        configuration.topology = memory.topology
+        configuration.takeSession = { memory.session.take(now: SystemClock.now) }
+        return memory
     }
 
     /// Refuses what the nodes would not refuse: a trial, or what they answer in part.
@@ -66,9 +79,10 @@ struct ClusterSession: Sendable {
         try await self.client.require(action)
     }
 
-    /// Prints the answer of the command.
+    /// Prints the answer of the command, with `stale` if any part of it is.
     func answer(_ document: Document, in format: OutputFormat? = nil) {
-        StandardStreams.output(document.rendered(format ?? self.format))
+        let marked = self.client.staleAnswerCount > 0 ? document.markedStale() : document
+        StandardStreams.output(marked.rendered(format ?? self.format))
     }
 }
 

@@ -13,7 +13,7 @@ enum Comparison {
     ) async throws {
         do {
             var isDifferent = false
-            try await ClusterSession.run(options, doing: what) { session in
+            try await ClusterSession.run(options, doing: what, limiting: .bulk) { session in
                 let result = try await body(session)
                 session.answer(result.document)
                 isDifferent = result.isDifferent

@@ -17,7 +17,7 @@ enum Confirmation {
     /// Asks on the terminal; no answer means no.
     static func ask(_ question: String) -> Bool {
         self.show("\(question) [y/N] ")
-        return self.isYes(readLine() ?? "")
+        return self.isYes(CommandClock.readAnswer() ?? "")
     }
 
     /// Asks on the terminal if users would lose a feature.
@@ -37,7 +37,7 @@ enum Confirmation {
         var typed = given
         if typed == nil, self.isPossible {
             self.show("\(warning)\nType \(name) to continue: ")
-            typed = readLine()
+            typed = CommandClock.readAnswer()
         }
         return typed?.filter { !$0.isWhitespace } == name
     }

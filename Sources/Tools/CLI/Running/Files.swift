@@ -52,6 +52,13 @@ enum Files {
         }
     }
 
+    /// The folder in which the program keeps what it needs again; `nil` without a home.
+    static var stateFolder: String? {
+        let environment = self.environment
+        let state = environment["XDG_STATE_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil }
+        return (state ?? environment["HOME"].map { "\($0)/.local/state" }).map { "\($0)/bandera" }
+    }
+
     /// The process's environment variables.
     static var environment: [String: String] { ProcessInfo.processInfo.environment }
 }

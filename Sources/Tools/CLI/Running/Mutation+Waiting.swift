@@ -16,6 +16,8 @@ extension Mutation {
             return
         }
         let response = try await self.write(in: session, on: terms)
+        // The wait has its own limit.
+        CommandClock.stop()
         let revision = response.revision
         func answer(_ summary: DeliverySummary) {
             let change = self.answer(response)

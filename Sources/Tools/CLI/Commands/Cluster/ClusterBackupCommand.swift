@@ -40,7 +40,8 @@ struct ClusterBackupCommand: AsyncParsableCommand {
                 next: "choose another name, or replace a backup with --force"
             )
         }
-        try await ClusterSession.run(self.connection, doing: Self.what) { session in
+        try await ClusterSession.run(self.connection, doing: Self.what, limiting: .request) {
+            session in
             Interruption.endsCommand()
             do {
                 let header = try await self.download(session.client, passphrase: passphrase)

@@ -14,7 +14,11 @@ enum ClusterChange {
     ) async throws {
         let doing = Texts.cannot(action, what)
         let limit = try waiting.wait.map { try DurationText.checked($0, from: "--wait") }
-        try await ClusterSession.run(options, doing: doing) { session in
+        try await ClusterSession.run(
+            options,
+            doing: doing,
+            limiting: limit == nil ? .command : .request
+        ) { session in
             guard !trial.isDryRun else {
                 try await session.require(.manageCluster)
                 let status = try await session.client.status()

@@ -21,7 +21,8 @@ struct ClusterVerifyCommand: AsyncParsableCommand {
     func run() async throws {
         try await ClusterSession.run(
             self.connection,
-            doing: Texts.cannot("verify", "the cluster's records")
+            doing: Texts.cannot("verify", "the cluster's records"),
+            limiting: .bulk
         ) { session in
             try await session.require(.manageCluster)
             let verification = try await session.client.verify()

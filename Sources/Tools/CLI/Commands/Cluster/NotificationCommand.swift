@@ -103,7 +103,8 @@ struct NotificationTestCommand: AsyncParsableCommand {
     func run() async throws {
         try await ClusterSession.run(
             self.connection,
-            doing: Texts.cannot("test", "the channel \(self.channel)")
+            doing: Texts.cannot("test", "the channel \(self.channel)"),
+            limiting: .request
         ) { session in
             let request = TestNotificationRequest(channel: self.channel)
             let answer: TestNotificationResponse

@@ -74,12 +74,10 @@ enum DrillArchive {
     }
 
     private static func folder() throws(CommandFailure) -> String {
-        let environment = Files.environment
-        let state = environment["XDG_STATE_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil }
-        guard let base = state ?? environment["HOME"].map({ "\($0)/.local/state" }) else {
+        guard let folder = Files.stateFolder else {
             throw .usage("cannot find a folder for drill reports: set HOME or XDG_STATE_HOME")
         }
-        return "\(base)/bandera/drills"
+        return "\(folder)/drills"
     }
 
     /// Writes a file that is there completely or not at all.

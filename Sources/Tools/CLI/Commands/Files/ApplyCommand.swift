@@ -52,7 +52,7 @@ struct ApplyCommand: AsyncParsableCommand {
 
     func run() async throws {
         let doing = Texts.cannot("apply", self.source.names)
-        try await ClusterSession.run(self.connection, doing: doing) { session in
+        try await ClusterSession.run(self.connection, doing: doing, limiting: .bulk) { session in
             let plan = try await self.source.plan(session, self.connection)
             let subject = plan.desired.subject
             var run = ApplyRun(plan.steps, reason: self.why.reason, on: plan.current)

@@ -25,7 +25,11 @@ struct ExportCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
-        try await ClusterSession.run(self.connection, doing: Texts.cannot("export", "flags")) {
+        try await ClusterSession.run(
+            self.connection,
+            doing: Texts.cannot("export", "flags"),
+            limiting: .bulk
+        ) {
             session in
             let environment = try session.settings.requiredEnvironment()
             var state = CurrentState()
@@ -54,7 +58,10 @@ struct ExportCommand: AsyncParsableCommand {
             let document = ExportDocument.value(state, environment: environment, from: origin)
             // YAML is the default also when the output is not a terminal: people edit the file.
             let isJSON = session.settings.output == .json
-            session.answer(ExportDocument.document(document), in: isJSON ? .json : .table)
+            // Without the member `stale`, which `apply` would refuse.
+            StandardStreams.output(
+                ExportDocument.document(document).rendered(isJSON ? .json : .table)
+            )
         }
     }
 }

@@ -44,7 +44,7 @@ struct FlagReferencesCommand: AsyncParsableCommand {
     func run() async throws {
         let folder = try await GitFolder(self.folder, excluding: self.exclude)
         let doing = Texts.cannot(self.upload == nil ? "find" : "upload", "code references")
-        try await ClusterSession.run(self.connection, doing: doing) { session in
+        try await ClusterSession.run(self.connection, doing: doing, limiting: .bulk) { session in
             if let repository = self.upload {
                 return try await self.upload(folder, as: repository, in: session)
             }

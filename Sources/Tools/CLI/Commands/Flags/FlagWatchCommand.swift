@@ -42,7 +42,11 @@ struct FlagWatchCommand: AsyncParsableCommand {
         if let count, count < 1 {
             throw CommandFailure.usage(Texts.invalidCount(count, option: "--count"))
         }
-        try await ClusterSession.run(self.connection, doing: Texts.cannot("watch", "flags")) {
+        try await ClusterSession.run(
+            self.connection,
+            doing: Texts.cannot("watch", "flags"),
+            limiting: .request
+        ) {
             session in
             let environment = try session.settings.requiredEnvironment()
             // Timeouts of a variable or profile are meant for single calls, not for a watch.
@@ -72,6 +76,7 @@ struct FlagWatchCommand: AsyncParsableCommand {
             let seen = ChangeCount()
             let served = ChangeCount()
             group.addTask {
+                var staleCount = 0
                 try await session.client.follow(
                     environment,
                     after: basis,
@@ -85,8 +90,12 @@ struct FlagWatchCommand: AsyncParsableCommand {
                 ) { news in
                     switch news {
                     case .snapshot(let flags, let revision):
+                        let isStale = session.client.staleAnswerCount > staleCount
+                        staleCount = session.client.staleAnswerCount
                         for line in rendering.lines(flags, at: revision) {
-                            StandardStreams.output(line + "\n")
+                            StandardStreams.output(
+                                (isStale ? StaleWarning.marked(line) : line) + "\n"
+                            )
                         }
                         return true
                     case .change(let change):

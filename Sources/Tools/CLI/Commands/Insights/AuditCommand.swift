@@ -84,7 +84,11 @@ struct AuditCommand: AsyncParsableCommand {
         let until = try self.until.map { text throws(CommandFailure) in
             try MomentText.checked(text, .ago, from: "--until", now: now, in: zone)
         }
-        try await ClusterSession.run(self.connection, doing: Texts.cannot("read", "audit log")) {
+        try await ClusterSession.run(
+            self.connection,
+            doing: Texts.cannot("read", "audit log"),
+            limiting: self.follow ? .request : .bulk
+        ) {
             session in
             var selection = AuditLog.Selection(
                 organization: self.platform ? "" : try self.owner.id(session.settings),

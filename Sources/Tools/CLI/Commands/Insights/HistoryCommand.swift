@@ -51,8 +51,11 @@ struct HistoryCommand: AsyncParsableCommand {
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
-            try await ClusterSession.run(self.connection, doing: Texts.cannot("export", "history"))
-            {
+            try await ClusterSession.run(
+                self.connection,
+                doing: Texts.cannot("export", "history"),
+                limiting: self.follow ? .request : .bulk
+            ) {
                 session in
                 var request = AuditRequest(
                     organization: try self.owner.id(session.settings),
@@ -152,8 +155,11 @@ struct HistoryCommand: AsyncParsableCommand {
         }
 
         private func askNodes() async throws {
-            try await ClusterSession.run(self.connection, doing: Texts.cannot("verify", "history"))
-            {
+            try await ClusterSession.run(
+                self.connection,
+                doing: Texts.cannot("verify", "history"),
+                limiting: .bulk
+            ) {
                 session in
                 let organization = try self.owner.id(session.settings)
                 let nodes = try await session.client.topology().nodes

@@ -53,7 +53,11 @@ struct HistoryPruneCommand: AsyncParsableCommand {
         guard self.archive != "" else { throw CommandFailure.usage("--archive needs a folder") }
         let archive = self.archive.map { ArchiveFolder(path: $0) }
         try archive?.check()
-        try await ClusterSession.run(self.connection, doing: Texts.cannot("prune", "history")) {
+        try await ClusterSession.run(
+            self.connection,
+            doing: Texts.cannot("prune", "history"),
+            limiting: .bulk
+        ) {
             session in
             // A wrong clock on this machine must not delete recent rows.
             let now = try await session.client.status().clusterTime ?? SystemClock.now

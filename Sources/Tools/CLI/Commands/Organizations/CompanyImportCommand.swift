@@ -78,7 +78,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
     func run() async throws {
         var sheet = try self.sheet()
         let doing = Texts.cannot("import", self.file)
-        try await ClusterSession.run(self.connection, doing: doing) { session in
+        try await ClusterSession.run(self.connection, doing: doing, limiting: .bulk) { session in
             let owner = try self.owner.id(session.settings)
             var desired = DesiredState()
             desired.companies = sheet.entries.map { Company(new: $0.id, of: owner) }

@@ -38,7 +38,8 @@ struct ExampleCommand: AsyncParsableCommand {
         func run() async throws {
             try await ClusterSession.run(
                 self.connection,
-                doing: Texts.cannot("load", "the example")
+                doing: Texts.cannot("load", "the example"),
+                limiting: .bulk
             ) { session in
                 guard !self.trial.isDryRun else {
                     let more =

@@ -60,7 +60,8 @@ struct ReleaseWaitCommand: AsyncParsableCommand {
         connection.place.timeout = nil
         try await ClusterSession.run(
             connection,
-            doing: Texts.cannot("wait for", "the release of flag \(key)")
+            doing: Texts.cannot("wait for", "the release of flag \(key)"),
+            limiting: .request
         ) { session in
             let request = ReleaseWaitRequest(
                 environment: try session.settings.requiredEnvironment(),

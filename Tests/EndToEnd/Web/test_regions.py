@@ -1,0 +1,140 @@
+"""Regions over HTTP and on the command line, and the answers of a node that is cut off."""
+
+import json
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from cluster import HOST, Client, wait_until
+from operated import Cluster
+from proxy import Proxy
+
+MANUAL = Path(__file__).parents[3] / "Sources/Documentation/Clients/HTTP.md"
+CONTEXT = {"context": {"targetingKey": "ana"}}
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    """Nodes in MX, CO and AR with one flag. CL is mapped to AR."""
+    with Cluster(tmp_path_factory.mktemp("regions"), 3) as cluster:
+        for node in cluster.nodes:
+            settings = json.loads(node.config.read_text())
+            for member, region in zip(settings["members"], ("MX", "CO", "AR"), strict=True):
+                member["region"] = region
+            settings["region_map"] = {"CL": "ar"}
+            settings["web"]["node_url"] = f"https://flags-{node.number}.example.com"
+            node.config.write_text(json.dumps(settings))
+        cluster.start()
+        cluster.variables["BANDERA_ENVIRONMENT"] = "acme/production"
+        cluster.http.change("PUT", f"{cluster.api}/organizations/acme", {})
+        cluster.http.change("PUT", f"{cluster.api}/environments/acme/production", {})
+        token = {"id": "app", "role": "server_sdk", "environment": "production"}
+        cluster.app = Client(cluster.http.change("POST", f"{cluster.api}/organizations/acme/tokens", token)["secret"])
+        revision = cluster.json("flag create search --status active")["revision"]
+        for node in cluster.nodes:
+            cluster.http.get(f"http://{node.web}/api/v1/environments/acme/production/flags?at_least={revision}")
+        yield cluster
+
+
+def evaluate(cluster, address, key="/search", **options):
+    return cluster.app.post(f"{address}/ofrep/v1/evaluate/flags{key}", json=CONTEXT, **options)
+
+
+def kill(node):
+    node.process.kill()
+    node.process.wait()
+
+
+def test_every_response_names_its_node(cluster):
+    address = f"http://{cluster.nodes[1].web}"
+    for response in (evaluate(cluster, address), Client().get(f"{address}/nothing")):
+        assert (response.headers["bandera-node"], response.headers["bandera-region"]) == ("2", "CO")
+        assert "bandera-stale" not in response.headers
+    assert "bandera-region" in response.headers["access-control-expose-headers"]
+
+
+def test_the_topology_has_web_addresses_and_the_map(cluster):
+    topology = cluster.app.get(f"{cluster.api}/cluster/topology").json()
+    assert [node["web_url"] for node in topology["nodes"]] == [f"https://flags-{n}.example.com" for n in (1, 2, 3)]
+    assert topology["region_map"] == [{"region": "CL", "served_by": "ar"}]
+
+
+@pytest.mark.parametrize(
+    ("option", "node"), [("--region co", 2), ("--region cl", 3), ("--served-by co", 2), ("--served-by cl", 3)]
+)
+def test_regions_match_in_any_case_and_by_the_map(cluster, option, node):
+    # A command passes over a node that takes a second, as on a busy machine.
+    wait_until(lambda: cluster.json(f"evaluate search --user ana {option}")["node"] == node, 60)
+
+
+def test_the_proxy_of_the_manual_prefers_its_region(cluster, tmp_path):
+    single, regional = re.findall(r"```nginx\n(.*?)```", MANUAL.read_text(), re.DOTALL)
+    for node in cluster.nodes:
+        regional = regional.replace(f"10.0.{node.number}.1:8080", node.web)
+    assert "10.0." not in regional and HOST in regional
+    proxy = Proxy(tmp_path, http=regional, server=single[single.index("location") : single.rindex("}")])
+    try:
+        assert {evaluate(cluster, proxy.address).headers["bandera-region"] for _ in range(6)} == {"AR"}
+        kill(cluster.nodes[2])
+        assert evaluate(cluster, proxy.address).headers["bandera-region"] in ("MX", "CO")
+    finally:
+        proxy.stop()
+
+
+@pytest.fixture(scope="module")
+def alone(cluster):
+    """The address of the first node, which has lost the others, and the tag of its last current answer."""
+    address = f"http://{cluster.nodes[0].web}"
+    tag = evaluate(cluster, address, "").headers["etag"].replace("-stale", "")
+    for node in cluster.nodes[1:]:
+        kill(node)
+    wait_until(lambda: "bandera-stale" in evaluate(cluster, address).headers, 60)
+    return address, tag
+
+
+def test_http_answers_say_that_they_are_old(cluster, alone):
+    address, tag = alone
+    for key in ("/search", "/missing", ""):
+        response = evaluate(cluster, address, key, headers={"If-None-Match": tag})
+        assert response.headers["bandera-stale"] == "true"
+        assert response.json()["metadata"]["stale"] is True
+
+
+@pytest.mark.parametrize(
+    "command", ["flag get search", "flag list", "alert list", "evaluate search --user ana", "cluster status"]
+)
+def test_commands_say_that_their_answer_is_old(cluster, alone, command):
+    result = cluster.run(f"{command} -o json")
+    assert json.loads(result.stdout)["stale"] is True
+    assert result.stdout.count('"stale"') == 1
+    assert result.stderr.count("warning: stale: node 1 (MX)") == 1
+
+
+def test_a_missing_flag_is_an_old_answer_too(cluster, alone):
+    result = cluster.run("flag get missing")
+    assert result.returncode == 1 and "warning: stale:" in result.stderr
+
+
+def test_an_assistant_is_told_that_its_answer_is_old(cluster, alone):
+    call = {"name": "list_segments", "arguments": {"environment": "acme/production"}}
+    message = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": call})
+    output = subprocess.check_output(
+        ["bandera", "mcp"], input=message, cwd=cluster.folder, env=cluster.variables, text=True, timeout=60
+    )
+    result = json.loads(json.loads(output)["result"]["content"][0]["text"])
+    assert "data" in result and result["stale"] is True
+
+
+@pytest.mark.parametrize("command", ["emergency-rollback", "disable"])
+def test_a_failed_write_names_what_it_found_at_each_node(cluster, alone, command):
+    def failure():
+        result = cluster.run(f"flag {command} search --timeout 1s")
+        assert result.returncode == 5
+        return "has no leader" in result.stderr and "nothing was changed" in result.stderr and result.stderr
+
+    # On a busy machine, the time may be over before the node answers.
+    error = wait_until(failure, 60)
+    assert all(node.client in error for node in cluster.nodes)
+    assert "may have been applied" not in error
