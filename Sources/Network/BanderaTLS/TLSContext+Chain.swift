@@ -17,5 +17,17 @@ extension TLSContext {
                 cause: OpenSSLFailure.take().text
             )
         }
+        // A node dials its peers with the certificate that it serves with.
+        let certificate = SSL_CTX_get0_certificate(context.handle)
+        let usages = [
+            ("serverAuth", X509_PURPOSE_SSL_SERVER), ("clientAuth", X509_PURPOSE_SSL_CLIENT),
+        ]
+        for (usage, purpose) in usages where X509_check_purpose(certificate, purpose, 0) != 1 {
+            throw TLSError(
+                .certificate,
+                "the key usages of \(configuration.certificate.map(PEMReader.name) ?? "") do not allow "
+                    + "\(usage); a node needs digitalSignature, serverAuth and clientAuth"
+            )
+        }
     }
 }

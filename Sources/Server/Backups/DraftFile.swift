@@ -28,6 +28,10 @@ package final class DraftFile: BackupOutput {
     ///
     /// It replaces only a backup, which may be damaged, or an empty file.
     package convenience init(backup destination: String, passphrase: String?) throws {
+        let name =
+            destination.lastIndex(of: "/").map(destination.index(after:)) ?? destination.startIndex
+        // A folder that cannot be listed may still take the backup.
+        try? Self.removeAbandoned(in: destination[..<name] + ".") { $0 == destination[name...] }
         try self.init(for: destination) { try BackupReader(path: $0).read(passphrase: passphrase) }
         guard access(destination, F_OK) == 0 else { return }
         let magic = Array(BackupHeader.magic.utf8)
@@ -44,8 +48,10 @@ package final class DraftFile: BackupOutput {
     /// Removes the drafts that killed processes left for the final names that `isOwn` accepts.
     static func removeAbandoned(in folder: String, isOwn: (String) -> Bool) throws {
         for name in try PosixFileSystem().list(folder) {
-            guard let marker = name.firstRange(of: self.marker),
-                isOwn(String(name[..<marker.lowerBound]))
+            guard let marker = name.ranges(of: self.marker).last,
+                UInt32(name[marker.upperBound...]) != nil,
+                isOwn(String(name[..<marker.lowerBound])),
+                (try? OpenFile(reading: "\(folder)/\(name)"))?.isBeingWritten != true
             else { continue }
             unlink("\(folder)/\(name)")
         }

@@ -11,14 +11,20 @@ final class OpenFile {
         (self.path, self.descriptor) = (path, descriptor)
     }
 
-    /// Creates a file that only its owner can read; fails if the name exists.
+    /// Creates and locks a file that only its owner can read; fails if the name exists.
     init(creating path: String) throws {
         let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { throw BackupError.system("create", path) }
+        flock(descriptor, LOCK_EX | LOCK_NB)
         (self.path, self.descriptor) = (path, descriptor)
     }
 
     deinit { close(self.descriptor) }
+
+    /// Whether whoever created the file still has it open.
+    var isBeingWritten: Bool {
+        flock(self.descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK
+    }
 
     /// Returns fewer than `count` bytes only at the end of the file.
     func read(_ count: Int) throws -> [UInt8] {

@@ -77,15 +77,16 @@ class Cluster:
             }
             node.config.write_text(json.dumps(settings))
 
-    def set_validity(self, node, start, end):
-        """Replaces the certificate of a node with one that has these dates."""
+    def set_validity(self, node, start, end, *extensions):
+        """Replaces the certificate of a node with one that has these dates, and these extensions in place of its own."""
         path = node.folder / f"node-{node.number}.pem"
         old = x509.load_pem_x509_certificate(path.read_bytes())
         key = serialization.load_pem_private_key((self.folder / "pki/ca-key.pem").read_bytes(), None)
         builder = x509.CertificateBuilder().issuer_name(old.issuer).subject_name(old.subject).public_key(old.public_key())
         builder = builder.serial_number(1).not_valid_before(start).not_valid_after(end)
         for extension in old.extensions:
-            builder = builder.add_extension(extension.value, extension.critical)
+            value = next((new for new in extensions if new.oid == extension.oid), extension.value)
+            builder = builder.add_extension(value, extension.critical)
         path.write_bytes(builder.sign(key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM))
 
     def trust(self, *folders):

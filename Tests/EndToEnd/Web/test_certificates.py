@@ -4,6 +4,7 @@ import json
 from datetime import datetime
 
 import pytest
+from cryptography import x509
 
 from cluster import wait_until
 from events import Stream
@@ -53,6 +54,13 @@ def test_check_finds_a_wrong_authority_and_creates_nothing(cluster):
     result = cluster.run(f"{NODE} --check")
     assert result.returncode == 1 and "cannot verify" in result.stderr
     assert "the certificate authority needs replacement" in result.stderr
+
+
+def test_check_requires_a_certificate_that_can_dial_peers(cluster):
+    usage = x509.ExtendedKeyUsage([x509.oid.ExtendedKeyUsageOID.SERVER_AUTH])
+    cluster.set_validity(cluster.nodes[0], datetime(2020, 1, 1), datetime(2100, 1, 1), usage)
+    result = cluster.run(f"{NODE} --check")
+    assert result.returncode == 1 and "do not allow clientAuth" in result.stderr
 
 
 def test_a_node_does_not_start_with_an_expired_certificate(cluster):

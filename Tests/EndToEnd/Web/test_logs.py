@@ -65,3 +65,12 @@ def test_the_audit_stream_has_each_row_once(organization, tmp_path):
     rows = [json.loads(line) for line in path.read_text().splitlines()]
     assert [row["subject"] for row in rows if row["kind"] == "flag"] == ["first-flag", "second-flag"]
     subprocess.run(["bandera", "history", "verify", "--file", path], check=True, timeout=60)
+
+
+def test_an_address_that_the_machine_lacks_suggests_listen(tmp_path):
+    with Cluster(tmp_path, 1) as cluster:
+        (node,) = cluster.nodes
+        # Reserved for documentation, so no machine has it.
+        node.config.write_text(node.config.read_text().replace(node.peer, "192.0.2.1:7101"))
+        result = cluster.run(f"node --config {node.config} --initialize")
+        assert result.returncode == 1 and 'set "listen"' in result.stderr

@@ -119,7 +119,11 @@ extension NodeStart {
                 ($0 as? TransportError)?.code == .addressInUse
             }
         } catch let error as TransportError {
-            throw NodeError(.listener, "\(error)")
+            // A name may not resolve before the node is ready, as with a headless service of Kubernetes.
+            let hint =
+                "; if that name does not resolve yet, or a proxy has the address, set \"listen\" in the "
+                + "configuration, with 0.0.0.0:\(endpoint.port) for this port"
+            throw NodeError(.listener, "\(error)" + (error.code == .bindFailed ? hint : ""))
         }
     }
 
