@@ -278,7 +278,10 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             WireTestKit
             """
         ),
-        tests("NotificationsTests", "FlagStore Flags Notifications"),
+        tests(
+            "NotificationsTests",
+            "BanderaClientProtocol FlagStore Flags Notifications WebClient"
+        ),
         tests(
             "ServiceTests",
             """

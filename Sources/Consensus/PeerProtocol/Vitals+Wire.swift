@@ -17,6 +17,9 @@ extension Vitals {
             message.snapshot_bytes = self.snapshot?.bytes ?? 0
             message.snapshot_received_bytes = self.snapshot?.receivedBytes ?? 0
             message.web_url = arena.bytes(self.webURL)
+            message.backup_interval_ms = self.backups?.intervalMilliseconds ?? 0
+            message.backup_newest_ms = self.backups?.newest ?? 0
+            message.is_backup_failing = self.backups?.isFailing == true ? 1 : 0
             guard let network = self.network else { return }
             message.heartbeat_ms = network.heartbeatMilliseconds
             message.election_ms = network.electionMilliseconds
@@ -53,6 +56,11 @@ extension Vitals {
             webURL: try message.web_url.string(
                 byteCountMax: PeerProtocolLimits.webURLBytesMax,
                 "web_url"
+            ),
+            backups: Backups(
+                intervalMilliseconds: message.backup_interval_ms,
+                newest: message.backup_newest_ms,
+                isFailing: message.is_backup_failing != 0
             )
         )
     }

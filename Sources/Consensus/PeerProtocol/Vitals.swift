@@ -63,6 +63,23 @@ package struct Vitals: Hashable, Sendable {
         }
     }
 
+    /// A node's schedule of backups.
+    package struct Backups: Hashable, Sendable {
+        package let intervalMilliseconds: Int64
+        /// The start of the newest backup that it has seen, in milliseconds since 1970; 0 for none.
+        package let newest: Int64
+        /// Whether the last attempt failed.
+        package let isFailing: Bool
+
+        /// `nil` without an interval, which is how the wire says that there is no schedule.
+        package init?(intervalMilliseconds: Int64, newest: Int64, isFailing: Bool) {
+            guard intervalMilliseconds > 0 else { return nil }
+            self.intervalMilliseconds = intervalMilliseconds
+            self.newest = max(0, newest)
+            self.isFailing = isFailing
+        }
+    }
+
     /// Its part in consensus.
     package var role: Role
     /// Its current term.
@@ -83,6 +100,8 @@ package struct Vitals: Hashable, Sendable {
     package var network: Network?
     /// Where HTTP clients reach it; empty if nowhere, or from an earlier release.
     package var webURL: String
+    /// `nil` without a schedule, and from an earlier release.
+    package var backups: Backups?
 
     package init(
         role: Role,
@@ -95,7 +114,8 @@ package struct Vitals: Hashable, Sendable {
         durable: LogIndex = .zero,
         snapshot: SnapshotProgress? = nil,
         network: Network? = nil,
-        webURL: String = ""
+        webURL: String = "",
+        backups: Backups? = nil
     ) {
         self.role = role
         self.term = term
@@ -108,5 +128,6 @@ package struct Vitals: Hashable, Sendable {
         self.snapshot = snapshot
         self.network = network
         self.webURL = webURL
+        self.backups = backups
     }
 }

@@ -76,9 +76,13 @@ extension Replica {
             durable: min(self.raft.commit, self.raft.stable),
             snapshot: self.receiver.progress,
             network: self.networkReport(self.lastTick),
-            webURL: self.configuration.webURL
+            webURL: self.configuration.webURL,
+            backups: self.backups
         )
     }
+
+    /// The links that have been broken for longer than the start or the stop of a node explains.
+    package var brokenLinks: [Connectivity.Link] { self.leadershipWatch.lastingBreaks }
 
     /// Whether this node is cut off from the cluster or behind it, so that its flags may be old.
     package var isBehind: Bool { self.conditionWatch.isBehind }

@@ -59,6 +59,8 @@ package struct Replica {
     var conditionWatch = ConditionWatch()
     /// Whether a write to this node's disk waits for room, as the shell says.
     package var isDiskFull = false
+    /// This node's scheduled backups, as the shell says.
+    package var backups: Vitals.Backups?
     /// What the client loops were told last.
     var toldBehind = false
     /// What this node does on its own while it leads.

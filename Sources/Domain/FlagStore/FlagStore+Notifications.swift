@@ -1,6 +1,12 @@
-internal import Flags
+package import Flags
+internal import HashTreeCollections
 
 extension FlagStore {
+    /// The id of the drill that is running; the search looks at every organization.
+    package func drill(at now: Timestamp) -> String? {
+        self.tenants.keys.lazy.filter { DrillOrganization.isRunning($0, at: now) }.max()
+    }
+
     mutating func change(
         _ change: NotificationChange,
         _ stamp: CommandStamp

@@ -101,15 +101,28 @@ package struct NotificationEvent: Hashable, Sendable {
     var severity: String {
         switch self.subject {
         case .alert(let alert): alert.kind == .emergencyRollback ? "critical" : "warning"
-        case .incident(let incident): incident.kind == .noLeader ? "critical" : "warning"
+        case .incident(let incident):
+            incident.kind == .noLeader || incident.cause == NodeIncident.expired
+                ? "critical" : "warning"
         case .flag, .test: "info"
         }
+    }
+
+    /// The id of the drill during which an incident began, or whose flag changed; empty otherwise.
+    var drill: String {
+        if let incident = self.incident { return incident.drill }
+        let organization = self.flag?.environment.organization ?? ""
+        return DrillOrganization.isRunning(organization, at: self.time) ? organization : ""
     }
 }
 
 extension NodeIncident {
     /// The cause of a resolved incident whose node has left the cluster.
     package static let removed = "removed"
+    /// The cause of an incident about a certificate that has expired.
+    package static let expired = "expired"
+    /// The cause of an incident about a node that cannot reach its `peer`.
+    static let brokenLink = "broken_link"
 
     fileprivate var eventType: String {
         guard self.isResolved else { return self.kind.rawValue }

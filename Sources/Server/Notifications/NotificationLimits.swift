@@ -13,6 +13,8 @@ package enum NotificationLimits {
     package static let interval = 500
     /// For one attempt.
     package static let timeout = 10_000
+    /// For a write of progress or of an incident; it is repeated afterwards.
+    package static let writeTimeout: Int64 = 5_000
     /// Events that a channel holds in memory.
     package static let pageMax = 1_000
     /// The time for finding the impact of the changes of one page, in milliseconds.

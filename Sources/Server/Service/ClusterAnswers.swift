@@ -4,20 +4,22 @@ internal import FlagStore
 internal import Flags
 package import PeerProtocol
 internal import Raft
-package import Replica
+internal import Replica
 
 /// How the cluster is, for operators.
 extension StatusRequest: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<StatusResponse> {
         // Tenants see how the nodes are, not where, nor how much all tenants write.
         let isOperator = context.caller.authority.permits(.manageCluster)
+        let drill = isOperator && context.allowsDrills ? context.store.drill(at: context.now) : nil
         return .nodes { report in
             StatusResponse(
-                nodes: report.nodes.map { view in
-                    var status = report.status(of: view, seenFrom: context.local)
+                nodes: report.statuses(seenFrom: context.local).map { status in
+                    var status = status
                     if !isOperator {
                         (status.clientAddress, status.peerAddress) = ("", "")
                         (status.snapshotBytes, status.snapshotReceivedBytes) = (0, 0)
+                        status.backups = nil
                     }
                     return status
                 },
@@ -27,7 +29,9 @@ extension StatusRequest: ServedRequest {
                 logAppends: isOperator ? report.log.appends : 0,
                 logEntries: isOperator ? report.log.entries : 0,
                 replicatedTime: context.store.time.milliseconds,
-                time: context.now.milliseconds
+                time: context.now.milliseconds,
+                links: report.links,
+                drill: drill ?? ""
             )
         }
     }
@@ -88,8 +92,54 @@ extension NodesReport {
         return behind > ServiceLimits.laggingEntriesMin ? .lagging : .healthy
     }
 
-    /// The status of one node.
-    package func status(of view: NodeView, seenFrom local: Member) -> NodeStatus {
+    /// The status of every node.
+    package func statuses(seenFrom local: Member) -> [NodeStatus] {
+        let hasty = Connectivity(self.nodes).hastyVoters
+        return self.nodes.map { view in
+            var status = self.status(of: view, seenFrom: local)
+            // An earlier release reports neither its network nor its backups.
+            guard let vitals = view.vitals, let network = vitals.network else { return status }
+            let newest = vitals.backups?.newest ?? 0
+            status.backups = NodeBackups(
+                intervalMilliseconds: vitals.backups?.intervalMilliseconds ?? 0,
+                newestAt: newest > 0 ? Timestamp(milliseconds: newest) : nil,
+                isFailing: vitals.backups?.isFailing ?? false
+            )
+            guard view.isReachable else { return status }
+            status.timing = NodeTiming(
+                heartbeatMilliseconds: network.heartbeatMilliseconds,
+                electionMilliseconds: network.electionMilliseconds,
+                isConfigured: network.isTimingFixed,
+                isTooShort: hasty.contains(view.member.id)
+            )
+            return status
+        }
+    }
+
+    /// The links that reachable nodes report, sorted by their ends.
+    package var links: [NodeLink] {
+        let members = Set(self.nodes.map(\.member.id))
+        var reports: [Connectivity.Link: [Vitals.Link]] = [:]
+        for view in self.nodes where view.isReachable {
+            for report in view.vitals?.network?.links ?? [] where members.contains(report.peer) {
+                reports[Connectivity.Link(view.member.id, report.peer), default: []].append(report)
+            }
+        }
+        let links: [NodeLink] = reports.map { link, reports in
+            let isUp = reports.allSatisfy(\.isUp)
+            let roundTrip = reports.map(\.roundTripMicroseconds).max() ?? 0
+            return NodeLink(
+                first: link.first.rawValue,
+                second: link.second.rawValue,
+                isUp: isUp,
+                isBroken: !isUp && self.brokenLinks.contains(link),
+                roundTripMicroseconds: isUp ? roundTrip : 0
+            )
+        }
+        return links.sorted { ($0.first, $0.second) < ($1.first, $1.second) }
+    }
+
+    private func status(of view: NodeView, seenFrom local: Member) -> NodeStatus {
         let snapshot = view.isReachable ? view.vitals?.snapshot : nil
         return NodeStatus(
             id: view.member.id.rawValue,

@@ -95,6 +95,8 @@ package struct ServiceContext {
     package var queryWarnings: [Phrase]?
     /// `nil` outside a running node.
     package var channels: (any ChannelSource)?
+    /// Whether the node's configuration allows drills.
+    package var allowsDrills = false
 
     package init(
         cluster: String,
@@ -120,8 +122,11 @@ package struct NodesReport: Sendable {
     package let nodes: [NodeView]
     /// What this node has written to its log.
     package let log: LogWork
+    /// The links that have been broken for some seconds.
+    package let brokenLinks: [Connectivity.Link]
 
-    package init(nodes: [NodeView], log: LogWork) {
+    package init(nodes: [NodeView], log: LogWork, brokenLinks: [Connectivity.Link] = []) {
+        self.brokenLinks = brokenLinks
         self.nodes = nodes
         self.log = log
     }

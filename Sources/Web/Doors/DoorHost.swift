@@ -27,6 +27,8 @@ package protocol DoorHost: AnyObject {
     func authorize(_ asked: MethodCall, by caller: Caller) throws(Status)
     /// Records in the audit log that a door rejected a caller before `dispatch`.
     func countUnauthenticated(method: String)
+    /// Counts a write that is refused before it is submitted; `dispatch` does so once it has read the request.
+    func countRefusedWrite(_ status: Status)
 
     /// Authenticates a call, reads its request, checks the permission, and answers.
     ///
@@ -52,6 +54,16 @@ package protocol DoorHost: AnyObject {
 }
 
 extension DoorHost {
+    /// Throws if the host is cut off from the cluster or behind it, and counts the refusal of a write.
+    package func checkCurrent(isWrite: @autoclosure () -> Bool) throws(Status) {
+        do {
+            try self.checkCurrent()
+        } catch {
+            if isWrite() { self.countRefusedWrite(error) }
+            throw error
+        }
+    }
+
     /// Dispatches a call that is never a watch.
     package func dispatch(
         _ call: any ServiceCall,
@@ -70,6 +82,13 @@ package protocol HoldableCall: ServiceCall {
     var isOpen: Bool { get }
     /// Allows the answer to take longer by `time`.
     func hold(for time: TimeAmount)
+}
+
+extension MethodCall {
+    /// Whether it is a write, and no dry run.
+    package var isChange: Bool {
+        if case .write(let write) = self { !write.isDryRun } else { false }
+    }
 }
 
 extension Status {

@@ -141,6 +141,11 @@ extension Chance {
                         roundTripMicroseconds: self.counter()
                     )
                 }
+            ),
+            backups: Vitals.Backups(
+                intervalMilliseconds: Int64(self.counter(0...3)),
+                newest: Int64(self.counter(0...1_000)),
+                isFailing: Bool.random(using: &self)
             )
         )
         batch.probe = Bool.random(using: &self) ? self.counter(0...UInt64.max) : nil

@@ -1,6 +1,7 @@
 """Backups, restores and scheduled backups, as the manual describes them."""
 
 import hashlib
+import fcntl
 import json
 import re
 import shutil
@@ -182,6 +183,17 @@ def test_a_restart_keeps_the_schedule_of_a_folder(tmp_path):
         wait_until(lambda: metric(cluster, node, "last_success_timestamp_seconds") == time, 60)
         cluster.json(f"cluster verify-backup backups/{name} --passphrase-file node-1/backup.key")
         assert {file.name for file in folder.iterdir()} == {old[1].name, name, "notes"}
+        wait_until(lambda: "The newest backup is" in cluster.run("cluster status -o table").stdout, 60)
+
+
+def test_a_backup_removes_what_a_killed_one_left(tmp_path):
+    with Cluster(tmp_path, 1) as cluster, open(tmp_path / "a.backup.partial-2", "w") as running:
+        fcntl.flock(running, fcntl.LOCK_EX)
+        for name in ("a.backup.partial-1", "a.backup.partial-notes", "b.backup.partial-1"):
+            (tmp_path / name).touch()
+        cluster.start()
+        cluster.json("cluster backup a.backup")
+        assert {file.name for file in tmp_path.glob("*.partial-*")} == {"a.backup.partial-2", "a.backup.partial-notes", "b.backup.partial-1"}
 
 
 def test_backups_to_a_bucket_survive_wrong_credentials_and_the_loss_of_the_leader(tmp_path):
@@ -195,6 +207,7 @@ def test_backups_to_a_bucket_survive_wrong_credentials_and_the_loss_of_the_leade
         cluster.start()
         assert "403 SignatureDoesNotMatch" in wait_until(lambda: node.logged("backup failed"), 60)[0]["error"]
         assert metric(cluster, node, "failures_total") > 0
+        wait_until(lambda: "Scheduled backups fail on node 2 (MX)" in cluster.run("cluster health").stdout, 60)
         bucket.secret = "SECRET"
         leader = wait_until(lambda: [node for node in cluster.nodes if node.logged("backup completed")], 60)[0]
         stop(leader)

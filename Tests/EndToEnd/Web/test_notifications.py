@@ -42,6 +42,7 @@ class NotifyingCluster(Cluster):
     def configure(self, node, *more):
         settings = json.loads(node.config.read_text())
         settings["web"]["url"] = "https://flags.example.com"
+        settings["drills"] = True
         settings["notifications"] = {"health_delay_ms": 400, "channels": [*self.channels.values(), *more]}
         node.config.write_text(json.dumps(settings))
 
@@ -261,6 +262,24 @@ def test_an_expiring_certificate_is_reported_until_it_is_renewed(cluster):
     node.install(cluster.folder / "pki")
     node.reload()
     cluster.event("certificate_renewed", node=2)
+
+
+def test_an_incident_is_marked_while_a_drill_runs(cluster):
+    node, now = cluster.nodes[0], datetime.now(timezone.utc)
+    start = int(now.timestamp() * 1000)
+    drill = "drill-" + "".join("0123456789abcdefghijklmnopqrstuvwxyz"[start // 36**n % 36] for n in range(8, -1, -1))
+    cluster.http.change("PUT", f"{cluster.api}/organizations/{drill}", {})
+    assert "bandera_drill_running 1\n" in cluster.http.get(f"http://{node.web}/metrics").text
+    cluster.set_validity(node, now - timedelta(days=90), now + timedelta(days=5))
+    node.reload()
+    assert cluster.event("certificate_expiring", node=1)["drill"] == drill
+    eventually(lambda: cluster.pager.firing(drill=drill))
+    cluster.web.requests["hook"].clear()
+    cluster.http.delete(f"{cluster.api}/organizations/{drill}", params={"confirm": drill}).raise_for_status()
+    eventually(lambda: any("drill" not in r.json and r.json["data"].get("node") == 1 for r in cluster.web.requests["hook"]))
+    node.install(cluster.folder / "pki")
+    node.reload()
+    cluster.event("certificate_renewed", node=1)
 
 
 def test_notifications_survive_the_loss_of_the_leader_and_of_the_majority(cluster):

@@ -213,7 +213,8 @@ import Testing
                 "region":"MX","zone":"a","role":"leader","term":3,"commit":120,"applied":119,\
                 "health":"healthy","condition":null,"client_address":"127.0.0.1:7001",\
                 "peer_address":"127.0.0.1:7101","last_heard_ms":0,"heard":true,"clock_ahead_ms":0,\
-                "snapshot_bytes":0,"snapshot_received_bytes":0}]}
+                "snapshot_bytes":0,"snapshot_received_bytes":0,"timing":null}],"links":[],\
+                "backups":null,"drill":null,"findings":[]}
                 """
         )
         #expect(

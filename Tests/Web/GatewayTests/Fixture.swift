@@ -19,6 +19,7 @@ final class FakeService: GatewayService {
 
     func cancelled(_ call: WebCall) { self.cancelled += 1 }
     func writable(_ call: WebCall) {}
+    func responds(status: Int, to call: WebCall?) {}
 
     func stopping(_ call: WebCall) {
         self.stopped += 1

@@ -17,7 +17,7 @@ import Testing
         let doors: [any WebDoor] = [
             APIDoor(host: self.host), OFREPDoor(host: self.host), self.held,
         ]
-        let router = WebRouter(host: self.host, doors: doors) { _ in }
+        let router = WebRouter(host: self.host, doors: doors, count: { _, _ in }, observe: { _ in })
         return try Connection(answer: router.received)
     }
 
@@ -48,7 +48,12 @@ import Testing
     }
 
     @Test func stoppingTellsTheDoorAndTheHost() throws {
-        let router = WebRouter(host: self.host, doors: [self.held]) { _ in }
+        let router = WebRouter(
+            host: self.host,
+            doors: [self.held],
+            count: { _, _ in },
+            observe: { _ in }
+        )
         let connection = try Connection(answer: router.received)
         #expect(try connection.send("GET /held HTTP/1.1\r\nhost: a\r\n\r\n") == "")
         router.stopping(try #require(connection.service.calls.first))
@@ -81,6 +86,7 @@ private final class EmptyHost: DoorHost {
     }
     func authorize(_ asked: MethodCall, by caller: Caller) {}
     func countUnauthenticated(method: String) {}
+    func countRefusedWrite(_ status: Status) {}
 
     func dispatch(
         _ call: any ServiceCall,

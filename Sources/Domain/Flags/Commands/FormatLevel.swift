@@ -34,6 +34,9 @@ extension Command {
             switch command.kind {
             // Judged when every member knows it, to get to the level itself.
             case .raiseFormat: FormatLevel.first
+            case .notifications(.incident(let incident))
+            where !incident.drill.isEmpty || incident.peer != nil:
+                FormatLevel.events
             case .correctTime, .notifications, .revokeCertificates, .signIn: FormatLevel.epochs
             }
         case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):

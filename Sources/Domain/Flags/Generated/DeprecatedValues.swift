@@ -281,6 +281,10 @@ public struct NodeIncident: Hashable, Sendable {
     public var expiresAt: Timestamp?
     /// Whether the problem has ended.
     public var isResolved: Bool
+    /// The id of the drill during which it began.
+    public var drill: String
+    /// The id of the node at the other end of a broken link.
+    public var peer: UInt64?
 
     /// Creates a value without validating it.
     public init(
@@ -290,7 +294,9 @@ public struct NodeIncident: Hashable, Sendable {
         cause: String = "",
         certificate: String = "",
         expiresAt: Timestamp? = nil,
-        isResolved: Bool = false
+        isResolved: Bool = false,
+        drill: String = "",
+        peer: UInt64? = nil
     ) {
         self.kind = kind
         self.node = node
@@ -299,6 +305,8 @@ public struct NodeIncident: Hashable, Sendable {
         self.certificate = certificate
         self.expiresAt = expiresAt
         self.isResolved = isResolved
+        self.drill = drill
+        self.peer = peer
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -306,29 +314,33 @@ public struct NodeIncident: Hashable, Sendable {
         lhs.kind == rhs.kind && lhs.node == rhs.node && lhs.startedAt == rhs.startedAt
             && lhs.cause.isSame(as: rhs.cause) && lhs.certificate.isSame(as: rhs.certificate)
             && lhs.expiresAt == rhs.expiresAt && lhs.isResolved == rhs.isResolved
+            && lhs.drill.isSame(as: rhs.drill) && lhs.peer == rhs.peer
     }
 }
 
 extension NodeIncident: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 7 + self.cause.packedBytesMax + self.certificate.packedBytesMax
+        fieldBytesMax * 9 + self.cause.packedBytesMax + self.certificate.packedBytesMax
+            + self.drill.packedBytesMax
     }
 }
 
 extension NodeIncident: Documented {
     private static let names = [
-        "kind", "node", "started_at", "cause", "certificate", "expires_at", "resolved",
+        "kind", "node", "started_at", "cause", "certificate", "expires_at", "resolved", "drill",
+        "peer",
     ]
 
     /// An object of `kind`, `node`, `started_at`, `cause`, `certificate`, `expires_at`,
-    /// `resolved`.
+    /// `resolved`, `drill`, `peer`.
     public var document: Value {
         .document([
             "kind": .string(self.kind.rawValue), "node": .whole(self.node),
             "started_at": .moment(self.startedAt), "cause": .text(self.cause),
             "certificate": .text(self.certificate), "expires_at": .moment(self.expiresAt),
-            "resolved": .ifTrue(self.isResolved),
+            "resolved": .ifTrue(self.isResolved), "drill": .text(self.drill),
+            "peer": self.peer.map { .whole($0) } ?? .null,
         ])
     }
 
@@ -346,7 +358,9 @@ extension NodeIncident: Documented {
             cause: try reader.text("cause", default: ""),
             certificate: try reader.text("certificate", default: ""),
             expiresAt: try reader.momentIfAny("expires_at"),
-            isResolved: try reader.bool("resolved", default: false)
+            isResolved: try reader.bool("resolved", default: false),
+            drill: try reader.text("drill", default: ""),
+            peer: try reader.wholeIfAny("peer")
         )
     }
 }

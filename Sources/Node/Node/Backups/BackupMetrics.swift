@@ -1,4 +1,5 @@
 internal import Flags
+internal import PeerProtocol
 
 /// The measurements of scheduled backups.
 struct BackupMetrics: Sendable {
@@ -7,11 +8,30 @@ struct BackupMetrics: Sendable {
     var failures = 0
     /// Whether the last attempt failed.
     var isFailing = false
+
+    /// The report for the other nodes.
+    var vitals: Vitals.Backups? {
+        Vitals.Backups(
+            intervalMilliseconds: self.intervalMilliseconds,
+            newest: self.newest?.milliseconds ?? 0,
+            isFailing: self.isFailing
+        )
+    }
 }
 
 extension PrometheusText {
-    /// The metrics have no samples on a node without a schedule.
-    mutating func addBackups(_ backups: BackupMetrics?) {
+    /// The metrics of the schedule have no samples on a node without one.
+    mutating func addBackups(_ backups: BackupMetrics?, ageMilliseconds: Int64?) {
+        self.add(
+            "bandera_backup_configured",
+            "Whether this node has a schedule of backups.",
+            backups == nil ? 0 : 1
+        )
+        self.add(
+            "bandera_backup_age_seconds",
+            "Age of the newest scheduled backup that any node has seen.",
+            ageMilliseconds.map { Double($0 / 1_000) }
+        )
         self.add(
             "bandera_backup_interval_seconds",
             "Configured time between scheduled backups.",

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import Doors
 internal import FlagStore
 internal import Flags
 internal import Ledger
@@ -19,6 +20,7 @@ extension ClientLoop {
         var known: Caller?
         var organization = ""
         var name = name
+        var isChange = false
         self.metrics.count { $0.requests += 1 }
         call.isStale = self.isBehind
         do throws(Status) {
@@ -27,6 +29,7 @@ extension ClientLoop {
             let (asked, body) = try read(caller)
             name = type(of: asked.request).method.rawValue
             organization = asked.namedOrganization
+            isChange = asked.isChange
             try self.surroundings.access.check(caller, makes: asked, in: store)
             try caller.checkContext(of: asked)
             if !call.isRepeated, let read = caller.read(by: asked, at: format) {
@@ -63,6 +66,7 @@ extension ClientLoop {
                     known?.counted(name, of: organization, at: format) ?? .anonymous(name)
                 )
             }
+            if isChange { self.countRefusedWrite(error) }
             call.refuse(error)
         }
     }
@@ -106,7 +110,7 @@ extension ClientLoop {
                 let context = self.context(of: call, caller, packed: packed)
                 try self.finish(call, caller, from: try request.answer(in: context))
             } catch {
-                call.refuse(error)
+                self.refuse(call, request, with: error)
             }
         }
     }
@@ -148,18 +152,18 @@ extension ClientLoop {
         case .restore(let write, let read):
             let organization = write.command.organization
             self.readRecords(call, of: organization) { ledger, _ throws(Status) in
-                try read(ledger)
+                Result { () throws(Status) -> Flag in try read(ledger) }
             } then: { flag in
                 do throws(Status) {
                     let context = self.context(of: call, caller, packed: [])
-                    let source = try write.answer(restoring: flag, in: context)
+                    let source = try write.answer(restoring: try flag.get(), in: context)
                     try self.finish(call, caller, from: source)
                 } catch {
-                    call.refuse(error)
+                    self.refuse(call, write, with: error)
                 }
             }
         case .checkQueries(let write, let packed):
-            self.checkQueries(of: write.command, for: call) { warnings throws(Status) in
+            self.checkQueries(of: write, for: call) { warnings throws(Status) in
                 var context = self.context(of: call, caller, packed: packed)
                 context.queryWarnings = warnings
                 try self.finish(call, caller, from: try write.answer(in: context))
@@ -200,6 +204,7 @@ extension ClientLoop {
         context.packed = packed
         context.signals = self.surroundings.signals
         context.channels = self.surroundings.notifier
+        context.allowsDrills = self.surroundings.drills != nil
         context.isBehind = self.isBehind
         context.regionMap = self.surroundings.regionMap
         context.isWatching = call.isWatching

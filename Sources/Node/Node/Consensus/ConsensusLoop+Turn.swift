@@ -21,6 +21,7 @@ extension ConsensusLoop {
         guard let surroundings = self.surroundings else { return }
         let now = self.now
         if now >= self.nextDeadline {
+            self.replica.backups = surroundings.metrics.backups.withLock { $0?.vitals }
             self.replica.tick(now, wallTime: self.time.wallTime)
         }
         let turn = self.replica.turn(now)
@@ -92,13 +93,15 @@ extension ConsensusLoop {
             deliveries[reply.call.loop].leader = leader
         }
         if !self.views.isEmpty {
-            let nodes = self.replica.nodes(now)
+            let report = NodesReport(
+                nodes: self.replica.nodes(now),
+                log: self.logWork,
+                brokenLinks: self.replica.brokenLinks
+            )
             self.metrics.voters = self.replica.topology.voters
             self.surroundings?.metrics.consensus.withLock { [metrics] in $0 = metrics }
             for call in self.views where clients.indices.contains(call.loop) {
-                deliveries[call.loop].views.append(
-                    NodesReply(call: call, report: NodesReport(nodes: nodes, log: self.logWork))
-                )
+                deliveries[call.loop].views.append(NodesReply(call: call, report: report))
             }
             self.views.removeAll(keepingCapacity: true)
         }

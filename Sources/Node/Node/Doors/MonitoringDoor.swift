@@ -43,7 +43,12 @@ struct MonitoringDoor: WebDoor {
                 call.respond(Self.response(state == .ready ? 200 : 503, state.rawValue + "\n"))
             case .metrics:
                 self.send(
-                    Scrape(node: self.loop.surroundings, report: report, readiness: state),
+                    Scrape(
+                        node: self.loop.surroundings,
+                        report: report,
+                        readiness: state,
+                        isDrillRunning: self.loop.drill != nil
+                    ),
                     to: call
                 )
             }

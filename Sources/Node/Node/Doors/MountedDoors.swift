@@ -1,3 +1,4 @@
+internal import BanderaValues
 internal import Gateway
 internal import MCP
 internal import PeerProtocol
@@ -33,6 +34,10 @@ struct MountedDoors {
                 node: node.local.id.rawValue,
                 region: node.local.region
             ),
+            count: { [metrics = loop.metrics] status, call in
+                let door = ResponseCounts.Door(call?.request.address.path.first)
+                metrics.count { $0.responses.count(status, at: door) }
+            },
             observe: node.requestLog.observe
         )
     }

@@ -8,8 +8,11 @@ internal import Replica
 internal import Service
 internal import Synchronization
 
-/// Measures watches and writes.
+/// Measures watches and writes, and notices drills.
 extension ClientLoop {
+    /// The id of the drill that is running; a node that allows no drills does not look for one.
+    var drill: String? { self.surroundings.drills == nil ? nil : self.store.drill(at: self.now) }
+
     func measureStart(of watch: WatchConnections.Watch) {
         self.metrics.count { $0.watchesOpened += 1 }
         // A watch of values does not receive every change, so it acknowledges some much later.
@@ -24,6 +27,21 @@ extension ClientLoop {
         self.metrics.count { $0.watchesEnded += 1 }
         guard let cursor = watch.pushes.take() else { return }
         self.commitTimes.close(cursor, of: watch.request.environment)
+    }
+
+    func countRefusedWrite(_ status: Status) {
+        self.metrics.count { counts in
+            switch status.code {
+            case .unavailable, .deadlineExceeded, .internal: counts.writesFailed += 1
+            default: counts.writesRejected += 1
+            }
+        }
+    }
+
+    /// Ends a call before anything was submitted for it.
+    func refuse(_ call: any ServiceCall, _ request: some MethodRequest, with status: Status) {
+        if (request as? WriteRequest)?.isDryRun == false { self.countRefusedWrite(status) }
+        call.refuse(status)
     }
 
     /// - Parameter reply: `nil` if the client stopped waiting.

@@ -52,6 +52,7 @@ final class ClientMetrics: Sendable {
         var handshakeFailures = 0
         var watchesOpened = 0
         var watchesEnded = 0
+        var responses = ResponseCounts()
     }
 
     let writes = DurationRecorder()

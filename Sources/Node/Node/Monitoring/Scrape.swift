@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import Flags
 internal import PeerProtocol
 internal import Raft
@@ -13,16 +14,23 @@ struct Scrape: Sendable {
     let node: ClientLoop.Surroundings
     let report: NodesReport
     let readiness: Readiness.State
+    let isDrillRunning: Bool
 
     /// Reads files, so it must not run on an event loop.
     func render() -> String {
         var text = PrometheusText()
         self.addNode(to: &text)
         self.addConsensus(to: &text)
+        let nodes = self.report.statuses(seenFrom: self.node.local)
+        self.addTiming(nodes.first { $0.id == self.node.local.id.rawValue }?.timing, to: &text)
         self.addPeers(to: &text)
+        self.addLinks(between: nodes, to: &text)
         self.node.notifier.metrics.add(to: &text, now: self.node.time.now)
         self.node.signals.metrics.withLock { $0 }.add(to: &text)
-        text.addBackups(self.node.metrics.backups.withLock { $0 })
+        text.addBackups(
+            self.node.metrics.backups.withLock { $0 },
+            ageMilliseconds: BackupSummary(nodes)?.age(at: self.node.time.now)
+        )
         self.addStorage(to: &text)
         self.addClients(to: &text)
         text.addDisk(of: self.node.dataFolder)
@@ -30,7 +38,7 @@ struct Scrape: Sendable {
         return text.text
     }
 
-    private var own: NodeView? { self.report.view(of: self.node.local.id) }
+    var own: NodeView? { self.report.view(of: self.node.local.id) }
 
     private func addNode(to text: inout PrometheusText) {
         let local = self.node.local
@@ -40,6 +48,11 @@ struct Scrape: Sendable {
         ]
         text.add("bandera_node_info", "Identity of the node.", samples: [(labels, 1)])
         text.add("bandera_ready", "Whether /readyz succeeds.", self.readiness == .ready ? 1 : 0)
+        text.add(
+            "bandera_drill_running",
+            "Whether a drill is running.",
+            self.isDrillRunning ? 1 : 0
+        )
         text.add(
             "process_start_time_seconds",
             "Start of the node, in Unix time.",
@@ -99,26 +112,6 @@ struct Scrape: Sendable {
         )
     }
 
-    private func addPeers(to text: inout PrometheusText) {
-        func peers(_ value: (NodeView) -> Double?) -> [(String, Double?)] {
-            self.report.nodes.filter { $0.member.id != self.node.local.id }.map {
-                ("\($0.member.id.rawValue)", value($0))
-            }
-        }
-        text.add(
-            "bandera_peer_reachable",
-            "Whether another node is reachable.",
-            by: "peer",
-            peers { $0.isReachable ? 1 : 0 }
-        )
-        text.add(
-            "bandera_peer_round_trip_seconds",
-            "Round-trip time to another node.",
-            by: "peer",
-            peers { $0.isReachable ? $0.roundTripMicroseconds.map { Double($0) / 1e6 } : nil }
-        )
-    }
-
     private func addStorage(to text: inout PrometheusText) {
         text.add("bandera_log_entries_total", "Entries appended.", Double(self.report.log.entries))
         text.add(
@@ -155,6 +148,11 @@ struct Scrape: Sendable {
             "API calls that evaluate one flag or all flags.",
             sum(\.evaluations)
         )
+        text.add(
+            "bandera_http_responses_total",
+            "HTTP responses.",
+            samples: ResponseCounts.samples(of: counts.map(\.responses))
+        )
         let uncounted = self.node.usage.uncounted
         text.add(
             "bandera_events_uncounted_total",
@@ -166,7 +164,7 @@ struct Scrape: Sendable {
         )
         text.add(
             "bandera_writes_total",
-            "Writes of clients that were submitted to consensus.",
+            "Writes of clients, including those that were refused before consensus.",
             by: "result",
             [
                 ("applied", sum(\.writesApplied)), ("rejected", sum(\.writesRejected)),

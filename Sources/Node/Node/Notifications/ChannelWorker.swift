@@ -80,8 +80,7 @@ struct ChannelWorker {
     private mutating func reportLeaderLoss(_ cluster: ClusterObservation, isSender: Bool) async {
         let isLost = cluster.leader == nil && (isSender || !self.reported.isEmpty)
         let changes = self.leaderLoss.changes(
-            observed: isLost
-                ? [NodeIncident(kind: .noLeader, node: cluster.node, startedAt: cluster.now)] : [],
+            observed: isLost ? [cluster.incident(.noLeader, of: cluster.node)] : [],
             open: self.reported,
             delay: cluster.settings.healthDelayMilliseconds,
             now: cluster.now

@@ -21,10 +21,14 @@ extension ClientLoop {
             var cluster = ClusterObservation(node: local.id.rawValue, now: self.now)
             cluster.settings = self.surroundings.notifier.settings.withLock { $0 }
             cluster.leader = report.view(of: local.id)?.vitals?.leader?.rawValue
-            cluster.members = report.nodes.map { report.status(of: $0, seenFrom: local) }
+            cluster.members = report.statuses(seenFrom: local)
             cluster.state = self.store.cluster.notifications
             cluster.applied = self.store.applied
-            cluster.certificates = self.expiringCertificates()
+            if self.store.cluster.format >= FormatLevel.events {
+                cluster.drill = self.drill ?? ""
+                cluster.brokenLinks = report.links.filter(\.isBroken)
+            }
+            cluster.certificates = self.expiringCertificates(drill: cluster.drill)
             cluster.isBackupFailing = self.surroundings.metrics.backups.withLock {
                 $0?.isFailing ?? false
             }
@@ -61,7 +65,7 @@ extension ClientLoop {
         if let answer { notifier.test(channel, answer) }
     }
 
-    private func expiringCertificates() -> [NodeIncident] {
+    private func expiringCertificates(drill: String) -> [NodeIncident] {
         let now = self.now
         return self.surroundings.certificates.validities.compactMap { name, start, end in
             ExpiryNotices.stage(start: start, end: end, now: now.milliseconds / 1_000).map { days in
@@ -69,9 +73,10 @@ extension ClientLoop {
                     kind: .certificateExpiring,
                     node: self.surroundings.local.id.rawValue,
                     startedAt: now,
-                    cause: days == 0 ? "expired" : days == 1 ? "1_day" : "\(days)_days",
+                    cause: days == 0 ? NodeIncident.expired : days == 1 ? "1_day" : "\(days)_days",
                     certificate: name,
-                    expiresAt: Timestamp(milliseconds: end * 1_000)
+                    expiresAt: Timestamp(milliseconds: end * 1_000),
+                    drill: drill
                 )
             }
         }

@@ -30,7 +30,17 @@ struct NotificationHost: Sendable {
     /// - Returns: whether the change is known to be committed.
     func write(_ change: NotificationChange) async -> Bool {
         await Self.wait(otherwise: false) { done in
-            self.loop.eventLoop.execute { self.loop.value.submit(change, then: done) }
+            self.loop.eventLoop.execute {
+                // A write that a leader took before it lost its quorum has no result until there is a new
+                // leader, and the channel must report that loss meanwhile.
+                let timeout = self.loop.eventLoop.scheduleTask(
+                    in: .milliseconds(NotificationLimits.writeTimeout)
+                ) { done(false) }
+                self.loop.value.submit(change) { isCommitted in
+                    timeout.cancel()
+                    done(isCommitted)
+                }
+            }
         }
     }
 

@@ -1,22 +1,27 @@
+internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Service
 
 extension ClientLoop {
-    /// Runs the Prometheus queries of a command, and passes on the warnings; ends the call if one is invalid.
+    /// Runs the Prometheus queries of a write, and passes on the warnings; ends the call if one is invalid.
     func checkQueries(
-        of command: Command,
+        of write: WriteRequest,
         for call: any ServiceCall,
         then proceed: @escaping ([Phrase]) throws(Status) -> Void
     ) {
-        let signals = self.surroundings.signals
+        let (signals, command) = (self.surroundings.signals, write.command)
         let answer = self.awaitAnswer(
             to: call,
             about: command.organization,
             among: signals.checks,
             otherwise: .tooManyChecks
-        ) { (warnings: [Phrase]) in
-            do throws(Status) { try proceed(warnings) } catch { call.refuse(error) }
+        ) { (warnings: Result<[Phrase], Status>) in
+            do throws(Status) {
+                try proceed(try warnings.get())
+            } catch {
+                self.refuse(call, write, with: error)
+            }
         }
         guard let answer else { return }
         // The write needs the rest of the caller's time.
@@ -27,9 +32,9 @@ extension ClientLoop {
         Task {
             do throws(Status) {
                 let warnings = try await signals.checkQueries(of: command, within: milliseconds)
-                answer.fulfil { warnings }
+                answer.fulfil { .success(warnings) }
             } catch {
-                answer.fulfil { () throws(Status) in throw error }
+                answer.fulfil { .failure(error) }
             }
         }
     }

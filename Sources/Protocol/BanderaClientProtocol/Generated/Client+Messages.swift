@@ -2363,6 +2363,10 @@ package struct NodeStatus: Hashable, Sendable {
     package var snapshotBytes: UInt64
     /// How much of that snapshot has arrived.
     package var snapshotReceivedBytes: UInt64
+    /// Not said of a node that is unreachable or runs an earlier release.
+    package var timing: NodeTiming?
+    /// Only for operators, and not said of a node that runs an earlier release.
+    package var backups: NodeBackups?
 
     package init(
         id: UInt64,
@@ -2380,7 +2384,9 @@ package struct NodeStatus: Hashable, Sendable {
         condition: NodeCondition = .unknown,
         clockAheadMilliseconds: Int64 = 0,
         snapshotBytes: UInt64 = 0,
-        snapshotReceivedBytes: UInt64 = 0
+        snapshotReceivedBytes: UInt64 = 0,
+        timing: NodeTiming? = nil,
+        backups: NodeBackups? = nil
     ) {
         self.id = id
         self.name = name
@@ -2398,6 +2404,8 @@ package struct NodeStatus: Hashable, Sendable {
         self.clockAheadMilliseconds = clockAheadMilliseconds
         self.snapshotBytes = snapshotBytes
         self.snapshotReceivedBytes = snapshotReceivedBytes
+        self.timing = timing
+        self.backups = backups
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2411,7 +2419,8 @@ package struct NodeStatus: Hashable, Sendable {
             && lhs.condition == rhs.condition
             && lhs.clockAheadMilliseconds == rhs.clockAheadMilliseconds
             && lhs.snapshotBytes == rhs.snapshotBytes
-            && lhs.snapshotReceivedBytes == rhs.snapshotReceivedBytes
+            && lhs.snapshotReceivedBytes == rhs.snapshotReceivedBytes && lhs.timing == rhs.timing
+            && lhs.backups == rhs.backups
     }
 }
 
@@ -2437,6 +2446,8 @@ extension NodeStatus: WireStruct {
         message.clock_ahead_ms = self.clockAheadMilliseconds
         message.snapshot_bytes = self.snapshotBytes
         message.snapshot_received_bytes = self.snapshotReceivedBytes
+        message.timing = self.timing?.build(in: arena)
+        message.backups = self.backups?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__NodeStatus>) throws(WireError) {
@@ -2457,7 +2468,150 @@ extension NodeStatus: WireStruct {
             condition: NodeCondition(raw.condition),
             clockAheadMilliseconds: raw.clock_ahead_ms,
             snapshotBytes: raw.snapshot_bytes,
-            snapshotReceivedBytes: raw.snapshot_received_bytes
+            snapshotReceivedBytes: raw.snapshot_received_bytes,
+            timing: try readMessageIfAny(raw.timing),
+            backups: try readMessageIfAny(raw.backups)
+        )
+    }
+}
+
+/// The timing that is in effect on a node.
+package struct NodeTiming: Hashable, Sendable {
+    package var heartbeatMilliseconds: UInt64
+    /// The shortest election timeout.
+    package var electionMilliseconds: UInt64
+    /// Whether it is configured, instead of following the network.
+    package var isConfigured: Bool
+    /// Whether it is configured, and too short for the round trips between the voters.
+    package var isTooShort: Bool
+
+    package init(
+        heartbeatMilliseconds: UInt64,
+        electionMilliseconds: UInt64,
+        isConfigured: Bool,
+        isTooShort: Bool
+    ) {
+        self.heartbeatMilliseconds = heartbeatMilliseconds
+        self.electionMilliseconds = electionMilliseconds
+        self.isConfigured = isConfigured
+        self.isTooShort = isTooShort
+    }
+}
+
+extension NodeTiming: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__NodeTiming>?) {
+        bandera__v1__node_timing__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__NodeTiming, in arena: Arena) {
+        message.heartbeat_ms = self.heartbeatMilliseconds
+        message.election_ms = self.electionMilliseconds
+        message.configured = self.isConfigured ? 1 : 0
+        message.too_short = self.isTooShort ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__NodeTiming>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            heartbeatMilliseconds: raw.heartbeat_ms,
+            electionMilliseconds: raw.election_ms,
+            isConfigured: raw.configured != 0,
+            isTooShort: raw.too_short != 0
+        )
+    }
+}
+
+/// The link between two nodes, as their latest reports describe it.
+package struct NodeLink: Hashable, Sendable {
+    /// The lower id.
+    package var first: UInt64
+    package var second: UInt64
+    /// Whether messages pass in both directions.
+    package var isUp: Bool
+    /// Whether it has been down for some seconds, although both ends reach other nodes.
+    package var isBroken: Bool
+    /// The median round trip.
+    ///
+    /// 0 = down, or not measured.
+    package var roundTripMicroseconds: UInt64
+
+    package init(
+        first: UInt64,
+        second: UInt64,
+        isUp: Bool,
+        isBroken: Bool,
+        roundTripMicroseconds: UInt64
+    ) {
+        self.first = first
+        self.second = second
+        self.isUp = isUp
+        self.isBroken = isBroken
+        self.roundTripMicroseconds = roundTripMicroseconds
+    }
+}
+
+extension NodeLink: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__NodeLink>?) {
+        bandera__v1__node_link__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__NodeLink, in arena: Arena) {
+        message.first = self.first
+        message.second = self.second
+        message.up = self.isUp ? 1 : 0
+        message.broken = self.isBroken ? 1 : 0
+        message.round_trip_us = self.roundTripMicroseconds
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__NodeLink>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            first: raw.first,
+            second: raw.second,
+            isUp: raw.up != 0,
+            isBroken: raw.broken != 0,
+            roundTripMicroseconds: raw.round_trip_us
+        )
+    }
+}
+
+/// The scheduled backups of a node, as it last reported them.
+package struct NodeBackups: Hashable, Sendable {
+    /// 0 = it has no schedule.
+    package var intervalMilliseconds: Int64
+    /// The start of the newest backup that it has seen.
+    package var newestAt: Timestamp?
+    /// Whether its last attempt to list, write or delete backups failed.
+    package var isFailing: Bool
+
+    package init(intervalMilliseconds: Int64, newestAt: Timestamp? = nil, isFailing: Bool) {
+        self.intervalMilliseconds = intervalMilliseconds
+        self.newestAt = newestAt
+        self.isFailing = isFailing
+    }
+}
+
+extension NodeBackups: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__NodeBackups>?) {
+        bandera__v1__node_backups__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__NodeBackups, in arena: Arena) {
+        message.interval_ms = self.intervalMilliseconds
+        if let newestAt = self.newestAt {
+            message.newest_case = BANDERA__V1__NODE_BACKUPS__NEWEST_NEWEST_AT_MS
+            message.newest_at_ms = newestAt.milliseconds
+        }
+        message.failing = self.isFailing ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__NodeBackups>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            intervalMilliseconds: raw.interval_ms,
+            newestAt: raw.newest_case == BANDERA__V1__NODE_BACKUPS__NEWEST_NEWEST_AT_MS
+                ? Timestamp(milliseconds: raw.newest_at_ms) : nil,
+            isFailing: raw.failing != 0
         )
     }
 }
@@ -2484,6 +2638,12 @@ package struct StatusResponse: Hashable, Sendable {
     package var replicatedTime: Int64
     /// The cluster's clock, by a majority of its nodes.
     package var time: Int64
+    /// Sorted by their ends.
+    ///
+    /// Links that no reachable node reports are left out.
+    package var links: [NodeLink]
+    /// The id of the drill that is running; only for operators.
+    package var drill: String
 
     package init(
         nodes: [NodeStatus],
@@ -2494,7 +2654,9 @@ package struct StatusResponse: Hashable, Sendable {
         logEntries: UInt64 = 0,
         format: UInt32 = 0,
         replicatedTime: Int64 = 0,
-        time: Int64 = 0
+        time: Int64 = 0,
+        links: [NodeLink] = [],
+        drill: String = ""
     ) {
         self.nodes = nodes
         self.leader = leader
@@ -2505,6 +2667,8 @@ package struct StatusResponse: Hashable, Sendable {
         self.format = format
         self.replicatedTime = replicatedTime
         self.time = time
+        self.links = links
+        self.drill = drill
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2513,6 +2677,7 @@ package struct StatusResponse: Hashable, Sendable {
             && lhs.answeredBy == rhs.answeredBy && lhs.logAppends == rhs.logAppends
             && lhs.logEntries == rhs.logEntries && lhs.format == rhs.format
             && lhs.replicatedTime == rhs.replicatedTime && lhs.time == rhs.time
+            && lhs.links == rhs.links && lhs.drill.isSame(as: rhs.drill)
     }
 }
 
@@ -2532,6 +2697,9 @@ extension StatusResponse: WireStruct {
         message.format = self.format
         message.replicated_time_ms = self.replicatedTime
         message.time_ms = self.time
+        message.n_links = self.links.count
+        message.links = arena.messages(self.links)
+        message.drill = arena.bytes(self.drill)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__StatusResponse>) throws(WireError) {
@@ -2545,7 +2713,9 @@ extension StatusResponse: WireStruct {
             logEntries: raw.log_entries,
             format: raw.format,
             replicatedTime: raw.replicated_time_ms,
-            time: raw.time_ms
+            time: raw.time_ms,
+            links: try readMessages(raw.n_links, raw.links, max: ListMax.nodeLink, "links"),
+            drill: try raw.drill.identifier("drill")
         )
     }
 }

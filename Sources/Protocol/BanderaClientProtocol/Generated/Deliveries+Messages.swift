@@ -134,6 +134,8 @@ extension NodeIncident: WireStruct {
             message.expires_at_ms = expiresAt.milliseconds
         }
         message.resolved = self.isResolved ? 1 : 0
+        message.drill = arena.bytes(self.drill)
+        message.peer = self.peer ?? 0
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__NodeIncident>) throws(WireError) {
@@ -146,7 +148,9 @@ extension NodeIncident: WireStruct {
             certificate: try raw.certificate.identifier("certificate"),
             expiresAt: raw.expires_case == BANDERA__FLAGS__V1__NODE_INCIDENT__EXPIRES_EXPIRES_AT_MS
                 ? Timestamp(milliseconds: raw.expires_at_ms) : nil,
-            isResolved: raw.resolved != 0
+            isResolved: raw.resolved != 0,
+            drill: try raw.drill.identifier("drill"),
+            peer: raw.peer == 0 ? nil : raw.peer
         )
     }
 }

@@ -19,6 +19,36 @@ extension StatusResponse: JSONAnswer {
         json.name("replicated_time")
         json.time(self.clusterTime == nil ? nil : self.replicated)
         json.member("nodes", self.nodes)
+        json.members("links", self.links) { link, json in
+            json.beginObject()
+            json.member("first", link.first)
+            json.member("second", link.second)
+            json.member("state", link.state)
+            json.member("round_trip_us", link.isMeasured ? link.roundTripMicroseconds : nil)
+            json.endObject()
+        }
+        self.writeBackups(to: &json)
+        json.member("drill", self.drill.isEmpty ? nil : self.drill)
+        json.members("findings", self.findings) { finding, json in
+            json.beginObject()
+            json.member("check", finding.check.rawValue)
+            json.member("status", finding.isCritical ? "critical" : "warning")
+            json.member("message", finding.text(in: .english))
+            json.endObject()
+        }
+    }
+
+    private func writeBackups(to json: inout JSONWriter) {
+        json.name("backups")
+        guard let backups = BackupSummary(self.nodes) else { return json.null() }
+        json.beginObject()
+        json.member("configured", !backups.scheduled.isEmpty)
+        json.member("interval_ms", backups.scheduled.isEmpty ? nil : backups.intervalMilliseconds)
+        json.member("newest_at", backups.newest)
+        json.member("age_ms", backups.age(at: self.reportedAt))
+        json.member("overdue", backups.isOverdue(at: self.reportedAt))
+        json.members("failing_nodes", backups.failing) { node, json in json.integer(node) }
+        json.endObject()
     }
 
     /// The cluster's time; `nil` if the node does not report it.
@@ -52,11 +82,32 @@ extension NodeStatus: JSONAnswer {
         json.member("clock_ahead_ms", self.clockAheadMilliseconds)
         json.member("snapshot_bytes", self.snapshotBytes)
         json.member("snapshot_received_bytes", self.snapshotReceivedBytes)
+        json.name("timing")
+        if let timing = self.timing { timing.write(to: &json) } else { json.null() }
         json.endObject()
     }
 
     /// Whether the node that answered has ever received a message from this one.
     package var wasHeard: Bool { self.lastHeardMilliseconds != .max }
+}
+
+extension NodeTiming: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("heartbeat_ms", self.heartbeatMilliseconds)
+        json.member("election_ms", self.electionMilliseconds)
+        json.member("configured", self.isConfigured)
+        json.member("too_short", self.isTooShort)
+        json.endObject()
+    }
+}
+
+extension NodeLink {
+    /// `up`, `broken`, or `down` if one end is lost or the failure is new.
+    package var state: String { self.isBroken ? "broken" : self.isUp ? "up" : "down" }
+
+    /// Whether it has a round trip.
+    package var isMeasured: Bool { self.roundTripMicroseconds > 0 }
 }
 
 /// The result of a change of the cluster's members.

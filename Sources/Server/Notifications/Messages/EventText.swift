@@ -8,6 +8,12 @@ struct EventText {
 
     /// One line.
     var title: String {
+        let drill = self.event.drill
+        return drill.isEmpty
+            ? self.summary : "[\(self.say("Drill", "Simulacro")) \(drill)] \(self.summary)"
+    }
+
+    private var summary: String {
         let flag =
             self.event.flag.map { "\($0.key) \(self.say("in", "en")) \($0.environment)" } ?? ""
         return switch self.event.subject {
@@ -62,8 +68,6 @@ struct EventText {
         return line
     }
 
-    /// `nil` for a kind without a translation, which is sent with its stored message.
-
     private func title(of incident: NodeIncident) -> String {
         let node = self.say("Node", "El nodo") + " \(incident.node) "
         let certificate = self.say(
@@ -76,6 +80,9 @@ struct EventText {
         case (.nodeUnhealthy, _, "unreachable"): node + self.say("is unreachable", "no responde")
         case (.nodeUnhealthy, _, "disk_full"):
             node + self.say("has a full disk", "tiene el disco lleno")
+        case (.nodeUnhealthy, _, NodeIncident.brokenLink):
+            node + self.say("has a broken link to node", "tiene un enlace roto con el nodo")
+                + " \(incident.peer ?? 0)"
         case (.nodeUnhealthy, _, _): node + self.say("is behind the leader", "está atrasado")
         case (.noLeader, true, _): node + self.say("has a leader again", "vuelve a tener líder")
         case (.noLeader, _, _):
@@ -93,7 +100,8 @@ struct EventText {
                     "no puede hacer los respaldos programados"
                 )
         case (.certificateExpiring, true, _): certificate + self.say("was renewed", "fue renovado")
-        case (.certificateExpiring, _, "expired"): certificate + self.say("has expired", "venció")
+        case (.certificateExpiring, _, NodeIncident.expired):
+            certificate + self.say("has expired", "venció")
         case (.certificateExpiring, _, _): certificate + self.say("expires soon", "vence pronto")
         }
     }

@@ -23,7 +23,8 @@ extension MessageWriter {
         return .document([
             "id": .string(event.id), "type": .string(event.type), "timestamp": .moment(event.time),
             "cluster": .string(self.cluster), "severity": .string(event.severity),
-            "summary": .string(self.text(event).title), "url": .text(self.link ?? ""), "data": data,
+            "summary": .string(self.text(event).title), "url": .text(self.link ?? ""),
+            "drill": .text(event.drill), "data": data,
         ])
     }
 
@@ -65,14 +66,22 @@ extension MessageWriter {
     }
 
     /// Labels identify an alert, so they are the same at the start and the end of an incident.
-    func alertmanager(_ event: NotificationEvent) -> Value {
+    ///
+    /// The severity of a certificate rises when it expires, so its renewal ends both alerts.
+    func alertmanager(_ event: NotificationEvent) -> [Value] {
+        let isRenewal = event.incident.map { $0.kind == .certificateExpiring && $0.isResolved }
+        let severities = isRenewal == true ? ["warning", "critical"] : [event.severity]
+        return severities.map { self.alert(event, severity: $0) }
+    }
+
+    private func alert(_ event: NotificationEvent, severity: String) -> Value {
         let (incident, text) = (event.incident, self.text(event))
         let name = event.topic.split(separator: "_").map {
             $0.prefix(1).uppercased() + $0.dropFirst()
         }
         let labels = Value.document([
-            "alertname": .string("Bandera" + name.joined()), "severity": .string(event.severity),
-            "cluster_name": .string(self.cluster),
+            "alertname": .string("Bandera" + name.joined()), "severity": .string(severity),
+            "cluster_name": .string(self.cluster), "drill": .text(event.drill),
             "node_id": .text(incident?.node.description ?? ""),
             "certificate": .text(incident?.certificate ?? ""),
             "event_id": .text(incident == nil ? event.id : ""),
@@ -105,7 +114,9 @@ extension MessageWriter {
         if verb == "updated", action != .emergencyRollback, event.impact?.affectsUsers == false {
             return []
         }
-        let actor = String(event.actor.unicodeScalars.suffix(Self.sentryActorScalarsMax))
+        // The format has no other place for the mark of a drill.
+        let author = event.drill.isEmpty ? event.actor : event.drill
+        let actor = String(author.unicodeScalars.suffix(Self.sentryActorScalarsMax))
         return ([key] + event.affectedFlags.filter { $0 != key }).enumerated().map { index, flag in
             [
                 "action": .string(index == 0 ? verb : "updated"),

@@ -40,7 +40,7 @@ package struct MessageWriter: Sendable {
             )
         case .slack(let url): return self.post(self.slack(event).json, to: url)
         case .alertmanager(let url):
-            return self.post(Value.array(batch.events.map(self.alertmanager)).json, to: url)
+            return self.post(Value.array(batch.events.flatMap(self.alertmanager)).json, to: url)
         case .sentry(let url, let key):
             let body = Value.document([
                 "data": .array(batch.events.flatMap(self.sentry)), "meta": ["version": 1],

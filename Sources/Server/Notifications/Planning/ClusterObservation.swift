@@ -16,10 +16,18 @@ package struct ClusterObservation: Sendable {
     package var certificates: [NodeIncident] = []
     /// Whether the last attempt of this node's backup schedule failed.
     package var isBackupFailing = false
+    /// The id of the drill that is running; empty if there is none.
+    package var drill = ""
+    package var brokenLinks: [NodeLink] = []
 
     package init(node: UInt64, now: Timestamp) {
         self.node = node
         self.now = now
+    }
+
+    /// An incident that begins now.
+    package func incident(_ kind: NodeIncident.Kind, of node: UInt64) -> NodeIncident {
+        NodeIncident(kind: kind, node: node, startedAt: self.now, drill: self.drill)
     }
 
     /// The node that sends for a channel: the leader, or else the first usable node that has the channel.
@@ -49,7 +57,7 @@ package struct ClusterObservation: Sendable {
 
     /// The writes that open or resolve the incident about this node's scheduled backups.
     package func backupChanges(_ debounce: inout IncidentDebounce) -> [NotificationChange] {
-        let incident = NodeIncident(kind: .backupFailing, node: self.node, startedAt: self.now)
+        let incident = self.incident(.backupFailing, of: self.node)
         let due = debounce.changes(
             observed: self.isBackupFailing ? [incident] : [],
             open: self.state.incidents.filter { $0.key == incident.key },
@@ -66,26 +74,34 @@ package struct ClusterObservation: Sendable {
         let news = self.certificates.filter { new in
             !open.contains {
                 ($0.key, $0.cause, $0.expiresAt) == (new.key, new.cause, new.expiresAt)
+                    && !new.outlasts(drillOf: $0)
             }
         }
         return news + open.resolved(unlessIn: self.certificates)
     }
 
+    /// A broken link is the problem of the end with the higher id, unless it cuts a node off from the leader.
+    private func problem(of member: NodeStatus) -> NodeIncident? {
+        var incident = self.incident(.nodeUnhealthy, of: member.id)
+        let links = self.brokenLinks.lazy.map { link in
+            link.second == self.leader ? (link.first, link.second) : (link.second, link.first)
+        }
+        if member.condition == .diskFull {
+            incident.cause = "disk_full"
+        } else if let (_, peer) = links.first(where: { $0.0 == member.id }) {
+            (incident.cause, incident.peer) = (NodeIncident.brokenLink, peer)
+        } else if member.health == .healthy {
+            return nil
+        } else {
+            incident.cause = member.health == .lagging ? "lagging" : "unreachable"
+        }
+        return incident
+    }
+
     private func memberChanges(_ health: inout IncidentDebounce) -> [NotificationChange] {
         let ids = Set(self.members.map(\.id))
-        let unhealthy = self.members.filter { $0.health != .healthy }.map { member in
-            let cause =
-                member.condition == .diskFull
-                ? "disk_full" : member.health == .lagging ? "lagging" : "unreachable"
-            return NodeIncident(
-                kind: .nodeUnhealthy,
-                node: member.id,
-                startedAt: self.now,
-                cause: cause
-            )
-        }
         var incidents = health.changes(
-            observed: unhealthy,
+            observed: self.members.compactMap(self.problem(of:)),
             open: self.state.incidents.filter {
                 $0.kind == .nodeUnhealthy && ids.contains($0.node)
             },

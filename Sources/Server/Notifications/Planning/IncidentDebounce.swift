@@ -29,7 +29,14 @@ package struct IncidentDebounce: Sendable {
             if !change.isResolved { change.startedAt = since }
             if Pause(Int64(delay), from: since).isOver(at: now) { due.append(change) }
         }
-        return due
+        return due + observed.filter { new in open.contains { new.outlasts(drillOf: $0) } }
+    }
+}
+
+extension NodeIncident {
+    /// Whether this problem is still observed after the drill that `open` began in, and so is real.
+    func outlasts(drillOf open: NodeIncident) -> Bool {
+        self.key == open.key && self.drill.isEmpty && !open.drill.isEmpty
     }
 }
 

@@ -44,9 +44,14 @@ struct ClusterHealth: JSONAnswer {
         let full = status.nodes.filter { $0.condition == .diskFull }.map {
             "the disk of node \($0.id) is full"
         }
+        let drill = status.drill.isEmpty ? "" : "; \(status.drill) is running"
         self.nodes = status.nodes
         var checks = [
-            Check(name: "connection", level: .ok, message: "node \(status.answeredBy) answered"),
+            Check(
+                name: "connection",
+                level: .ok,
+                message: "node \(status.answeredBy) answered" + drill
+            ),
             Check(
                 name: "leader",
                 level: leader == nil ? .critical : .ok,
@@ -79,7 +84,27 @@ struct ClusterHealth: JSONAnswer {
             }
             checks.append(check("notifications", .warning, failing, else: "no channel is failing"))
         }
-        self.checks = checks
+        self.checks = checks + Self.networkAndBackupChecks(status)
+    }
+
+    /// Leaves out what the answer does not say: earlier releases say none of it, and backups are for operators.
+    private static func networkAndBackupChecks(_ status: StatusResponse) -> [Check] {
+        let findings = status.findings
+        func check(_ kind: ClusterFinding.Check, state: String?, isOnlyIfOK: Bool = true) -> Check?
+        {
+            guard let state else { return nil }
+            let found = findings.filter { $0.check == kind }
+            let level: Level =
+                found.isEmpty ? .ok : found.contains(where: \.isCritical) ? .critical : .warning
+            let texts =
+                found.map { $0.text(in: .english) } + (isOnlyIfOK && level != .ok ? [] : [state])
+            return Check(name: kind.rawValue, level: level, message: texts.joined(separator: " "))
+        }
+        return [
+            check(.links, state: ClusterRendering.linkSummary(status)),
+            check(.timing, state: ClusterRendering.timingSummary(status)),
+            check(.backups, state: status.backupState?.english, isOnlyIfOK: false),
+        ].compactMap(\.self)
     }
 
     func write(to json: inout JSONWriter) {

@@ -43,10 +43,8 @@ extension ClusterRendering {
                 "Certificate expiry is unknown for \(Texts.nodes(unread.map(\.id))): no connection."
             )
         }
-        return Document(
-            text: ([self.document(status).text] + self.lines(disks) + lines).joined(separator: "\n")
-        ) {
-            json in
+        lines = [self.document(status).text] + self.details(status) + self.lines(disks) + lines
+        return Document(text: lines.joined(separator: "\n")) { json in
             json.beginObject()
             status.writeMembers(to: &json)
             self.write(disks, to: &json)

@@ -4,8 +4,6 @@ internal import Flags
 
 /// The organization that a drill writes to; nothing else in the cluster is touched.
 struct DrillTenant: Sendable {
-    private static let prefix = "drill-"
-
     let organization: String
     /// What writers and applications use.
     let environment: EnvironmentID
@@ -18,7 +16,7 @@ struct DrillTenant: Sendable {
     init(startedAt: Int64) {
         let number = String(startedAt, radix: 36)
         let suffix = String(UInt16.random(in: 0 ... .max), radix: 36)
-        self.organization = "\(Self.prefix)\(number)-\(suffix)"
+        self.organization = "\(DrillOrganization.prefix)\(number)-\(suffix)"
         self.environment = EnvironmentID(organization: self.organization, environment: "drill")
         self.quiet = EnvironmentID(organization: self.organization, environment: "quiet")
         self.bulk = EnvironmentID(organization: self.organization, environment: "bulk")
@@ -27,9 +25,8 @@ struct DrillTenant: Sendable {
     /// Makes the organization, and removes what a drill left that was killed.
     func prepare(_ client: AdministrationClient, now: Int64) async throws {
         for left in try await client.tenancy().organizations
-        where left.id.hasPrefix(Self.prefix) && left.name == Self.name {
-            let number = left.id.dropFirst(Self.prefix.count).prefix { $0 != "-" }
-            let age = now - (Int64(number, radix: 36) ?? 0)
+        where left.id.hasPrefix(DrillOrganization.prefix) && left.name == Self.name {
+            let age = now - (DrillOrganization.start(of: left.id) ?? 0)
             // One that has just begun writes nothing yet.
             let wait = DrillRunLimits.startMilliseconds - max(0, age)
             if wait > 0 { try await Task.sleep(for: .milliseconds(wait)) }

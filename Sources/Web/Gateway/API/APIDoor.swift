@@ -66,7 +66,7 @@ package struct APIDoor: WebDoor {
             self.flag(at: path, for: caller.authority)?.document
         }
         // Evaluations say that they may be old; everything else is better asked of another node.
-        if !found.isEvaluation { try self.host.checkCurrent() }
+        if !found.isEvaluation { try self.host.checkCurrent(isWrite: found.asked.isChange) }
         call.packer = found.packer
         if case .topology = found.asked, caller.authority.role == .clientSDK {
             call.packer = PublicTopologyPacker(base: found.packer)

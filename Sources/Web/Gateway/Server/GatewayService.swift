@@ -13,6 +13,8 @@ package protocol GatewayService: AnyObject {
     func writable(_ call: WebCall)
     /// The node stops: streams must end.
     func stopping(_ call: WebCall)
+    /// A response begins; `call` is `nil` if the request was refused before it was whole.
+    func responds(status: Int, to call: WebCall?)
 }
 
 extension GatewayService {

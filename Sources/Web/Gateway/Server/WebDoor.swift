@@ -24,16 +24,21 @@ package final class WebRouter: GatewayService {
     package let commonHeaders: [WebResponse.Field]
     private let host: any DoorHost
     private let doors: [any WebDoor]
+    private let count: (Int, WebCall?) -> Void
     private let observe: (WebCall) -> Void
 
-    /// - Parameter observe: sees each request whose URL is safe to log, before its door.
+    /// - Parameters:
+    ///   - count: receives the status of every response.
+    ///   - observe: sees each request whose URL is safe to log, before its door.
     package init(
         host: any DoorHost,
         doors: [any WebDoor],
         commonHeaders: [WebResponse.Field] = [],
+        count: @escaping (Int, WebCall?) -> Void,
         observe: @escaping (WebCall) -> Void
     ) {
         self.commonHeaders = commonHeaders
+        self.count = count
         self.host = host
         self.doors = doors
         self.observe = observe
@@ -58,6 +63,8 @@ package final class WebRouter: GatewayService {
             call.refuse(.noSuchPath)
         }
     }
+
+    package func responds(status: Int, to call: WebCall?) { self.count(status, call) }
 
     package func cancelled(_ call: WebCall) {
         self.door(for: call)?.cancelled(call)

@@ -190,7 +190,7 @@ final class WebExchange: ChannelInboundHandler {
             requestID: self.loop.requestID(for: request)
         )
         response.headers += CrossOrigin.failure
-        self.write(response, id: nil)
+        self.write(response, to: nil)
     }
 
     // MARK: Responses
@@ -202,11 +202,12 @@ final class WebExchange: ChannelInboundHandler {
         // A slow client has the more time for it, the longer the answer is.
         let seconds = Int64(response.body.count / GatewayLimits.sentBytesPerSecondMin)
         self.deadline = self.loop.now + GatewayLimits.keepAliveTimeout + .seconds(seconds)
-        self.write(response, id: call.requestID)
+        self.write(response, to: call)
     }
 
-    private func write(_ response: WebResponse, id: String?) {
-        var fields = self.fields(response.headers, id: id)
+    private func write(_ response: WebResponse, to call: WebCall?) {
+        self.loop.service.responds(status: Int(response.status), to: call)
+        var fields = self.fields(response.headers, id: call?.requestID)
         let isBodyless = response.status == 304 || response.status == 204
         if !isBodyless { fields.append(("content-length", String(response.body.count))) }
         self.finish(
@@ -255,6 +256,7 @@ final class WebExchange: ChannelInboundHandler {
         self.deadline = .distantFuture
         if self.isHTTP1 { self.keepsAlive = false }
         self.hasBegunResponse = true
+        self.loop.service.responds(status: 200, to: call)
         self.write(.begin(self.fields(headers, id: call.requestID)))
         guard self.isHead else { return }
         call.endStream()

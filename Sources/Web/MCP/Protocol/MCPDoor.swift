@@ -55,10 +55,20 @@ package struct MCPDoor: WebDoor {
         guard authority.role.isHuman else {
             throw Status(code: .permissionDenied, message: ToolFailure.applicationToken.message)
         }
-        try self.host.checkCurrent()
+        try self.host.checkCurrent(isWrite: Self.isWrite(call.request.body))
         let share = RequestTasks.Share(.assistant, of: authority.organization)
         guard self.tasks.admit(call, to: share) else {
             throw Status(code: .unavailable, message: "too many requests are running; try again")
+        }
+    }
+
+    /// Whether a message calls a tool that changes something.
+    private static func isWrite(_ body: [UInt8]) -> Bool {
+        guard let request = try? RPCRequest(body), request.method == "tools/call" else {
+            return false
+        }
+        return Tool.declared.contains {
+            !$0.isReadOnly && $0.listing["name"] == request.parameters["name"]
         }
     }
 }

@@ -16,7 +16,7 @@ struct ClusterHealth {
 
     var level: Level {
         if self.leader == nil || self.lacksQuorum { return .bad }
-        return self.unhealthy.isEmpty ? .good : .warn
+        return self.unhealthy.isEmpty && self.status.findings.isEmpty ? .good : .warn
     }
 
     /// The leader, if it is reachable.
@@ -32,7 +32,7 @@ struct ClusterHealth {
         if self.lacksQuorum {
             return say("Changes are blocked: no quorum", "Cambios bloqueados: no hay quórum")
         }
-        let count = self.unhealthy.count
+        let count = self.unhealthy.count + self.status.findings.count
         return switch self.level {
         case .bad: say("Changes are blocked: no leader", "Cambios bloqueados: no hay líder")
         case .good: say("Everything is working", "Todo funciona")

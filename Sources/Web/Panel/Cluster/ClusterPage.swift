@@ -34,8 +34,10 @@ struct ClusterPage: PanelPage {
             """
         return """
             \(self.cluster.verdict(health.level == .bad ? health.headline : health.census))
+            \(each: health.status.findings, self.notice)
             <section aria-labelledby="nodes"><h2 id="nodes">\(self.say("Nodes", "Nodos"))</h2>
             \(HTML.scrolling(self.say("Nodes", "Nodos"), table))</section>
+            \(NetworkSection(cluster: self.cluster).html)
             <div class="cols">\(RegionsSection(cluster: self.cluster).html)\(self.leadership)</div>
             \(self.drills.html)
             \(if: self.context.may(.manageCluster), TransferAction(context: self.context).dialog(self.successors))
@@ -52,6 +54,10 @@ struct ClusterPage: PanelPage {
 
     private var successors: [NodeStatus] {
         self.cluster.nodes.filter { $0.role == .follower && $0.health == .healthy }
+    }
+
+    private func notice(_ finding: ClusterFinding) -> HTML {
+        .notice(finding.isCritical ? .bad : .warn, "\(finding.text(in: self.format.language))")
     }
 
     private func row(_ node: NodeStatus) -> HTML {
@@ -88,7 +94,7 @@ struct ClusterPage: PanelPage {
 
     private var leadership: HTML {
         let (health, local) = (self.cluster.health, self.cluster.local)
-        let facts = [
+        var facts = [
             (
                 self.say("Leader", "Líder"),
                 health.leader.map { "\($0.name), \($0.region)" } ?? self.say("none", "ninguno")
@@ -101,6 +107,12 @@ struct ClusterPage: PanelPage {
             (self.say("Cluster", "Clúster"), health.status.cluster),
             (self.say("This page is served by", "Esta página la sirve"), local?.name ?? "–"),
         ]
+        if let backups = health.status.backupState {
+            facts.append((self.say("Backups", "Respaldos"), backups.text(in: self.format.language)))
+        }
+        if !health.status.drill.isEmpty {
+            facts.append((self.say("Running drill", "Simulacro en curso"), health.status.drill))
+        }
         return """
             <section aria-labelledby="leaders"><h2 id="leaders">\(self.say("Leadership", "Liderazgo"))</h2>
             <dl class="facts wide">\(each: facts, { "<div><dt>\($0.0)</dt><dd>\($0.1)</dd></div>" })</dl></section>

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Flags
 internal import Markup
 
 /// The health and the regions of the cluster, for the overview and the cluster page.
@@ -36,9 +37,12 @@ struct ClusterView: PanelView {
             \(self.say("is", "está")) \(self.health.state(of: node)).\(" ")
             """
         }
+        let problems = self.health.status.findings.prefix(PanelLimits.highlightsMax).map {
+            $0.problem.text(in: self.health.language) + " "
+        }
         return """
             <section class="now \(level)" aria-labelledby="health">\(icon: PanelIcon(rawValue: level) ?? .warn)
-            <div><h1 id="health">\(headline)</h1><p>\(lead)\(reasons)\(self.health.consequence)</p></div></section>
+            <div><h1 id="health">\(headline)</h1><p>\(lead)\(reasons)\(problems.joined())\(self.health.consequence)</p></div></section>
             """
     }
 

@@ -6,8 +6,11 @@ internal import Glibc
 struct ClusterHealthCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "health",
-        abstract: "Check the cluster's leader, nodes, disks, clocks, certificates and channels.",
+        abstract: "Check the cluster's leader, nodes, links, disks, certificates and backups.",
         discussion: """
+            Also checks clocks, timing and notification channels. A cluster without scheduled \
+            backups passes, and the check says so.
+
             For this command, -o also accepts text (the same as table), nagios and prometheus.
 
             Exit status: 0 if all checks pass, 1 if a check fails, 5 if no node answers. With -o \

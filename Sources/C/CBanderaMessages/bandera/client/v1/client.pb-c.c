@@ -2887,6 +2887,141 @@ void   bandera__v1__node_status__free_unpacked
   assert(message->base.descriptor == &bandera__v1__node_status__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__node_timing__init
+                     (Bandera__V1__NodeTiming         *message)
+{
+  static const Bandera__V1__NodeTiming init_value = BANDERA__V1__NODE_TIMING__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__node_timing__get_packed_size
+                     (const Bandera__V1__NodeTiming *message)
+{
+  assert(message->base.descriptor == &bandera__v1__node_timing__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__node_timing__pack
+                     (const Bandera__V1__NodeTiming *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__node_timing__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__node_timing__pack_to_buffer
+                     (const Bandera__V1__NodeTiming *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__node_timing__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__NodeTiming *
+       bandera__v1__node_timing__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__NodeTiming *)
+     protobuf_c_message_unpack (&bandera__v1__node_timing__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__node_timing__free_unpacked
+                     (Bandera__V1__NodeTiming *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__node_timing__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__node_link__init
+                     (Bandera__V1__NodeLink         *message)
+{
+  static const Bandera__V1__NodeLink init_value = BANDERA__V1__NODE_LINK__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__node_link__get_packed_size
+                     (const Bandera__V1__NodeLink *message)
+{
+  assert(message->base.descriptor == &bandera__v1__node_link__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__node_link__pack
+                     (const Bandera__V1__NodeLink *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__node_link__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__node_link__pack_to_buffer
+                     (const Bandera__V1__NodeLink *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__node_link__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__NodeLink *
+       bandera__v1__node_link__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__NodeLink *)
+     protobuf_c_message_unpack (&bandera__v1__node_link__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__node_link__free_unpacked
+                     (Bandera__V1__NodeLink *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__node_link__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__node_backups__init
+                     (Bandera__V1__NodeBackups         *message)
+{
+  static const Bandera__V1__NodeBackups init_value = BANDERA__V1__NODE_BACKUPS__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__node_backups__get_packed_size
+                     (const Bandera__V1__NodeBackups *message)
+{
+  assert(message->base.descriptor == &bandera__v1__node_backups__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__node_backups__pack
+                     (const Bandera__V1__NodeBackups *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__node_backups__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__node_backups__pack_to_buffer
+                     (const Bandera__V1__NodeBackups *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__node_backups__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__NodeBackups *
+       bandera__v1__node_backups__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__NodeBackups *)
+     protobuf_c_message_unpack (&bandera__v1__node_backups__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__node_backups__free_unpacked
+                     (Bandera__V1__NodeBackups *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__node_backups__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__status_response__init
                      (Bandera__V1__StatusResponse         *message)
 {
@@ -11166,7 +11301,7 @@ const ProtobufCMessageDescriptor bandera__v1__status_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[16] =
+static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[18] =
 {
   {
     "id",
@@ -11360,9 +11495,34 @@ static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "timing",
+    130,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeStatus, timing),
+    &bandera__v1__node_timing__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "backups",
+    131,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeStatus, backups),
+    &bandera__v1__node_backups__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   7,   /* field[7] = applied */
+  17,   /* field[17] = backups */
   9,   /* field[9] = client_address */
   13,   /* field[13] = clock_ahead_ms */
   6,   /* field[6] = commit */
@@ -11377,12 +11537,14 @@ static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   14,   /* field[14] = snapshot_bytes */
   15,   /* field[15] = snapshot_received_bytes */
   5,   /* field[5] = term */
+  16,   /* field[16] = timing */
   3,   /* field[3] = zone */
 };
-static const ProtobufCIntRange bandera__v1__node_status__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__node_status__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 16 }
+  { 130, 16 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
 {
@@ -11392,14 +11554,245 @@ const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
   "Bandera__V1__NodeStatus",
   "bandera.v1",
   sizeof(Bandera__V1__NodeStatus),
-  16,
+  18,
   bandera__v1__node_status__field_descriptors,
   bandera__v1__node_status__field_indices_by_name,
-  1,  bandera__v1__node_status__number_ranges,
+  2,  bandera__v1__node_status__number_ranges,
   (ProtobufCMessageInit) bandera__v1__node_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descriptors[9] =
+static const ProtobufCFieldDescriptor bandera__v1__node_timing__field_descriptors[4] =
+{
+  {
+    "heartbeat_ms",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeTiming, heartbeat_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "election_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeTiming, election_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "configured",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeTiming, configured),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "too_short",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeTiming, too_short),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__node_timing__field_indices_by_name[] = {
+  2,   /* field[2] = configured */
+  1,   /* field[1] = election_ms */
+  0,   /* field[0] = heartbeat_ms */
+  3,   /* field[3] = too_short */
+};
+static const ProtobufCIntRange bandera__v1__node_timing__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__v1__node_timing__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.NodeTiming",
+  "NodeTiming",
+  "Bandera__V1__NodeTiming",
+  "bandera.v1",
+  sizeof(Bandera__V1__NodeTiming),
+  4,
+  bandera__v1__node_timing__field_descriptors,
+  bandera__v1__node_timing__field_indices_by_name,
+  1,  bandera__v1__node_timing__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__node_timing__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__node_link__field_descriptors[5] =
+{
+  {
+    "first",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeLink, first),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "second",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeLink, second),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "up",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeLink, up),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "broken",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeLink, broken),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "round_trip_us",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeLink, round_trip_us),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__node_link__field_indices_by_name[] = {
+  3,   /* field[3] = broken */
+  0,   /* field[0] = first */
+  4,   /* field[4] = round_trip_us */
+  1,   /* field[1] = second */
+  2,   /* field[2] = up */
+};
+static const ProtobufCIntRange bandera__v1__node_link__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__v1__node_link__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.NodeLink",
+  "NodeLink",
+  "Bandera__V1__NodeLink",
+  "bandera.v1",
+  sizeof(Bandera__V1__NodeLink),
+  5,
+  bandera__v1__node_link__field_descriptors,
+  bandera__v1__node_link__field_indices_by_name,
+  1,  bandera__v1__node_link__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__node_link__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__node_backups__field_descriptors[3] =
+{
+  {
+    "interval_ms",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeBackups, interval_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "newest_at_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__V1__NodeBackups, newest_case),
+    offsetof(Bandera__V1__NodeBackups, newest_at_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failing",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeBackups, failing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__node_backups__field_indices_by_name[] = {
+  2,   /* field[2] = failing */
+  0,   /* field[0] = interval_ms */
+  1,   /* field[1] = newest_at_ms */
+};
+static const ProtobufCIntRange bandera__v1__node_backups__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__node_backups__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.NodeBackups",
+  "NodeBackups",
+  "Bandera__V1__NodeBackups",
+  "bandera.v1",
+  sizeof(Bandera__V1__NodeBackups),
+  3,
+  bandera__v1__node_backups__field_descriptors,
+  bandera__v1__node_backups__field_indices_by_name,
+  1,  bandera__v1__node_backups__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__node_backups__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descriptors[11] =
 {
   {
     "nodes",
@@ -11509,22 +11902,49 @@ static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "links",
+    130,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__StatusResponse, n_links),
+    offsetof(Bandera__V1__StatusResponse, links),
+    &bandera__v1__node_link__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "drill",
+    131,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__StatusResponse, drill),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__status_response__field_indices_by_name[] = {
   3,   /* field[3] = answered_by */
   2,   /* field[2] = cluster */
+  10,   /* field[10] = drill */
   6,   /* field[6] = format */
   1,   /* field[1] = leader */
+  9,   /* field[9] = links */
   4,   /* field[4] = log_appends */
   5,   /* field[5] = log_entries */
   0,   /* field[0] = nodes */
   7,   /* field[7] = replicated_time_ms */
   8,   /* field[8] = time_ms */
 };
-static const ProtobufCIntRange bandera__v1__status_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__status_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 130, 9 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor =
 {
@@ -11534,10 +11954,10 @@ const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor =
   "Bandera__V1__StatusResponse",
   "bandera.v1",
   sizeof(Bandera__V1__StatusResponse),
-  9,
+  11,
   bandera__v1__status_response__field_descriptors,
   bandera__v1__status_response__field_indices_by_name,
-  1,  bandera__v1__status_response__number_ranges,
+  2,  bandera__v1__status_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__status_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -592,7 +592,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__notification_progress__desc
   (ProtobufCMessageInit) bandera__flags__v1__notification_progress__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__node_incident__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__node_incident__field_descriptors[9] =
 {
   {
     "kind",
@@ -678,20 +678,47 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__node_incident__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "drill",
+    130,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__NodeIncident, drill),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "peer",
+    131,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__NodeIncident, peer),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__node_incident__field_indices_by_name[] = {
   3,   /* field[3] = cause */
   4,   /* field[4] = certificate */
+  7,   /* field[7] = drill */
   5,   /* field[5] = expires_at_ms */
   0,   /* field[0] = kind */
   1,   /* field[1] = node */
+  8,   /* field[8] = peer */
   6,   /* field[6] = resolved */
   2,   /* field[2] = started_at_ms */
 };
-static const ProtobufCIntRange bandera__flags__v1__node_incident__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__node_incident__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 130, 7 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__node_incident__descriptor =
 {
@@ -701,10 +728,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__node_incident__descriptor =
   "Bandera__Flags__V1__NodeIncident",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__NodeIncident),
-  7,
+  9,
   bandera__flags__v1__node_incident__field_descriptors,
   bandera__flags__v1__node_incident__field_indices_by_name,
-  1,  bandera__flags__v1__node_incident__number_ranges,
+  2,  bandera__flags__v1__node_incident__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__node_incident__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

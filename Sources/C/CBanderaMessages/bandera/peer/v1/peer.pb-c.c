@@ -2917,7 +2917,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[15] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[18] =
 {
   {
     "role",
@@ -3099,14 +3099,53 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "backup_interval_ms",
+    130,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, backup_interval_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "backup_newest_ms",
+    131,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, backup_newest_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "is_backup_failing",
+    132,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, is_backup_failing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
+  15,   /* field[15] = backup_interval_ms */
+  16,   /* field[16] = backup_newest_ms */
   3,   /* field[3] = commit */
   6,   /* field[6] = condition */
   7,   /* field[7] = durable */
   11,   /* field[11] = election_ms */
   10,   /* field[10] = heartbeat_ms */
+  17,   /* field[17] = is_backup_failing */
   13,   /* field[13] = is_timing_fixed */
   2,   /* field[2] = leader */
   12,   /* field[12] = links */
@@ -3117,11 +3156,12 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   5,   /* field[5] = time_ms */
   14,   /* field[14] = web_url */
 };
-static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 120, 14 },
-  { 0, 15 }
+  { 130, 15 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3131,10 +3171,10 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  15,
+  18,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
-  2,  bandera__peer__v1__vitals__number_ranges,
+  3,  bandera__peer__v1__vitals__number_ranges,
   (ProtobufCMessageInit) bandera__peer__v1__vitals__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -82,6 +82,9 @@ typedef struct Bandera__V1__WatchValues Bandera__V1__WatchValues;
 typedef struct Bandera__V1__FlagValue Bandera__V1__FlagValue;
 typedef struct Bandera__V1__StatusRequest Bandera__V1__StatusRequest;
 typedef struct Bandera__V1__NodeStatus Bandera__V1__NodeStatus;
+typedef struct Bandera__V1__NodeTiming Bandera__V1__NodeTiming;
+typedef struct Bandera__V1__NodeLink Bandera__V1__NodeLink;
+typedef struct Bandera__V1__NodeBackups Bandera__V1__NodeBackups;
 typedef struct Bandera__V1__StatusResponse Bandera__V1__StatusResponse;
 typedef struct Bandera__V1__AdministerRequest Bandera__V1__AdministerRequest;
 typedef struct Bandera__V1__ClusterMember Bandera__V1__ClusterMember;
@@ -1822,10 +1825,102 @@ struct  Bandera__V1__NodeStatus
    * How much of that snapshot has arrived.
    */
   uint64_t snapshot_received_bytes;
+  /*
+   * Not said of a node that is unreachable or runs an earlier release.
+   */
+  Bandera__V1__NodeTiming *timing;
+  /*
+   * Only for operators, and not said of a node that runs an earlier release.
+   */
+  Bandera__V1__NodeBackups *backups;
 };
 #define BANDERA__V1__NODE_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_status__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0, 0, 0 }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED, 0, 0, 0, BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED, 0, 0, 0, NULL, NULL }
+
+
+/*
+ * The timing that is in effect on a node.
+ */
+struct  Bandera__V1__NodeTiming
+{
+  ProtobufCMessage base;
+  uint64_t heartbeat_ms;
+  /*
+   * The shortest election timeout.
+   */
+  uint64_t election_ms;
+  /*
+   * Whether it is configured, instead of following the network.
+   */
+  protobuf_c_boolean configured;
+  /*
+   * Whether it is configured, and too short for the round trips between the voters.
+   */
+  protobuf_c_boolean too_short;
+};
+#define BANDERA__V1__NODE_TIMING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_timing__descriptor) \
+    , 0, 0, 0, 0 }
+
+
+/*
+ * The link between two nodes, as their latest reports describe it.
+ */
+struct  Bandera__V1__NodeLink
+{
+  ProtobufCMessage base;
+  /*
+   * The lower id.
+   */
+  uint64_t first;
+  uint64_t second;
+  /*
+   * Whether messages pass in both directions.
+   */
+  protobuf_c_boolean up;
+  /*
+   * Whether it has been down for some seconds, although both ends reach other nodes.
+   */
+  protobuf_c_boolean broken;
+  /*
+   * The median round trip. 0 = down, or not measured.
+   */
+  uint64_t round_trip_us;
+};
+#define BANDERA__V1__NODE_LINK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_link__descriptor) \
+    , 0, 0, 0, 0, 0 }
+
+
+typedef enum {
+  BANDERA__V1__NODE_BACKUPS__NEWEST__NOT_SET = 0,
+  BANDERA__V1__NODE_BACKUPS__NEWEST_NEWEST_AT_MS = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__NODE_BACKUPS__NEWEST__CASE)
+} Bandera__V1__NodeBackups__NewestCase;
+
+/*
+ * The scheduled backups of a node, as it last reported them.
+ */
+struct  Bandera__V1__NodeBackups
+{
+  ProtobufCMessage base;
+  /*
+   * 0 = it has no schedule.
+   */
+  int64_t interval_ms;
+  /*
+   * Whether its last attempt to list, write or delete backups failed.
+   */
+  protobuf_c_boolean failing;
+  Bandera__V1__NodeBackups__NewestCase newest_case;
+  union {
+    int64_t newest_at_ms;
+  };
+};
+#define BANDERA__V1__NODE_BACKUPS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__node_backups__descriptor) \
+    , 0, 0, BANDERA__V1__NODE_BACKUPS__NEWEST__NOT_SET, {0} }
 
 
 /*
@@ -1869,10 +1964,19 @@ struct  Bandera__V1__StatusResponse
    * The cluster's clock, by a majority of its nodes.
    */
   int64_t time_ms;
+  /*
+   * Sorted by their ends. Links that no reachable node reports are left out.
+   */
+  size_t n_links;
+  Bandera__V1__NodeLink **links;
+  /*
+   * The id of the drill that is running; only for operators.
+   */
+  ProtobufCBinaryData drill;
 };
 #define BANDERA__V1__STATUS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__status_response__descriptor) \
-    , 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, 0 }
+    , 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0,NULL, {0,NULL} }
 
 
 typedef enum {
@@ -5215,6 +5319,63 @@ Bandera__V1__NodeStatus *
 void   bandera__v1__node_status__free_unpacked
                      (Bandera__V1__NodeStatus *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__NodeTiming methods */
+void   bandera__v1__node_timing__init
+                     (Bandera__V1__NodeTiming         *message);
+size_t bandera__v1__node_timing__get_packed_size
+                     (const Bandera__V1__NodeTiming   *message);
+size_t bandera__v1__node_timing__pack
+                     (const Bandera__V1__NodeTiming   *message,
+                      uint8_t             *out);
+size_t bandera__v1__node_timing__pack_to_buffer
+                     (const Bandera__V1__NodeTiming   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__NodeTiming *
+       bandera__v1__node_timing__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__node_timing__free_unpacked
+                     (Bandera__V1__NodeTiming *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__NodeLink methods */
+void   bandera__v1__node_link__init
+                     (Bandera__V1__NodeLink         *message);
+size_t bandera__v1__node_link__get_packed_size
+                     (const Bandera__V1__NodeLink   *message);
+size_t bandera__v1__node_link__pack
+                     (const Bandera__V1__NodeLink   *message,
+                      uint8_t             *out);
+size_t bandera__v1__node_link__pack_to_buffer
+                     (const Bandera__V1__NodeLink   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__NodeLink *
+       bandera__v1__node_link__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__node_link__free_unpacked
+                     (Bandera__V1__NodeLink *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__NodeBackups methods */
+void   bandera__v1__node_backups__init
+                     (Bandera__V1__NodeBackups         *message);
+size_t bandera__v1__node_backups__get_packed_size
+                     (const Bandera__V1__NodeBackups   *message);
+size_t bandera__v1__node_backups__pack
+                     (const Bandera__V1__NodeBackups   *message,
+                      uint8_t             *out);
+size_t bandera__v1__node_backups__pack_to_buffer
+                     (const Bandera__V1__NodeBackups   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__NodeBackups *
+       bandera__v1__node_backups__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__node_backups__free_unpacked
+                     (Bandera__V1__NodeBackups *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__StatusResponse methods */
 void   bandera__v1__status_response__init
                      (Bandera__V1__StatusResponse         *message);
@@ -6948,6 +7109,15 @@ typedef void (*Bandera__V1__StatusRequest_Closure)
 typedef void (*Bandera__V1__NodeStatus_Closure)
                  (const Bandera__V1__NodeStatus *message,
                   void *closure_data);
+typedef void (*Bandera__V1__NodeTiming_Closure)
+                 (const Bandera__V1__NodeTiming *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__NodeLink_Closure)
+                 (const Bandera__V1__NodeLink *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__NodeBackups_Closure)
+                 (const Bandera__V1__NodeBackups *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__StatusResponse_Closure)
                  (const Bandera__V1__StatusResponse *message,
                   void *closure_data);
@@ -7683,6 +7853,9 @@ extern const ProtobufCMessageDescriptor bandera__v1__watch_values__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__flag_value__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__status_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__node_timing__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__node_link__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__node_backups__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__administer_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__cluster_member__descriptor;

@@ -208,6 +208,14 @@ struct  Bandera__Flags__V1__NodeIncident
    * Whether the problem has ended.
    */
   protobuf_c_boolean resolved;
+  /*
+   * The id of the drill during which it began.
+   */
+  ProtobufCBinaryData drill;
+  /*
+   * The id of the node at the other end of a broken link.
+   */
+  uint64_t peer;
   Bandera__Flags__V1__NodeIncident__ExpiresCase expires_case;
   union {
     int64_t expires_at_ms;
@@ -215,7 +223,7 @@ struct  Bandera__Flags__V1__NodeIncident
 };
 #define BANDERA__FLAGS__V1__NODE_INCIDENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__node_incident__descriptor) \
-    , BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, 0, BANDERA__FLAGS__V1__NODE_INCIDENT__EXPIRES__NOT_SET, {0} }
+    , BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, 0, {0,NULL}, 0, BANDERA__FLAGS__V1__NODE_INCIDENT__EXPIRES__NOT_SET, {0} }
 
 
 /* Bandera__Flags__V1__NotificationChannel methods */

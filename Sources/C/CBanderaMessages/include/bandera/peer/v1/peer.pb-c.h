@@ -558,10 +558,22 @@ struct  Bandera__Peer__V1__Vitals
    * Where HTTP clients reach it. Empty = it serves no HTTP, or does not say.
    */
   ProtobufCBinaryData web_url;
+  /*
+   * The time between its scheduled backups. 0 = it has no schedule.
+   */
+  int64_t backup_interval_ms;
+  /*
+   * The start of the newest backup that it has seen, in milliseconds since 1970. 0 = none.
+   */
+  int64_t backup_newest_ms;
+  /*
+   * Whether its last attempt to list, write or delete backups failed.
+   */
+  protobuf_c_boolean is_backup_failing;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL} }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0 }
 
 
 /*

@@ -1,0 +1,110 @@
+package import Flags
+
+/// A problem of links, timing or backups, in the words that every door shows.
+package struct ClusterFinding: Hashable, Sendable {
+    /// The check of `bandera cluster health` that reports it.
+    package enum Check: String, Hashable, Sendable {
+        case links, timing, backups
+    }
+
+    package let check: Check
+    package let problem: Phrase
+    /// The consequence, and what to do.
+    package let advice: Phrase
+    package var isCritical = false
+
+    /// The problem and the advice.
+    package func text(in language: Language) -> String {
+        "\(self.problem.text(in: language)) \(self.advice.text(in: language))"
+    }
+}
+
+extension StatusResponse {
+    /// The problems that the health of single nodes does not show.
+    package var findings: [ClusterFinding] {
+        self.links.filter(\.isBroken).map(self.finding(of:)) + self.timingFindings
+            + self.backupFindings
+    }
+
+    /// The state of the scheduled backups in a sentence; `nil` if the nodes do not say.
+    package var backupState: Phrase? { BackupSummary(self.nodes)?.state(at: self.reportedAt) }
+
+    var reportedAt: Timestamp { Timestamp(milliseconds: self.time) }
+
+    /// The link between two nodes, in any order.
+    package func link(_ one: UInt64, _ other: UInt64) -> NodeLink? {
+        self.links.first { ($0.first, $0.second) == (min(one, other), max(one, other)) }
+    }
+
+    /// Such as `node 3 (AR)`.
+    package func name(of id: UInt64) -> Phrase {
+        .nodeInRegion(id, self.nodes.first { $0.id == id }?.region ?? "?")
+    }
+
+    private func finding(of link: NodeLink) -> ClusterFinding {
+        ClusterFinding(
+            check: .links,
+            problem: .linkIsBroken(self.name(of: link.first), self.name(of: link.second)),
+            advice: self.advice(on: link)
+        )
+    }
+
+    private func advice(on link: NodeLink) -> Phrase {
+        guard let leader = self.leader else { return .repairLink }
+        guard leader == link.first || leader == link.second else { return .linkSparesLeader }
+        let orphan = self.name(of: leader == link.first ? link.second : link.first)
+        let successor = self.nodes.first { node in
+            node.role == .follower && node.health == .healthy
+                && !self.links.contains {
+                    $0.isBroken && ($0.first == node.id || $0.second == node.id)
+                }
+        }
+        guard let successor else { return .noVoterReachesAll(orphan) }
+        return .leadershipWillMove(orphan, successor.id)
+    }
+
+    private var timingFindings: [ClusterFinding] {
+        self.nodes.compactMap { node in
+            guard let timing = node.timing, timing.isTooShort else { return nil }
+            return ClusterFinding(
+                check: .timing,
+                problem: .timingTooShort(self.name(of: node.id), timing.electionMilliseconds),
+                advice: .removeTiming
+            )
+        }
+    }
+
+    /// A cluster without any schedule has none: its backups may be made in another way.
+    private var backupFindings: [ClusterFinding] {
+        guard let backups = BackupSummary(self.nodes), !backups.scheduled.isEmpty else { return [] }
+        var findings = backups.failing.map {
+            ClusterFinding(
+                check: .backups,
+                problem: .backupsFail(self.name(of: $0)),
+                advice: .readBackupLog
+            )
+        }
+        if let leader = self.nodes.first(where: { $0.id == self.leader }),
+            leader.backups?.intervalMilliseconds == 0
+        {
+            findings.append(
+                ClusterFinding(
+                    check: .backups,
+                    problem: .leaderLacksBackups(self.name(of: leader.id)),
+                    advice: .configureBackups
+                )
+            )
+        }
+        if backups.isOverdue(at: self.reportedAt) {
+            findings.append(
+                ClusterFinding(
+                    check: .backups,
+                    problem: .backupOverdue,
+                    advice: .backUpNow,
+                    isCritical: true
+                )
+            )
+        }
+        return findings
+    }
+}

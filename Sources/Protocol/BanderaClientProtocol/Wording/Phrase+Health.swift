@@ -1,0 +1,79 @@
+internal import Flags
+
+/// The links, the timing and the backups of a cluster.
+extension Phrase {
+    static let nodeInRegion = Phrase(en: "node {0} ({1})", es: "el nodo {0} ({1})")
+    static let linkIsBroken = Phrase(
+        en: "The link between {0} and {1} is broken.",
+        es: "El enlace entre {0} y {1} está roto."
+    )
+    static let repairLink = Phrase(
+        en: "Check the network and the firewalls between their peer addresses.",
+        es: "Revisa la red y los firewalls entre sus direcciones peer."
+    )
+    static let linkSparesLeader = Phrase(
+        en:
+            "The leader is at neither end, so writes are not affected. Check the network and the firewalls between their peer addresses.",
+        es:
+            "El líder no está en ninguno de los extremos, así que no afecta a las escrituras. Revisa la red y los firewalls entre sus direcciones peer."
+    )
+    static let leadershipWillMove = Phrase(
+        en:
+            "Until leadership moves, which takes a few seconds, {0} has no leader. If it does not move, run 'bandera cluster transfer --to {1}'. Then repair the link.",
+        es:
+            "Hasta que cambie el líder, en unos segundos, {0} no tiene líder. Si no cambia, ejecuta 'bandera cluster transfer --to {1}'. Luego repara el enlace."
+    )
+    static let noVoterReachesAll = Phrase(
+        en:
+            "No healthy voter reaches all nodes, so {0} has no leader. Repair the network or the firewalls between their peer addresses now.",
+        es:
+            "Ningún votante sano alcanza a todos los nodos, así que {0} no tiene líder. Repara ahora la red o los firewalls entre sus direcciones peer."
+    )
+    static let timingTooShort = Phrase(
+        en:
+            "The election timeout that {0} has configured, {1} ms, is too short for the distance between the voters.",
+        es:
+            "El timeout de elección que tiene configurado {0}, {1} ms, es demasiado corto para la distancia entre los votantes."
+    )
+    static let removeTiming = Phrase(
+        en:
+            "Remove 'timing' from its configuration and restart it; the timing then follows the network.",
+        es: "Quita 'timing' de su configuración y reinícialo; los tiempos se adaptarán a la red."
+    )
+    static let backupsNotConfigured = Phrase(
+        en: "No scheduled backups are configured.",
+        es: "No hay respaldos programados."
+    )
+    static let noBackupYet = Phrase(
+        en: "No scheduled backup exists yet.",
+        es: "Aún no existe ningún respaldo programado."
+    )
+    static let newestBackup = Phrase(
+        en: "The newest backup is {0} old; the interval is {1}.",
+        es: "El último respaldo es de hace {0}; el intervalo es de {1}."
+    )
+    static let backupsFail = Phrase(
+        en: "Scheduled backups fail on {0}.",
+        es: "Los respaldos programados fallan en {0}."
+    )
+    static let readBackupLog = Phrase(
+        en: "The event 'backup failed' in its log has the cause.",
+        es: "El evento 'backup failed' de su log indica la causa."
+    )
+    static let leaderLacksBackups = Phrase(
+        en: "The leader, {0}, has no schedule, so no backups are made.",
+        es: "El líder, {0}, no tiene respaldos programados, así que no se crea ninguno."
+    )
+    static let configureBackups = Phrase(
+        en: "Add 'backup' to the configuration of every voter.",
+        es: "Agrega 'backup' a la configuración de cada votante."
+    )
+    static let backupOverdue = Phrase(
+        en: "The newest backup is older than two intervals.",
+        es: "El último respaldo tiene más de dos intervalos."
+    )
+    static let backUpNow = Phrase(
+        en: "Make one now with 'bandera cluster backup'.",
+        es: "Crea uno ahora con 'bandera cluster backup'."
+    )
+}
