@@ -8,6 +8,12 @@ tests:
     interval: 1m
     input_series:
       - series: up{job="bandera", instance="a"}
+        values: "1x9 0x30"
+      - series: bandera_node_info{job="bandera", instance="a", node_id="9", region="MX"}
+        values: "1x4 stale"
+      - series: bandera_node_info{job="bandera", instance="a", node_id="1", region="MX"}
+        values: "_x5 1x4 stale"
+      - series: up{job="bandera", instance="never-seen"}
         values: "0x40"
       - series: up{job="bandera-ok", instance="a"}
         values: "1x40"
@@ -16,8 +22,16 @@ tests:
       - alertname: BanderaNodeDown
         eval_time: 30m
         exp_alerts:
-          - exp_labels: {severity: warning, job: bandera, instance: a}
-            exp_annotations: {summary: "Prometheus cannot scrape a."}
+          - exp_labels: {severity: warning, job: bandera, instance: a, node_id: 1, region: MX}
+            exp_annotations:
+              summary: "Prometheus cannot scrape a, node 1 in MX."
+              description: "The node is stopped or cut off, or rejects the metrics token."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderanodedown"
+          - exp_labels: {severity: warning, job: bandera, instance: never-seen}
+            exp_annotations:
+              summary: "Prometheus cannot scrape never-seen."
+              description: "The node is stopped or cut off, or rejects the metrics token."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderanodedown"
 
   - name: BanderaNoLeader
     interval: 1m
@@ -36,45 +50,134 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: critical, job: bandera}
-            exp_annotations: {summary: "No node of bandera reports a leader."}
+            exp_annotations:
+              summary: "No node of bandera reports a leader."
+              description: "All writes fail, including rollbacks. Start or reconnect a majority of the voters."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderanoleader"
+
+  - name: BanderaMultipleLeaders
+    interval: 1m
+    input_series:
+      - series: bandera_raft_is_leader{job="bandera", instance="a"}
+        values: "1x40"
+      - series: bandera_raft_is_leader{job="bandera", instance="b"}
+        values: "1x40"
+      - series: bandera_raft_is_leader{job="bandera-ok", instance="a"}
+        values: "1x40"
+      - series: bandera_raft_is_leader{job="bandera-ok", instance="b"}
+        values: "0x29 1 0x9"
+    alert_rule_test:
+      - {alertname: BanderaMultipleLeaders, eval_time: 0m, exp_alerts: []}
+      - alertname: BanderaMultipleLeaders
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: bandera}
+            exp_annotations:
+              summary: "Several nodes of bandera claim to be the leader."
+              description: "Two clusters may accept different writes. Find the one with your data, and stop the other."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderamultipleleaders"
+
+  - name: BanderaRegionCutOff
+    interval: 1m
+    input_series:
+      - series: bandera_node_info{job="bandera", instance="a", node_id="1", region="MX"}
+        values: "1x40"
+      - series: bandera_raft_is_leader{job="bandera", instance="a"}
+        values: "1x40"
+      - series: bandera_peer_reachable{job="bandera", instance="a", peer="2", peer_region="MX"}
+        values: "0x40"
+      - series: bandera_peer_reachable{job="bandera", instance="a", peer="3", peer_region="AR"}
+        values: "0x40"
+      - series: bandera_peer_reachable{job="bandera", instance="a", peer="4", peer_region="CO"}
+        values: "0x40"
+      - series: bandera_peer_reachable{job="bandera", instance="a", peer="5", peer_region="CO"}
+        values: "1x40"
+      - series: bandera_raft_is_leader{job="bandera", instance="c"}
+        values: "0x40"
+      - series: bandera_peer_reachable{job="bandera", instance="c", peer="5", peer_region="CO"}
+        values: "0x40"
+      - series: bandera_peer_reachable{job="bandera", instance="c", peer="3", peer_region="AR"}
+        values: "1x40"
+    alert_rule_test:
+      - {alertname: BanderaRegionCutOff, eval_time: 0m, exp_alerts: []}
+      - alertname: BanderaRegionCutOff
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: bandera, region: AR}
+            exp_annotations:
+              summary: "The leader of bandera reaches no node in AR."
+              description: "Nodes there reject writes, and serve old flags if they run. Check them and their network."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaregioncutoff"
 
   - name: BanderaVoterUnreachable
     interval: 1m
     input_series:
-      - series: bandera_raft_reachable_voters{job="bandera", instance="a"}
-        values: "2x40"
-      - series: bandera_raft_voters{job="bandera", instance="a"}
-        values: "3x40"
       - series: bandera_raft_is_leader{job="bandera", instance="a"}
         values: "1x40"
-      - series: bandera_raft_reachable_voters{job="bandera-ok", instance="a"}
-        values: "3x40"
-      - series: bandera_raft_voters{job="bandera-ok", instance="a"}
-        values: "3x40"
-      - series: bandera_raft_is_leader{job="bandera-ok", instance="a"}
+      - series: bandera_peer_reachable{job="bandera", instance="a", peer="2", peer_region="CO"}
         values: "1x40"
+      - series: bandera_peer_reachable{job="bandera", instance="a", peer="3", peer_region="AR"}
+        values: "0x40"
+      - series: bandera_peer_voter{job="bandera", instance="a", peer="3", peer_region="AR"}
+        values: "1x40"
+      - series: bandera_peer_reachable{job="bandera", instance="a", peer="4", peer_region="CL"}
+        values: "0x40"
+      - series: bandera_peer_voter{job="bandera", instance="a", peer="4", peer_region="CL"}
+        values: "0x40"
+      - series: bandera_peer_reachable{job="bandera", instance="b", peer="3", peer_region="AR"}
+        values: "0x40"
     alert_rule_test:
       - {alertname: BanderaVoterUnreachable, eval_time: 4m, exp_alerts: []}
       - alertname: BanderaVoterUnreachable
         eval_time: 30m
         exp_alerts:
-          - exp_labels: {severity: warning, job: bandera, instance: a}
-            exp_annotations: {summary: "The leader a cannot reach every voter."}
+          - exp_labels: {severity: warning, job: bandera, instance: a, peer: 3, peer_region: AR}
+            exp_annotations:
+              summary: "The leader a cannot reach the voter 3 in AR."
+              description: "Another failure may stop writes. Postpone maintenance."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderavoterunreachable"
+
+  - name: BanderaLinkBroken
+    interval: 1m
+    input_series:
+      - series: bandera_link_broken{job="bandera", instance="a", first="1", first_region="MX", second="3", second_region="AR"}
+        values: "1x40"
+      - series: bandera_link_broken{job="bandera", instance="c", first="1", first_region="MX", second="3", second_region="AR"}
+        values: "1x40"
+      - series: bandera_link_broken{job="bandera", instance="a", first="1", first_region="MX", second="2", second_region="CO"}
+        values: "0x40"
+    alert_rule_test:
+      - {alertname: BanderaLinkBroken, eval_time: 1m, exp_alerts: []}
+      - alertname: BanderaLinkBroken
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, first: 1, first_region: MX, second: 3, second_region: AR}
+            exp_annotations:
+              summary: "The link between node 1 in MX and node 3 in AR is broken."
+              description: "Both nodes run, but cannot reach each other. Check the network and the firewalls."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderalinkbroken"
 
   - name: BanderaNodeNotReady
     interval: 1m
     input_series:
       - series: bandera_ready{job="bandera", instance="a"}
         values: "0x40"
+      - series: bandera_node_info{job="bandera", instance="a", node_id="1", region="MX"}
+        values: "1x40"
       - series: bandera_ready{job="bandera-ok", instance="a"}
+        values: "1x40"
+      - series: bandera_node_info{job="bandera-ok", instance="a", node_id="1", region="MX"}
         values: "1x40"
     alert_rule_test:
       - {alertname: BanderaNodeNotReady, eval_time: 4m, exp_alerts: []}
       - alertname: BanderaNodeNotReady
         eval_time: 30m
         exp_alerts:
-          - exp_labels: {severity: warning, job: bandera, instance: a}
-            exp_annotations: {summary: "a is not ready."}
+          - exp_labels: {severity: warning, job: bandera, instance: a, node_id: 1, region: MX}
+            exp_annotations:
+              summary: "Node 1 in MX (a) is not ready."
+              description: "It has no leader, lacks changes or cannot write. Its /readyz gives the cause."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderanodenotready"
 
   - name: BanderaFrequentLeaderChanges
     interval: 1m
@@ -89,7 +192,32 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera}
-            exp_annotations: {summary: "The leader of bandera changes frequently."}
+            exp_annotations:
+              summary: "The leader of bandera changes frequently."
+              description: "Each change delays writes. Look for packet loss, CPU saturation and slow disks."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderafrequentleaderchanges"
+
+  - name: BanderaTimingTooShort
+    interval: 1m
+    input_series:
+      - series: bandera_raft_timing_too_short{job="bandera", instance="a"}
+        values: "1x40"
+      - series: bandera_node_info{job="bandera", instance="a", node_id="1", region="MX"}
+        values: "1x40"
+      - series: bandera_raft_timing_too_short{job="bandera-ok", instance="a"}
+        values: "0x40"
+      - series: bandera_node_info{job="bandera-ok", instance="a", node_id="1", region="MX"}
+        values: "1x40"
+    alert_rule_test:
+      - {alertname: BanderaTimingTooShort, eval_time: 14m, exp_alerts: []}
+      - alertname: BanderaTimingTooShort
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera, instance: a, node_id: 1, region: MX}
+            exp_annotations:
+              summary: "Node 1 in MX (a) has an election timeout that is too short."
+              description: "Needless elections can fail writes. Remove timing from its configuration."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderatimingtooshort"
 
   - name: BanderaWritesFailing
     interval: 1m
@@ -108,22 +236,32 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: critical, job: bandera}
-            exp_annotations: {summary: "More than 5% of the writes to bandera fail."}
+            exp_annotations:
+              summary: "More than 5% of the writes to bandera fail."
+              description: "Changes of flags are refused or time out. Run bandera cluster health."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderawritesfailing"
 
   - name: BanderaDiskFull
     interval: 1m
     input_series:
       - series: bandera_disk_full{job="bandera", instance="a"}
         values: "1x40"
+      - series: bandera_node_info{job="bandera", instance="a", node_id="1", region="MX"}
+        values: "1x40"
       - series: bandera_disk_full{job="bandera-ok", instance="a"}
         values: "0x40"
+      - series: bandera_node_info{job="bandera-ok", instance="a", node_id="1", region="MX"}
+        values: "1x40"
     alert_rule_test:
       - {alertname: BanderaDiskFull, eval_time: 0m, exp_alerts: []}
       - alertname: BanderaDiskFull
         eval_time: 30m
         exp_alerts:
-          - exp_labels: {severity: critical, job: bandera, instance: a}
-            exp_annotations: {summary: "The disk of a is full."}
+          - exp_labels: {severity: critical, job: bandera, instance: a, node_id: 1, region: MX}
+            exp_annotations:
+              summary: "Node 1 in MX (a) has a full disk."
+              description: "It acknowledges no writes. Free space outside the data folder, or enlarge the volume."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderadiskfull"
 
   - name: BanderaDiskSpaceLow
     interval: 1m
@@ -142,7 +280,10 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera, instance: a}
-            exp_annotations: {summary: "Less than 15% of the disk of a is free."}
+            exp_annotations:
+              summary: "Less than 15% of the disk of a is free."
+              description: "A snapshot needs room for a copy of the record store. Enlarge the volume."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderadiskspacelow"
 
   - name: BanderaSlowFsync
     interval: 1m
@@ -165,7 +306,10 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera, instance: a}
-            exp_annotations: {summary: "The disk of a is slow."}
+            exp_annotations:
+              summary: "The disk of a is slow."
+              description: "Log writes take over 500 ms. Look for other users of the disk and for IOPS limits."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaslowfsync"
 
   - name: BanderaSlowPush
     interval: 1m
@@ -188,7 +332,10 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera, region: eu}
-            exp_annotations: {summary: "Changes reach clients slowly in eu."}
+            exp_annotations:
+              summary: "Changes reach clients slowly in eu."
+              description: "Clients acknowledge changes after more than a second. Check the CPU of the nodes there."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaslowpush"
 
   - name: BanderaCertificateExpiresSoon
     interval: 1m
@@ -203,7 +350,10 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera, instance: a, certificate: node}
-            exp_annotations: {summary: "The node certificate of a expires within 30 days."}
+            exp_annotations:
+              summary: "The node certificate of a expires within 30 days."
+              description: "Connections fail once it expires. Renew it."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderacertificateexpiressoon"
 
   - name: BanderaCertificateExpiryImminent
     interval: 1m
@@ -218,7 +368,10 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: critical, job: bandera, instance: a, certificate: node}
-            exp_annotations: {summary: "The node certificate of a expires within 3 days."}
+            exp_annotations:
+              summary: "The node certificate of a expires within 3 days."
+              description: "Connections fail once it expires. Renew it now."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderacertificateexpiryimminent"
 
   - name: BanderaNotificationsFailing
     interval: 1m
@@ -233,9 +386,35 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera, channel: late}
-            exp_annotations: {summary: "The channel late delays or drops notifications."}
+            exp_annotations:
+              summary: "The channel late delays or drops notifications."
+              description: "People may miss rollbacks and incidents. Read bandera notification log."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderanotificationsfailing"
           - exp_labels: {severity: warning, job: bandera, channel: lossy}
-            exp_annotations: {summary: "The channel lossy delays or drops notifications."}
+            exp_annotations:
+              summary: "The channel lossy delays or drops notifications."
+              description: "People may miss rollbacks and incidents. Read bandera notification log."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderanotificationsfailing"
+
+  - name: BanderaNoBackups
+    interval: 1m
+    input_series:
+      - series: bandera_backup_configured{job="bandera", instance="a"}
+        values: "0x70"
+      - series: bandera_backup_configured{job="bandera-ok", instance="a"}
+        values: "1x70"
+      - series: bandera_backup_configured{job="bandera-ok", instance="b"}
+        values: "0x70"
+    alert_rule_test:
+      - {alertname: BanderaNoBackups, eval_time: 59m, exp_alerts: []}
+      - alertname: BanderaNoBackups
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: bandera}
+            exp_annotations:
+              summary: "No node of bandera makes scheduled backups."
+              description: "Losing all nodes would lose all data. Add backup to the configuration of every voter."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderanobackups"
 
   - name: BanderaBackupOverdue
     interval: 1m
@@ -252,7 +431,10 @@ tests:
         eval_time: 59m
         exp_alerts:
           - exp_labels: {severity: critical, job: bandera}
-            exp_annotations: {summary: "The newest backup of bandera is older than two intervals."}
+            exp_annotations:
+              summary: "The newest backup of bandera is older than two intervals."
+              description: "A restore would lose more than planned. Make a backup now."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderabackupoverdue"
 
   - name: BanderaBackupFailing
     interval: 1m
@@ -266,7 +448,10 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera, instance: a}
-            exp_annotations: {summary: "Scheduled backups fail repeatedly on a."}
+            exp_annotations:
+              summary: "Scheduled backups fail repeatedly on a."
+              description: "The event 'backup failed' in its log has the cause."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderabackupfailing"
 
   - name: BanderaClockOffset
     interval: 1m
@@ -281,7 +466,10 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera, instance: a}
-            exp_annotations: {summary: "The clock of a differs from the cluster time."}
+            exp_annotations:
+              summary: "The clock of a differs from the cluster time."
+              description: "The difference is 3 seconds or more. Check NTP on that machine."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderaclockoffset"
 
   - name: BanderaFileDescriptorsLow
     interval: 1m
@@ -300,7 +488,28 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: bandera, instance: a}
-            exp_annotations: {summary: "a uses more than 80% of its file descriptors."}
+            exp_annotations:
+              summary: "a uses more than 80% of its file descriptors."
+              description: "New connections will fail. Raise LimitNOFILE, or add a node."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderafiledescriptorslow"
+
+  - name: BanderaDrillRunning
+    interval: 1m
+    input_series:
+      - series: bandera_drill_running{job="bandera", instance="a"}
+        values: "0x29 1x10"
+      - series: bandera_drill_running{job="bandera-ok", instance="a"}
+        values: "0x40"
+    alert_rule_test:
+      - {alertname: BanderaDrillRunning, eval_time: 29m, exp_alerts: []}
+      - alertname: BanderaDrillRunning
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: info, job: bandera}
+            exp_annotations:
+              summary: "A drill is running in bandera."
+              description: "Nodes fail on purpose. Use this alert to inhibit others."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderadrillrunning"
 
   - name: BanderaNoLeader when all nodes are down
     interval: 1m
@@ -313,4 +522,7 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: critical, job: bandera}
-            exp_annotations: {summary: "No node of bandera reports a leader."}
+            exp_annotations:
+              summary: "No node of bandera reports a leader."
+              description: "All writes fail, including rollbacks. Start or reconnect a majority of the voters."
+              runbook_url: "file:///usr/share/doc/bandera/Sources/Documentation/Operations/Observability.md#banderanoleader"

@@ -8,8 +8,9 @@ import subprocess
 from contextlib import contextmanager
 
 import pytest
+import yaml
 
-from cluster import NODES, Client, kill_node, new_name, start_dead_nodes, wait_until
+from cluster import NODES, WEB_TOKEN, Client, kill_node, new_name, start_dead_nodes, wait_until
 from monitoring import FILES, ROOT, prometheus, promtool, running, samples, scraper
 
 ALERTS = (FILES / "alerts.yml").read_text()
@@ -68,6 +69,44 @@ def test_metrics_count_the_work_and_name_no_tenant(organization, client):
     promtool("check", "metrics", text=text)
 
 
+def test_responses_and_refused_writes_are_counted(organization, client):
+    before = samples()
+    assert client.post("/ofrep/v1/evaluate/flags/missing", json={"context": {"targetingKey": "ana"}}).status_code == 404
+    assert client.post(f"{organization.environment}/flags", json={"key": "denied"}).status_code == 403
+    after = samples()
+    for name in (
+        'bandera_http_responses_total{door="ofrep",code="404"}',
+        'bandera_http_responses_total{door="api",code="403"}',
+        'bandera_writes_total{result="rejected"}',
+    ):
+        assert after[name] == before.get(name, 0) + 1, name
+
+
+def test_every_alert_has_a_description_and_a_runbook():
+    for rule in yaml.safe_load(ALERTS)["groups"][0]["rules"]:
+        page, anchor = rule["annotations"]["runbook_url"].removeprefix("file:///usr/share/doc/bandera/").split("#")
+        assert rule["annotations"]["description"] and anchor == rule["alert"].lower()
+        assert f"\n### {rule['alert']}\n" in (ROOT / page).read_text()
+
+
+def test_alertmanager_routes_drills_to_nobody():
+    command = ["amtool", "config", "routes", "test", f"--config.file={FILES / 'alertmanager.yml'}"]
+    for label, receiver in [("drill=drill-1", "nobody"), ("alertname=BanderaDrillRunning", "nobody"), ("job=bandera", "on-call")]:
+        subprocess.run([*command, f"--verify.receivers={receiver}", label], check=True, timeout=60)
+
+
+def test_health_and_status_show_links_timing_and_backups(organization):
+    wait_until_healthy()
+    checks = {check["name"]: check for check in json.loads(health("json")[1])["checks"]}
+    assert checks["backups"] == {"name": "backups", "status": "ok", "message": "No scheduled backups are configured."}
+    assert checks["links"]["status"] == "ok" and checks["timing"]["message"].endswith("(automatic)")
+    status = organization.operator.get("/api/v1/cluster").json()
+    assert [(link["first"], link["second"]) for link in status["links"]] == [(1, 2), (1, 3), (2, 3)]
+    assert status["backups"]["configured"] is False
+    viewer = Client(organization.create_token({"id": new_name(), "role": "viewer"}))
+    assert viewer.get("/api/v1/cluster").json()["backups"] is None
+
+
 def test_alerts_are_tested_and_use_existing_metrics():
     tests = FILES / "alerts.test.yml"
     promtool("test", "rules", tests)
@@ -118,6 +157,13 @@ def test_probes_and_health_follow_the_loss_of_nodes():
         assert [Client().get(path).status_code for path in ("/readyz", "/livez")] == [503, 200]
         values = samples()
         assert [values[f"bandera_{name}"] for name in ("ready", "raft_voters", "raft_reachable_voters")] == [0, 3, 1]
+        operator = Client(WEB_TOKEN)
+        call = {"jsonrpc": "2.0", "id": 1, "method": "tools/call"}
+        assert operator.put("/api/v1/organizations/refused", json={}).status_code == 503
+        for tool in ("create_flag", "get_flag"):
+            assert operator.post("/mcp", json=call | {"params": {"name": tool}}).status_code == 503
+        failed = 'bandera_writes_total{result="failed"}'
+        assert samples()[failed] == values[failed] + 2
         status, text = health("json")
         assert (status, json.loads(text)["status"]) == (1, "critical")
         status, text = health("prometheus")
