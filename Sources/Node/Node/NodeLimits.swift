@@ -68,6 +68,9 @@ enum NodeLimits {
     static let turnPause = TimeAmount.microseconds(20)
     /// Watches whose right is checked before other calls are served.
     static let watchChecksMax = 256
+    /// A client loop that has not run for longer was frozen, and how often it checks that.
+    static let freezeMin = TimeAmount.seconds(2)
+    static let stalenessInterval = TimeAmount.milliseconds(100)
     /// How often the round trip to each peer is measured.
     static let probeInterval = TimeAmount.milliseconds(
         Int64(ReplicaLimits.probeIntervalMilliseconds)

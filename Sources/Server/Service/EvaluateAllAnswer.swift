@@ -13,7 +13,7 @@ extension EvaluateAllRequest: ServedRequest {
             throw .noEnvironment(self.environment)
         }
         let isClient = context.caller.authority.role == .clientSDK
-        let (revision, now, isBehind) = (context.store.applied, context.now, context.isBehind)
+        let (revision, now, isStale) = (context.store.applied, context.now, context.isStale)
         let compute: @Sendable () -> EvaluateAllResponse = {
             var values: [WatchEvent.Values.FlagValue] = []
             for stored in view.flags(after: nil, includeArchived: false) {
@@ -29,7 +29,7 @@ extension EvaluateAllRequest: ServedRequest {
                     )
                 )
             }
-            return EvaluateAllResponse(revision: revision, values: values, isStale: isBehind)
+            return EvaluateAllResponse(revision: revision, values: values, isStale: isStale)
         }
         // Few flags take less time than another thread takes to begin.
         guard view.flagCount > ServiceLimits.evaluationsAtOnceMax else { return .state(compute()) }

@@ -20,7 +20,7 @@ extension EvaluateRequest: ServedRequest {
                     node: context.local.id.rawValue,
                     region: context.local.region,
                     routed: false,
-                    isStale: context.isBehind
+                    isStale: context.isStale
                 )
             )
         }
@@ -33,7 +33,7 @@ extension EvaluateRequest: ServedRequest {
                 in: context.store,
                 by: context.local,
                 now: context.now,
-                isStale: context.isBehind
+                isStale: context.isStale
             )
         )
     }

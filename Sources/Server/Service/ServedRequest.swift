@@ -79,8 +79,10 @@ package struct ServiceContext {
     package let answerBytesMax: Int
     /// The request as the caller packed it.
     package var packed: [UInt8] = []
-    /// Whether the node is cut off from the cluster or behind it, so that its flags may be old.
+    /// Whether the node is cut off from the cluster or behind it.
     package var isBehind = false
+    /// Whether its flags may be old: it is behind, or cannot tell yet.
+    package var isStale = false
     /// Regions whose clients use the nodes of another region.
     package var regionMap: [RegionMapping] = []
     /// Whether the caller has flags pushed from this node.

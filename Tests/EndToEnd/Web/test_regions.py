@@ -2,6 +2,7 @@
 
 import json
 import re
+import signal
 import subprocess
 from pathlib import Path
 
@@ -83,6 +84,22 @@ def test_the_proxy_of_the_manual_prefers_its_region(cluster, tmp_path):
         proxy.stop()
 
 
+def test_a_thawed_leader_gives_no_old_answer_as_current(cluster):
+    leader = cluster.json("cluster status")["leader"]
+    frozen, other = cluster.nodes[leader - 1], f"http://{cluster.nodes[leader % 3].web}"
+    frozen.process.send_signal(signal.SIGSTOP)
+    try:
+        status = f"{other}/api/v1/cluster"
+        wait_until(lambda: cluster.http.get(status).json()["nodes"][leader - 1]["health"] == "unreachable", 60)
+        command = f"flag update search --name later --endpoint {cluster.nodes[leader % 3].client}"
+        revision = cluster.json(command)["revision"]
+    finally:
+        frozen.process.send_signal(signal.SIGCONT)
+    metadata = evaluate(cluster, f"http://{frozen.web}").json()["metadata"]
+    assert metadata.get("stale") or metadata["revision"] >= revision
+    wait_until(lambda: "bandera-stale" not in evaluate(cluster, f"http://{frozen.web}").headers, 60)
+
+
 @pytest.fixture(scope="module")
 def alone(cluster):
     """The address of the first node, which has lost the others, and the tag of its last current answer."""
@@ -138,3 +155,12 @@ def test_a_failed_write_names_what_it_found_at_each_node(cluster, alone, command
     error = wait_until(failure, 60)
     assert all(node.client in error for node in cluster.nodes)
     assert "may have been applied" not in error
+
+
+def test_a_restarted_node_marks_its_first_answer(cluster, alone):
+    node = cluster.nodes[0]
+    node.process.terminate()
+    node.process.wait()
+    node.start()
+    wait_until(lambda: node.logged("node serves"), 60)
+    assert evaluate(cluster, alone[0]).headers["bandera-stale"] == "true"

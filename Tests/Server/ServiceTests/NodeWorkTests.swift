@@ -166,7 +166,7 @@ struct NodeWorkTests {
 
     @Test func aNodeThatIsBehindSaysSo() throws {
         var context = self.context()
-        context.isBehind = true
+        (context.isBehind, context.isStale) = (true, true)
         let evaluation = EvaluateRequest(
             environment: Self.environment,
             key: Self.key,

@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Doors
 internal import Flags
+internal import NIOCore
 internal import Replica
 internal import Service
 
@@ -10,6 +11,16 @@ internal import Service
 /// It still answers reads and evaluations, and a client without flags gets those that are here: old
 /// flags are better than none.
 extension ClientLoop {
+    /// Whether answers from this node's state may be old.
+    var isStale: Bool { self.isBehind || self.staleness.isInDoubt(at: .now()) }
+
+    /// Asks the leader whether the state is current, if that is in doubt.
+    func checkStaleness() {
+        let now = NIODeadline.now()
+        guard self.staleness.tick(now) else { return }
+        self.ask(.background { self.staleness.read(since: now, succeeded: $0) }) { .read($0) }
+    }
+
     /// Ends the watches of all clients that have flags: they go on at another node, from the revision
     /// that they have.
     func sendWatchesElsewhere() {

@@ -22,7 +22,7 @@ extension ClientLoop {
         var name = name
         var isChange = false
         self.metrics.count { $0.requests += 1 }
-        call.isStale = self.isBehind
+        call.isStale = self.isStale
         do throws(Status) {
             let caller = try self.caller(of: call, in: store)
             known = caller
@@ -105,7 +105,7 @@ extension ClientLoop {
     ) {
         let freshness = request.freshness
         self.whenReadable(freshness.atLeast, freshness.isLinearizable, for: call) {
-            call.isStale = self.isBehind && !freshness.isLinearizable
+            call.isStale = self.isStale && !freshness.isLinearizable
             do throws(Status) {
                 let context = self.context(of: call, caller, packed: packed)
                 try self.finish(call, caller, from: try request.answer(in: context))
@@ -206,6 +206,7 @@ extension ClientLoop {
         context.channels = self.surroundings.notifier
         context.allowsDrills = self.surroundings.drills != nil
         context.isBehind = self.isBehind
+        context.isStale = call.isStale
         context.regionMap = self.surroundings.regionMap
         context.isWatching = call.isWatching
         context.certificate = call.certificate

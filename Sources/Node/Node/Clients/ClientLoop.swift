@@ -32,6 +32,7 @@ final class ClientLoop: DoorHost {
     var recordHolds: [UInt64] = []
     /// Whether this node is cut off from the cluster or behind it, so that its flags may be old.
     private(set) var isBehind = false
+    var staleness: StalenessWatch
     /// Completes when what was counted is replicated, or cannot be.
     var lastUsage: EventLoopPromise<Void>?
     private var isWatching = false
@@ -57,7 +58,7 @@ final class ClientLoop: DoorHost {
         case usage
         /// A change of the panel's sessions, and how the call goes on with its revision.
         case signIn(any ServiceCall, (Revision) -> Void)
-        /// A write of a background task, which is told whether it was committed.
+        /// A write or a read of a background task, which is told whether it succeeded.
         case background((Bool) -> Void)
         /// A linearizable read, and how it goes on with the revision that it must see.
         case read(any ServiceCall, (Revision) -> Void)
@@ -89,6 +90,7 @@ final class ClientLoop: DoorHost {
         self.eventLoop = eventLoop
         self.surroundings = surroundings
         self.hub = WatchHub(store: store)
+        self.staleness = StalenessWatch(hasState: store.applied > .zero, now: .now())
         self.metrics = surroundings.metrics.addLoop()
     }
 
@@ -120,6 +122,7 @@ final class ClientLoop: DoorHost {
             loop.sendWatchesElsewhere()
             if loop.index == 0, loop.surroundings.usage.isPressing { loop.postUsage() }
         }
+        self.repeats(every: NodeLimits.stalenessInterval, first: .zero) { $0.checkStaleness() }
         // Usage, clocks and the health of nodes change without a write.
         self.repeats(every: NodeLimits.subscriberInterval) { $0.notifySubscribers(of: nil) }
         self.repeats(every: NodeLimits.waiterInterval) { $0.checkWaiters() }
@@ -236,7 +239,8 @@ final class ClientLoop: DoorHost {
         case (.write(let call, let attempt, _), .judged(.refused(let refusal))):
             if refusal.code == .permissionDenied { self.surroundings.usage.denied(attempt) }
             call.refuse(self.status(refusal, of: call))
-        case (.background(let proceed), .judged(.done)): proceed(true)
+        case (.background(let proceed), .judged(.done)), (.background(let proceed), .readable):
+            proceed(true)
         case (.background(let proceed), _): proceed(false)
         case (.signIn(_, let proceed), .judged(.done(let revision))):
             proceed(revision)

@@ -42,7 +42,7 @@ struct PanelBridge: PanelBackend {
                 access: loop.surroundings.access,
                 now: loop.now
             )
-            return PanelState(view: view, isBehind: loop.isBehind)
+            return PanelState(view: view, isBehind: loop.isStale)
         }
     }
 
