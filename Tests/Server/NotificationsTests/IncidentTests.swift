@@ -49,6 +49,23 @@ struct IncidentTests {
         #expect(!real.document.json.contains("drill") && !real.document.json.contains("peer"))
     }
 
+    @Test(arguments: ["lagging", "broken_link", "disk_full"])
+    func anOpenIncidentDoesNotHideTheLossOfItsNode(cause: String) {
+        var debounce = IncidentDebounce()
+        let mild = NodeIncident(kind: .nodeUnhealthy, node: 3, startedAt: start, cause: cause)
+        var lost = mild
+        lost.cause = "unreachable"
+        func changes(_ seen: [NodeIncident], _ open: NodeIncident, at time: Int64) -> [String] {
+            debounce.changes(observed: seen, open: [open], delay: 30, now: start.advanced(by: time))
+                .map(\.cause)
+        }
+        #expect(changes([], mild, at: 0) == [])
+        #expect(changes([lost], mild, at: 7) == [])
+        #expect(changes([lost], mild, at: 36) == [], "a restart notifies nobody")
+        #expect(changes([lost], mild, at: 37) == ["unreachable"])
+        #expect(changes([mild], lost, at: 40) + changes([mild], lost, at: 99) == [])
+    }
+
     @Test func anExpiredCertificateIsCriticalUntilItIsRenewed() throws {
         let expired = NodeIncident(
             kind: .certificateExpiring,

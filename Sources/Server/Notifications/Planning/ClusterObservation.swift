@@ -86,7 +86,7 @@ package struct ClusterObservation: Sendable {
         let links = self.brokenLinks.lazy.map { link in
             link.second == self.leader ? (link.first, link.second) : (link.second, link.first)
         }
-        if member.condition == .diskFull {
+        if member.condition == .diskFull, member.health != .unreachable {
             incident.cause = "disk_full"
         } else if let (_, peer) = links.first(where: { $0.0 == member.id }) {
             (incident.cause, incident.peer) = (NodeIncident.brokenLink, peer)

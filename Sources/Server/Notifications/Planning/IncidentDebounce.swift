@@ -7,20 +7,20 @@ package struct IncidentDebounce: Sendable {
 
     package init() {}
 
-    /// The incidents to open or resolve; they are returned again until `open` reflects them.
+    /// The incidents to open, escalate or resolve; they are returned again until `open` reflects them.
     package mutating func changes(
         observed: [NodeIncident],
         open: [NodeIncident],
         delay: UInt32,
         now: Timestamp
     ) -> [NodeIncident] {
-        let openKeys = Set(open.map(\.key))
+        let news = observed.filter { new in
+            !open.contains { $0.key == new.key && $0.gravity >= new.gravity }
+        }
         let earlier = self.differences
         self.differences = [:]
         var due: [NodeIncident] = []
-        for var change in observed.filter({ !openKeys.contains($0.key) })
-            + open.resolved(unlessIn: observed)
-        {
+        for var change in news + open.resolved(unlessIn: observed) {
             var since = now
             if let known = earlier[change.key], known.isResolved == change.isResolved {
                 since = known.since
@@ -34,6 +34,11 @@ package struct IncidentDebounce: Sendable {
 }
 
 extension NodeIncident {
+    /// The rank of an unhealthy node's cause: an open incident does not hide a graver one.
+    fileprivate var gravity: Int {
+        [Self.brokenLink, "disk_full", "unreachable"].firstIndex(of: self.cause) ?? -1
+    }
+
     /// Whether this problem is still observed after the drill that `open` began in, and so is real.
     func outlasts(drillOf open: NodeIncident) -> Bool {
         self.key == open.key && self.drill.isEmpty && !open.drill.isEmpty
