@@ -30,6 +30,13 @@ struct DrillConditionsTests {
         #expect(Self.conditions().problems(for: plan) == [])
     }
 
+    @Test func aBrokenLinkIsRefused() throws {
+        var conditions = Self.conditions()
+        conditions.brokenLinks = [(2, 3)]
+        let problems = conditions.problems(for: try Self.plan(#"{"transfer": "leader"}"#))
+        #expect(problems.count == 1 && problems[0].contains("nodes 2 and 3 is broken"))
+    }
+
     @Test func everyProblemIsNamed() throws {
         let plan = try Self.plan(#"{"kill": "node 7", "for": "5s"}"#, #", "nodes": 5"#)
         let problems = Self.conditions(healthy: false, allows: false).problems(for: plan)

@@ -50,6 +50,7 @@ struct DrillPlanTests {
         (#"{"drill": "x", "faults": [{"loss": "all", "for": "5s", "percent": 31}]}"#, "1 to 30"),
         (#"{"drill": "x", "faults": [{"kill": "all", "for": "5s", "to": "all"}]}"#, "no meaning"),
         (#"{"drill": "x", "faults": [{"transfer": "leader"}], "round_trips": []}"#, "1 to 64"),
+        (#"{"drill": "x", "faults": [{"transfer": "leader"}], "round_trips": [40]}"#, "40ms"),
         (#"{"faults": []}"#, "must have a member named drill"),
         (#"{"drill": "Leader kill", "faults": []}"#, "1 to 64 of a-z"),
         (#"{"drill": "x", "faults": []}"#, "from 1 to 32 faults"),

@@ -18,6 +18,8 @@ package struct DrillConditions: Sendable {
     package var nodes: [Node]
     /// Whether the key of the certificate authority is at hand.
     package var hasAuthority: Bool
+    /// The ids of the running nodes that do not reach each other.
+    package var brokenLinks: [(first: UInt64, second: UInt64)] = []
 
     package init(nodes: [Node], hasAuthority: Bool) {
         self.nodes = nodes
@@ -40,6 +42,9 @@ package struct DrillConditions: Sendable {
             problems.append(
                 "not healthy: \(sick.joined(separator: ", ")); see 'bandera cluster status'"
             )
+        }
+        problems += self.brokenLinks.map {
+            "the link between nodes \($0.first) and \($0.second) is broken: see 'bandera cluster status'"
         }
         guard plan.needsPermission else { return problems }
         let silent = self.nodes.filter { $0.isHealthy && $0.allowsDrills == nil }.map(\.node.name)

@@ -45,7 +45,14 @@ extension RegionDistances {
     init?(_ name: String, of reader: DocumentReader) throws(FlagsError) {
         guard reader.has(name) else { return nil }
         var times: [Int64] = []
-        for text in try reader.texts(name) {
+        for value in try reader.values(name) {
+            guard case .string(let text) = value else {
+                throw FlagsError(
+                    .invalidDocument,
+                    "\(name) must have durations with a unit, such as 40ms",
+                    member: name
+                )
+            }
             times.append(
                 try reader.within(name) { () throws(FlagsError) in try HoldText.milliseconds(text) }
             )

@@ -30,7 +30,7 @@ package struct DrillRun: Sendable {
         self.progress(.checking)
         let client = try self.site.access.client(timeout: .seconds(20))
         defer { client.shutdown() }
-        try await self.check(try await client.status(), faults)
+        try await self.check(try await self.settledStatus(client), faults)
         let actor = try await client.whoAmI().actor
         let now = try await client.status().time
         let tenant = DrillTenant(startedAt: now)
@@ -57,6 +57,18 @@ package struct DrillRun: Sendable {
         }
     }
 
+    /// The status, after a few seconds for links that are still connecting after a start or a drill.
+    private func settledStatus(_ client: AdministrationClient) async throws -> StatusResponse {
+        let end = ContinuousClock.now + .seconds(5)
+        while true {
+            let status = try await client.status()
+            guard status.links.contains(where: \.isBroken), ContinuousClock.now < end,
+                !self.isInterrupted()
+            else { return status }
+            try await Task.sleep(for: .milliseconds(200))
+        }
+    }
+
     private func check(_ status: StatusResponse, _ faults: FaultInjector) async throws {
         var nodes: [DrillConditions.Node] = []
         for node in self.site.nodes {
@@ -75,7 +87,8 @@ package struct DrillRun: Sendable {
                 DrillConditions.Node(node, isHealthy: isHealthy, allowsDrills: allowsDrills)
             )
         }
-        let conditions = DrillConditions(nodes: nodes, hasAuthority: self.authority != nil)
+        var conditions = DrillConditions(nodes: nodes, hasAuthority: self.authority != nil)
+        conditions.brokenLinks = status.links.filter(\.isBroken).map { ($0.first, $0.second) }
         let problems = conditions.problems(for: self.plan)
         guard problems.isEmpty else { throw DrillError(problems) }
         try await self.checkRelease(faults)
