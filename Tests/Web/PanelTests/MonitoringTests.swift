@@ -69,6 +69,15 @@ import Testing
         }
     }
 
+    @Test func aNodeThatIsCutOffSpeaksOnlyForItself() {
+        let alone = Self.health([.lagging, .unreachable, .unreachable], leader: nil)
+        #expect(alone.headline == "This node reaches no quorum")
+        #expect(alone.consequence.hasPrefix("This is only this node's view"))
+        #expect(alone.state(of: alone.status.nodes[1]) == "unreachable from this node")
+        let electing = Self.health([.lagging, .lagging, .lagging], leader: nil)
+        #expect(electing.headline == "Changes are blocked: no leader")
+    }
+
     @Test func everyWindowEndsWithNow() {
         for window in UsageSpan.allCases.map({ $0.window(at: Self.now) }) {
             #expect(window.step(of: Self.now) == window.count - 1)

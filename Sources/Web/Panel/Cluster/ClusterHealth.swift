@@ -29,6 +29,11 @@ struct ClusterHealth {
     /// The state in a few words.
     var headline: String {
         let say = self.language.either
+        if self.mayBeCutOff {
+            return self.lacksQuorum
+                ? say("This node reaches no quorum", "Este nodo no alcanza un quórum")
+                : say("This node reaches no leader", "Este nodo no alcanza a un líder")
+        }
         if self.lacksQuorum {
             return say("Changes are blocked: no quorum", "Cambios bloqueados: no hay quórum")
         }
@@ -69,7 +74,11 @@ struct ClusterHealth {
                     "Writes resume after the election.",
                     "Las escrituras siguen tras la elección."
                 )
-            return cause
+            let limit = say(
+                "This is only this node's view: the others may still accept changes. Check on another node. ",
+                "Esta es solo la vista de este nodo: los demás quizá aún acepten cambios. Revisa en otro nodo. "
+            )
+            return (self.mayBeCutOff ? limit : "") + cause
                 + say(
                     " Applications keep using their last flags.",
                     " Las aplicaciones siguen usando sus últimos flags."
@@ -96,12 +105,19 @@ struct ClusterHealth {
         let say = self.language.either
         return switch (node.health, node.condition) {
         case (.healthy, _): say("healthy", "sano")
+        case (.unreachable, _) where self.mayBeCutOff:
+            say("unreachable from this node", "sin conexión con este nodo")
         case (.unreachable, _): say("unreachable", "sin conexión")
         case (_, .diskFull): say("out of disk space", "sin espacio en disco")
         case (_, .noLeader): say("without a leader", "sin líder")
         case (.lagging, _): say("behind", "atrasado")
         case (.unknown, _): say("not reporting", "sin reportar")
         }
+    }
+
+    /// Whether the nodes that this one does not reach may have a leader.
+    private var mayBeCutOff: Bool {
+        self.leader == nil && self.voters.contains { $0.health == .unreachable }
     }
 
     /// Includes unreachable learners, because their role is unknown.
