@@ -13,6 +13,8 @@ enum NodeLimits {
     /// Entries of `region_map`, and bytes of each name in it.
     static let mappedRegionsMax = 256
     static let regionBytesMax = 64
+    /// The longest lease without `timing`: nobody is elected while it lasts.
+    static let leaseMillisecondsMax: UInt64 = 3_000
     static let membersMax = 64
     /// How much of the log is read at once when a node starts.
     static let recoveryReadBytesMax = 8 << 20

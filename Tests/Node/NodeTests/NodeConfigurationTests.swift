@@ -74,6 +74,8 @@ struct NodeConfigurationTests {
             "\"timing.election_ms_max\" must exceed"
         ),
         ("\"heartbeat_ms\": 75", "\"heartbeat_ms\": 76", "\"timing.election_ms_min\" must be"),
+        (#""heartbeat_ms": 75"#, #""heartbeat_ms": 0"#, "must be at least 1"),
+        (#""timing": {"heartbeat_ms": 75}"#, #""reads": {"lease_ms": 100000}"#, "at most 3000"),
         ("\"id\": 1", "\"id\": 2", "lists the id 2 twice"),
         ("\"id\": 1", "\"id\": 0", "must not be 0"),
         ("127.0.0.1:7001", "127.0.0.1", "is not an address"),
@@ -133,6 +135,11 @@ struct NodeConfigurationTests {
         ("\"snapshots\": {\"bytes_per_second\": 1}", "must be at least"),
         ("\"priorities\": {\"XX\": 1}", "the region XX"),
         ("\"join\": \"yes\"", "join must be true or false"),
+        (#""region_map": {"CL": "PE", "pe": "CO"}"#, "maps CL to PE, and that to CO"),
+        (#""region_map": {"CL ": "CO"}"#, "spaces at either end"),
+        (#""region_map": {"CL": null}"#, "CL must be the name of a region"),
+        (#""drills": true, "simulated_round_trips_ms": {"co": 5, "CO": 9}"#, " twice"),
+        (#""drills": true, "simulated_round_trips_ms": {"CO": -1}"#, "from 0 to 1000"),
     ])
     func refusesATuningThatCannotWork(_ key: String, _ message: String) throws {
         let folder = try Folder()
@@ -145,6 +152,17 @@ struct NodeConfigurationTests {
             #expect(error.code == .configuration)
             #expect(error.message.contains(message), "\(error.message)")
         }
+    }
+
+    @Test func warnsOfARegionWithoutMembers() throws {
+        let settings = """
+            "region_map": {"CL": "ZZ", "PE": "co"}, "drills": true,
+            "simulated_round_trips_ms": {"mx": 5, "YY": 5}, "cluster"
+            """
+        let text = Self.text().replacing("\"cluster\"", with: settings)
+        let warnings = try Folder().load(text).warnings
+        try #require(warnings.count == 2)
+        #expect(warnings[0].contains("region ZZ") && warnings[1].contains("region YY"))
     }
 
     /// Release 591e845 takes all of these.

@@ -120,54 +120,6 @@ extension NodeConfiguration {
         return priorities
     }
 
-    private static func simulatedRoundTrips(
-        _ reader: DocumentReader,
-        _ allowsDrills: Bool
-    ) throws -> [String: UInt32] {
-        let name = "simulated_round_trips_ms"
-        let regions = try reader.members(name).map(\.name)
-        guard let part = try reader.partIfAny(name, regions) else { return [:] }
-        var times: [String: UInt32] = [:]
-        for region in regions { times[region.uppercased()] = try part.whole(region) as UInt32 }
-        let limit = DrillLimits.linkDelayMillisecondsMax
-        guard allowsDrills, times.values.allSatisfy({ $0 <= limit }) else {
-            throw NodeError(
-                .configuration,
-                "configuration: \"\(name)\" needs \"drills\": true, and values of at most \(limit)"
-            )
-        }
-        return times
-    }
-
-    private static func regionMap(_ reader: DocumentReader) throws -> [RegionMapping] {
-        let regions = try reader.members("region_map").map(\.name)
-        try Self.require(
-            regions.count <= NodeLimits.mappedRegionsMax,
-            "\"region_map\" has more than \(NodeLimits.mappedRegionsMax) regions"
-        )
-        guard let part = try reader.partIfAny("region_map", regions) else { return [] }
-        var map: [RegionMapping] = []
-        for region in regions {
-            let mapping = RegionMapping(region: region, servedBy: try part.text(region))
-            try Self.require(
-                [region, mapping.servedBy].allSatisfy(Self.isRegionName),
-                "\"region_map\" needs names of 1 to \(NodeLimits.regionBytesMax) bytes, "
-                    + "without control characters"
-            )
-            try Self.require(
-                !map.contains { $0.region.isSameRegion(as: region) },
-                "\"region_map\" lists the region \(region) twice"
-            )
-            map.append(mapping)
-        }
-        return map
-    }
-
-    private static func isRegionName(_ name: String) -> Bool {
-        (1...NodeLimits.regionBytesMax).contains(name.utf8.count)
-            && name.unicodeScalars.allSatisfy { $0.properties.generalCategory != .control }
-    }
-
     private static func members(
         _ reader: DocumentReader,
         _ priorities: [String: UInt32]

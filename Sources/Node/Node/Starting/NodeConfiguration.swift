@@ -230,8 +230,14 @@ extension NodeConfiguration {
 
     private func validateTiming() throws(NodeError) {
         let timing = self.timing
+        try Self.require(timing.heartbeat > 0, "\"timing.heartbeat_ms\" must be at least 1")
         try Self.require(
-            timing.heartbeat > 0 && timing.electionMin / 2 >= timing.heartbeat,
+            !timing.adapts || self.reads.leaseMilliseconds <= NodeLimits.leaseMillisecondsMax,
+            "\"reads.lease_ms\" must be at most \(NodeLimits.leaseMillisecondsMax): "
+                + "no leader is elected while a lease lasts"
+        )
+        try Self.require(
+            timing.electionMin / 2 >= timing.heartbeat,
             "\"timing.election_ms_min\" must be at least twice \"timing.heartbeat_ms\", better five times"
         )
         try Self.require(

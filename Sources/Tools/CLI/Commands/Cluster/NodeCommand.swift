@@ -65,6 +65,7 @@ struct NodeCommand: AsyncParsableCommand {
         let logger = try self.log.logger()
         do {
             let configuration = try NodeConfiguration.load(path: self.config)
+            for warning in configuration.warnings { logger.warning("\(warning)") }
             guard self.check else { return try await self.serve(configuration, logger: logger) }
             try NodeCheck.run(configuration, logger: logger)
             StandardStreams.output("\(self.config) is valid\n")
