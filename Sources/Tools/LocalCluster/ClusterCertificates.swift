@@ -61,7 +61,7 @@ package struct ClusterCertificates: Sendable {
     /// From some days ago until some days from now; both may be negative.
     package static func validity(
         fromDaysAgo past: Int64 = 1,
-        untilDays future: Int64 = 30
+        untilDays future: Int64 = 365
     ) -> CertificateValidity {
         let now = Int64(time(nil))
         return CertificateValidity(

@@ -7,6 +7,10 @@ import Testing
 @testable import CLI
 
 @Suite struct ClusterCommandTests {
+    @Test func theRegionsOfADemoMatchInAnyCase() throws {
+        #expect(try DemoCluster.regions("MX,mx, CO") == ["MX", "MX", "CO"])
+    }
+
     @Test func addDescribesTheNode() throws {
         let command = try parse(
             "cluster",

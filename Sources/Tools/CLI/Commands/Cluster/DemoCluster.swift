@@ -1,4 +1,5 @@
 internal import BanderaClient
+internal import BanderaClientProtocol
 internal import Drills
 internal import LocalCluster
 
@@ -33,7 +34,9 @@ enum DemoCluster {
 
     /// Reads the regions of an option.
     static func regions(_ text: String) throws(CommandFailure) -> [String] {
-        let regions = text.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
+        let regions = text.split(separator: ",", omittingEmptySubsequences: false).map(
+            \.trimmingSpaces
+        )
         let isComplete = regions.allSatisfy { !$0.isEmpty }
         guard isComplete, (1...LocalClusterLimits.nodesMax).contains(regions.count) else {
             throw .usage(
@@ -41,6 +44,7 @@ enum DemoCluster {
                     + "\(LocalClusterLimits.nodesMax) regions, separated by commas"
             )
         }
-        return regions
+        // Names that differ only in case are one region.
+        return regions.map { name in regions.first { $0.isSameRegion(as: name) } ?? name }
     }
 }
