@@ -64,6 +64,8 @@ package enum ClientLimits {
     package static let verificationRoundsMax = 3
     /// How long one node may take for each step of a comparison; meanwhile the others hold.
     package static let verificationTimeout = Duration.seconds(4)
+    /// How long a followed watch looks for another node before it counts as interrupted.
+    static let resumeTimeout = Duration.seconds(2)
     /// Segments of one environment that a client keeps.
     package static let segmentsMax = 20_000
     /// Tables that evaluations are counted in: threads that evaluate at one time find a free one.

@@ -43,6 +43,8 @@ extension CommandFailure {
                     "'bandera whoami' shows who you are and which role you have; if it fails too, ask an "
                     + "administrator for a new token or certificate"
             )
+        case .unavailable where error.reason == "NO_LEADER":
+            self.init(.unavailable, sentence, next: Texts.nextNoLeader)
         case .unavailable:
             self.init(.unavailable, sentence, next: Texts.nextUnavailable)
         case .timedOut:

@@ -29,7 +29,12 @@ extension Texts {
     }
 
     static func invalidDuration(_ text: String, from source: String) -> String {
-        "'\(text)' (\(source)) is not a duration: expected a number with ms, s or m, such as 500ms"
+        let unit = text.drop { $0.isASCII && $0.isNumber }
+        let problem =
+            unit.count < text.count && ["", "ms", "s", "m"].contains(String(unit))
+            ? "is out of range: expected at least 1ms, and at most a day"
+            : "is not a duration: expected a number with ms, s or m, such as 500ms"
+        return "'\(text)' (\(source)) \(problem)"
     }
 
     static func invalidJSON(_ text: String) -> String {
@@ -69,6 +74,9 @@ extension Texts {
     static let nextUnavailable =
         "check --endpoints, and that a node is running there; 'bandera cluster status' lists the "
         + "nodes"
+    static let nextNoLeader =
+        "a leader needs a majority of the nodes: 'bandera cluster status' shows which are missing; "
+        + "if this region is cut off, run the command in another one"
     static let nextNotFound =
         "check the name, and --environment or --organization; to see what exists, use 'list', such "
         + "as 'bandera flag list'"

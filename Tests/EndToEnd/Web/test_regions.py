@@ -101,7 +101,22 @@ def test_a_thawed_leader_gives_no_old_answer_as_current(cluster):
 
 
 @pytest.fixture(scope="module")
-def alone(cluster):
+def watch_errors(cluster):
+    """The standard error of a watch at the first node, whose requests may take an hour."""
+    errors = cluster.folder / "watch.log"
+    arguments = ["bandera", "flag", "watch", "-o", "json", "--endpoint", cluster.nodes[0].client]
+    variables = cluster.variables | {"BANDERA_TIMEOUT": "60m"}
+    with (
+        errors.open("w") as log,
+        subprocess.Popen(arguments, cwd=cluster.folder, env=variables, stdout=subprocess.PIPE, stderr=log) as watch,
+    ):
+        assert watch.stdout.readline()
+        yield errors
+        watch.kill()
+
+
+@pytest.fixture(scope="module")
+def alone(cluster, watch_errors):
     """The address of the first node, which has lost the others, and the tag of its last current answer."""
     address = f"http://{cluster.nodes[0].web}"
     tag = evaluate(cluster, address, "").headers["etag"].replace("-stale", "")
@@ -127,6 +142,10 @@ def test_commands_say_that_their_answer_is_old(cluster, alone, command):
     assert json.loads(result.stdout)["stale"] is True
     assert result.stdout.count('"stale"') == 1
     assert result.stderr.count("warning: stale: node 1 (MX)") == 1
+
+
+def test_a_watch_warns_before_its_timeout(alone, watch_errors):
+    wait_until(lambda: "the watch was interrupted" in watch_errors.read_text(), 60)
 
 
 def test_a_missing_flag_is_an_old_answer_too(cluster, alone):
@@ -155,6 +174,13 @@ def test_a_failed_write_names_what_it_found_at_each_node(cluster, alone, command
     error = wait_until(failure, 60)
     assert all(node.client in error for node in cluster.nodes)
     assert "may have been applied" not in error
+    assert "next: a leader needs a majority" in error
+
+
+def test_an_evaluation_in_another_region_than_asked_warns(cluster, alone):
+    result = cluster.run("evaluate search --user ana --served-by CO")
+    assert "warning: no node of CO answered, so node 1 (MX) evaluated" in result.stderr
+    assert "no node of" not in cluster.run("evaluate search --user ana --served-by mx").stderr
 
 
 def test_a_restarted_node_marks_its_first_answer(cluster, alone):

@@ -35,6 +35,24 @@ import TransportTestKit
         try await mute.close()
     }
 
+    @Test func aRememberedTopologyIsRefreshedBesideTheFirstCall() async throws {
+        let cluster = try FakeCluster()
+        defer { cluster.remove() }
+        let node = try await FakeNode.start(cluster, id: 1, region: "MX")
+        var configuration = self.configuration(cluster, [node.endpoint])
+        configuration.topology = TopologyResponse(nodes: [], roundTrips: [], answeredBy: 1)
+        // A client does not wait long for the topology, which a busy machine may tell too late.
+        var known: TopologyResponse?
+        while known?.nodes.map(\.id) != [1] {
+            try Task.checkCancellation()
+            let client = try AdministrationClient(configuration)
+            defer { client.shutdown() }
+            _ = try await client.listFlags(in: acme)
+            known = await client.knownTopology()
+        }
+        await node.stop()
+    }
+
     @Test func noWriteIsSentAfterTheDeadlineOfTheCommand() async throws {
         let cluster = try FakeCluster()
         defer { cluster.remove() }

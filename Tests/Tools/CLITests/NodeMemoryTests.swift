@@ -31,6 +31,15 @@ import Testing
         #expect(try self.memory("a:1", minute: 0).topology == nil, "the clock was set back")
     }
 
+    @Test func aChangedMapIsStored() throws {
+        defer { try? FileManager.default.removeItem(atPath: self.folder) }
+        var topology = TopologyResponse(nodes: [], roundTrips: [], answeredBy: 1)
+        try self.memory("a:1", minute: 1).store(topology, now: Self.time(1))
+        topology.regionMap = [RegionMapping(region: "CL", servedBy: "AR")]
+        try self.memory("a:1", minute: 2).store(topology, now: Self.time(2))
+        #expect(try self.memory("a:1", minute: 3).topology?.regionMap == topology.regionMap)
+    }
+
     @Test func aSessionIsTakenOnceAndItsCopyGetsAnotherSequence() throws {
         defer { try? FileManager.default.removeItem(atPath: self.folder) }
         try Files.makeFolder(self.folder)

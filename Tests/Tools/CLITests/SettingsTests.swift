@@ -138,6 +138,20 @@ import Testing
         )
     }
 
+    @Test func theOptionSelectsNodesAndSoDoesOneEndpointForCommandsAboutANode() throws {
+        let (one, two) = (["BANDERA_ENDPOINTS": "a:1"], ["BANDERA_ENDPOINTS": "a:1,b:1"])
+        #expect(try self.settings(["--endpoints", "a:1,b:1"], one).choice == .asGiven)
+        #expect(try self.settings(["--endpoint", "a:1", "--region", "CO"]).choice == .byRegion)
+        #expect(try self.settings([], one).about(.cluster).choice == .nearest)
+        #expect(try self.settings([], one).about(.node).choice == .asGiven)
+        #expect(try self.settings([], two).about(.node).choice == .nearest)
+    }
+
+    @Test func aDurationOfZeroIsOutOfRange() {
+        #expect(self.refusal(["--timeout", "0"]).contains("is out of range"))
+        #expect(self.refusal(["--timeout", "1h"]).contains("is not a duration"))
+    }
+
     @Test func wrongTextsNameTheirSource() {
         #expect(
             self.refusal(["--endpoint", "nowhere"])

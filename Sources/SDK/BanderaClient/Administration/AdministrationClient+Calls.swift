@@ -20,7 +20,7 @@ extension AdministrationClient {
 
     func noteStale(_ endpoint: Endpoint) {
         self.state.withLock { $0.staleAnswerCount += 1 }
-        self.configuration.reportStale(endpoint.name)
+        self.configuration.reportStale?(endpoint.name)
     }
 
     /// Makes a call, at one endpoint after the other until one answers.

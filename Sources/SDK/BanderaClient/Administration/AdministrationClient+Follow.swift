@@ -40,7 +40,12 @@ extension AdministrationClient {
                 receiver.reopened()
                 var request = receiver.request
                 request.isStrict = request.hasBasis && !hasBegun
-                let events = try await self.watch(request)
+                // An interruption is told soon; the attempts after that have the whole timeout.
+                let patience = min(self.configuration.timeout, ClientLimits.resumeTimeout)
+                let events = try await self.watch(
+                    request,
+                    timeout: hasBegun && isServed ? patience : nil
+                )
                 node = self.state.withLock { $0.nodes.current }
                 let mover = node.flatMap { self.move(events, from: $0) }
                 defer { mover?.cancel() }

@@ -25,9 +25,9 @@ extension AdministrationClient {
         }
     }
 
-    /// Asks the first node that is reached for the topology, if that is needed and not known.
+    /// Asks the first node that is reached for the topology, if that is needed.
     ///
-    /// Only a client that is not in its region yet waits for the answer.
+    /// Only a client that is not in its region, and remembers no topology, waits for the answer.
     ///
     /// - Returns: whether the call should begin again, at a node of the region that has not `failed`.
     func discoversHome(
@@ -39,18 +39,18 @@ extension AdministrationClient {
         let choice = self.configuration.choice
         guard choice != .asGiven else { return false }
         let timeout = max(1, min(ClientLimits.searchMilliseconds, (deadline - .now) / 2))
-        let (discovery, isFirst, isAway) = self.state.withLock { state in
+        let awaited: Task<Void, Never>? = self.state.withLock { state in
             let isAway = !self.configuration.region.isEmpty && !state.nodes.isHome(endpoint)
-            let isFirst = state.discovery == nil && state.nodes.topology == nil
+            let isFirst = state.discovery == nil
             if isFirst, isAway || choice == .nearest {
                 state.discovery = Task { _ = await self.survey(connection, within: timeout) }
             } else if isFirst {
                 state.discovery = Task {}
             }
-            return (state.discovery, isFirst, isAway)
+            return isFirst && isAway && state.nodes.topology == nil ? state.discovery : nil
         }
-        guard isFirst, isAway else { return false }
-        await discovery?.value
+        guard let awaited else { return false }
+        await awaited.value
         let nodes = self.state.withLock { $0.nodes }
         let homes = nodes.ranking.filter(nodes.isHome).map(\.address)
         return !homes.contains(endpoint.address)

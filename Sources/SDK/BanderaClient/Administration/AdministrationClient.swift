@@ -92,7 +92,9 @@ package final class AdministrationClient: Sendable {
                     _ = try await self.send(request, until: deadline)
                 }
                 guard error.isOutage else { throw error }
-                throw BanderaError(error.code, error.message + CallPlan.unchanged)
+                var unchanged = BanderaError(error.code, error.message + CallPlan.unchanged)
+                unchanged.reason = error.reason
+                throw unchanged
             }
             request.session = lease.session
             request.sequence = lease.sequence
@@ -298,9 +300,12 @@ package final class AdministrationClient: Sendable {
     ///
     /// It does not resume by itself: it ends when its connection does. A node that does not begin it
     /// in time is passed over.
-    package func watch(_ request: WatchRequest) async throws(BanderaError) -> WatchStream {
-        let asksWhetherStale = self.configuration.choice != .asGiven && !request.hasBasis
-        return try await self.attempt(isWrite: false, until: self.deadline(nil)) {
+    package func watch(
+        _ request: WatchRequest,
+        timeout: Duration? = nil
+    ) async throws(BanderaError) -> WatchStream {
+        let asksWhetherStale = self.configuration.reportStale != nil && !request.hasBasis
+        return try await self.attempt(isWrite: false, until: self.deadline(timeout)) {
             connection,
             endpoint,
             timeout in

@@ -40,7 +40,7 @@ package struct AdministrationConfiguration: Sendable {
     /// When all calls must be over, whatever their own timeout; asked at the start of each.
     package var deadline: @Sendable () -> Moment? = { nil }
     /// Told of each answer of a node that is cut off from the cluster or behind it, with its name.
-    package var reportStale: @Sendable (String) -> Void = { _ in }
+    package var reportStale: (@Sendable (String) -> Void)?
     /// Told what a call found when it has tried every node and goes on waiting for a leader.
     package var reportWaiting: @Sendable (String) -> Void = { _ in }
 

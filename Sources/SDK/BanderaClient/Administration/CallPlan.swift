@@ -144,7 +144,9 @@ package struct CallPlan: Sendable {
             code = .timedOut
         }
         let isUnchanged = self.isWrite && !self.mayHaveHappened
-        return self.final(code, self.report + (isUnchanged ? Self.unchanged : ""))
+        var error = self.final(code, self.report + (isUnchanged ? Self.unchanged : ""))
+        if self.awaitsLeader { error.reason = "NO_LEADER" }
+        return error
     }
 
     private func final(_ code: BanderaError.Code, _ message: String) -> BanderaError {

@@ -23,9 +23,14 @@ struct HelpTopic {
             'default' is used, if it exists. The keys in the file are endpoints (a list),
             ca, certificate, key, token, region, cluster, timeout, environment and output.
 
-            A command uses a node of its region, or else the nearest node. The timeout
-            limits the whole command. For commands that follow or wait, it limits each
-            request. For bulk commands, such as apply, only --timeout limits the whole.
+            A command uses a node of its region. Without one, it uses the nodes of
+            --endpoints, in order, or else the nearest node. A single endpoint of a
+            variable or profile also selects the node for 'cluster status', 'health' and
+            'top', and for 'notification status' and 'test'.
+
+            The timeout limits the whole command. For commands that follow or wait, it
+            limits each request. For bulk commands, such as apply, only --timeout limits
+            the whole.
             """
     )
 

@@ -34,7 +34,8 @@ struct PlaceOptions: ParsableArguments, ConnectionSource {
     @Option(
         name: [.long, .customLong("endpoint")],
         help: ArgumentHelp(
-            "The nodes to connect to, in order of preference; also BANDERA_ENDPOINTS.",
+            "The nodes to connect to, in order of preference. With BANDERA_ENDPOINTS instead, "
+                + "the command looks for the nearest node.",
             valueName: "host:port[,…]"
         )
     )
@@ -120,7 +121,9 @@ extension PlaceOptions {
         }
         var given = GivenSettings()
         given.endpoints = self.endpoints.flatMap { endpoints in
-            GivenSettings.list(GivenSettings.Text(text: endpoints, source: "--endpoints"))
+            GivenSettings.list(
+                GivenSettings.Text(text: endpoints, source: GivenSettings.endpointsOption)
+            )
         }
         given.authority = text(self.authority, "--ca")
         given.certificate = text(self.certificate, "--certificate")

@@ -35,6 +35,7 @@ struct WatchOptions: ParsableArguments {
     func show(
         _ connection: ConnectionOptions,
         doing what: String,
+        about subject: CommandSubject = .cluster,
         _ query: @escaping (ClusterSession) async throws -> Document
     ) async throws {
         guard self.watch || self.refresh.interval == nil else {
@@ -44,6 +45,7 @@ struct WatchOptions: ParsableArguments {
         try await ClusterSession.run(
             connection,
             doing: what,
+            about: subject,
             limiting: self.watch ? .request : .command
         ) { session in
             guard self.watch else { return session.answer(try await query(session)) }

@@ -14,10 +14,12 @@ struct ClusterSession: Sendable {
     static func run(
         _ options: some ConnectionSource,
         doing what: String,
+        about subject: CommandSubject = .cluster,
         limiting limit: TimeLimit = .command,
         _ body: (ClusterSession) async throws -> Void
     ) async throws {
         let settings = try options.settings(environment: Files.environment, read: Files.read)
+            .about(subject)
         Interruption.endsProgram()
         SecretWarnings.check(settings.credentials)
         if limit == .command || limit == .bulk && options.given.timeout != nil {
@@ -51,7 +53,7 @@ struct ClusterSession: Sendable {
         }
     }
 
-    /// Lets a client choose the nearest node, keep the command's time and print its warnings.
+    /// Lets a client choose its node, keep the command's time and print its warnings.
     ///
     /// - Returns: the memory of the cluster's nodes, if one is used.
     @discardableResult
@@ -66,7 +68,7 @@ struct ClusterSession: Sendable {
             guard StandardStreams.isErrorTerminal, CommandClock.deadline != nil else { return }
             StandardStreams.warn("\(findings); trying again until the timeout")
         }
-        configuration.choice = settings.endpoints.first?.isLoopback == true ? .byRegion : .nearest
+        configuration.choice = settings.choice
         guard configuration.choice == .nearest, let folder = Files.stateFolder else { return nil }
         let memory = NodeMemory(settings, in: "\(folder)/nodes", now: SystemClock.now)
         configuration.topology = memory.topology

@@ -33,7 +33,11 @@ struct NodeMemory {
     ///
     /// The age counts from when the configured endpoints told the nodes: they may lead to another cluster later.
     func store(_ topology: TopologyResponse, now: Timestamp) {
-        guard topology.answeredBy != self.topology?.answeredBy else { return }
+        if let known = self.topology, known.answeredBy == topology.answeredBy,
+            known.nodes == topology.nodes, known.regionMap == topology.regionMap
+        {
+            return
+        }
         var topology = topology
         topology.time = self.topology?.time ?? now.milliseconds
         try? Files.makeFolder(self.folder)

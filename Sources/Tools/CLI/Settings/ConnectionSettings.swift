@@ -7,10 +7,20 @@ enum OutputFormat: String, CaseIterable, Sendable {
     case json
 }
 
+/// The subject of a command's answer.
+enum CommandSubject: Sendable {
+    /// Every node gives the same answer.
+    case cluster
+    /// The node that answers, or its view of the cluster: a single endpoint selects it.
+    case node
+}
+
 /// Checked settings: endpoints, credentials, environment and output format.
 struct ConnectionSettings: Equatable, Sendable {
     /// May be empty: commands that need an endpoint call ``administration()``.
     var endpoints: [Endpoint] = []
+    /// Whether the endpoints select nodes; otherwise they only lead to the cluster.
+    var selectsNodes = false
     var credentials: ClientConfiguration.Credentials?
     var region = ""
     var cluster = ""
@@ -27,6 +37,7 @@ struct ConnectionSettings: Equatable, Sendable {
             }
             self.endpoints.append(endpoint)
         }
+        self.selectsNodes = given.endpoints.first?.source == GivenSettings.endpointsOption
         self.credentials = try Self.credentials(given)
         self.region = given.region?.text ?? ""
         self.cluster = given.cluster?.text ?? ""
@@ -52,6 +63,19 @@ struct ConnectionSettings: Equatable, Sendable {
             }
             self.output = output
         }
+    }
+
+    /// How a command chooses its node.
+    var choice: AdministrationConfiguration.NodeChoice {
+        if self.selectsNodes { return self.region.isEmpty ? .asGiven : .byRegion }
+        return self.endpoints.first?.isLoopback == true ? .byRegion : .nearest
+    }
+
+    /// The settings for a command about `subject`.
+    func about(_ subject: CommandSubject) -> ConnectionSettings {
+        var settings = self
+        if subject == .node, self.endpoints.count == 1 { settings.selectsNodes = true }
+        return settings
     }
 
     /// The environment; throws if none is set.

@@ -6,6 +6,9 @@ struct GivenSettings: Equatable, Sendable {
         let source: String
     }
 
+    /// The source of endpoints from the command line.
+    static let endpointsOption = "--endpoints"
+
     var endpoints: [Text] = []
     var authority: Text?
     var certificate: Text?

@@ -30,7 +30,8 @@ struct ClusterHealthCommand: AsyncParsableCommand {
         do {
             try await ClusterSession.run(
                 connection,
-                doing: Texts.cannot("check", "the cluster's health")
+                doing: Texts.cannot("check", "the cluster's health"),
+                about: .node
             ) { session in
                 let status = try await session.client.status()
                 let health = ClusterHealth(

@@ -29,7 +29,8 @@ struct ClusterStatusCommand: AsyncParsableCommand {
     func run() async throws {
         try await self.watch.show(
             self.connection,
-            doing: Texts.cannot("show", "the cluster's status")
+            doing: Texts.cannot("show", "the cluster's status"),
+            about: .node
         ) { session in
             await session.document(try await session.client.status())
         }

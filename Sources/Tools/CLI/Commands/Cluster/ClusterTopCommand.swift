@@ -33,7 +33,8 @@ struct ClusterTopCommand: AsyncParsableCommand {
         var connection = self.connection
         connection.place.output = "table"
         let doing = Texts.cannot("show", "the cluster's status")
-        try await ClusterSession.run(connection, doing: doing, limiting: .request) { session in
+        try await ClusterSession.run(connection, doing: doing, about: .node, limiting: .request) {
+            session in
             var previous: TopSample?
             let view = LiveView(interval: interval) { session in
                 let sample = TopSample(status: try await session.client.status(), time: .now)

@@ -37,7 +37,8 @@ struct NotificationStatusCommand: AsyncParsableCommand {
     func run() async throws {
         try await ClusterSession.run(
             self.connection,
-            doing: Texts.cannot("list", "the notification channels")
+            doing: Texts.cannot("list", "the notification channels"),
+            about: .node
         ) { session in
             let answer = try await session.client.call(NotificationsRequest())
             session.answer(NotificationRendering.status(answer))
@@ -104,6 +105,7 @@ struct NotificationTestCommand: AsyncParsableCommand {
         try await ClusterSession.run(
             self.connection,
             doing: Texts.cannot("test", "the channel \(self.channel)"),
+            about: .node,
             limiting: .request
         ) { session in
             let request = TestNotificationRequest(channel: self.channel)

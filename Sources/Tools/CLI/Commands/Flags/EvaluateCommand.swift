@@ -78,8 +78,26 @@ struct EvaluateCommand: AsyncParsableCommand {
             )
             let response = try await session.client.evaluate(request)
             session.answer(EvaluationRendering.document(request.document(of: response)))
+            await self.warnOfFallback(response, session.client)
             try Self.expectValue(response, of: key, isPast: self.past.isPast)
         }
+    }
+
+    /// Warns if the answer does not come from the region of `--served-by`, or the one it is mapped to.
+    private func warnOfFallback(_ response: EvaluateResponse, _ client: AdministrationClient) async
+    {
+        guard !self.servedBy.isEmpty, !self.past.isPast, !response.routed,
+            !response.region.isSameRegion(as: self.servedBy)
+        else { return }
+        // A node that is cut off does not tell the map.
+        let end = Moment.now + ClientLimits.searchMilliseconds
+        let map = (try? await client.call(TopologyRequest(), until: end))?.regionMap ?? []
+        guard !response.region.isSameRegion(as: map.region(serving: self.servedBy)) else { return }
+        StandardStreams.warn(
+            Table.printable(
+                "no node of \(self.servedBy) answered, so node \(response.node) (\(response.region)) evaluated"
+            )
+        )
     }
 
     /// Fails when there is no value.
