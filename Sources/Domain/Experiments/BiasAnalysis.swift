@@ -62,21 +62,14 @@ struct BiasAnalysis {
         }
     }
 
-    /// Whether a finding or a passed guardrail lacks late events that exceed a tenth of the exposures.
+    /// Whether a finding or a passed guardrail lacks many late events.
     private var hasManyLateEvents: Bool {
         // Whatever is under way when a release ends comes late, and decides nothing.
         guard self.experiment.isRunning || !self.experiment.isRelease else { return false }
-        // The count runs through all steps, the exposures are those of the current one.
-        let earlier =
-            self.experiment.decisions.last { $0.cause == .passed }?.quality.lateEvents ?? 0
-        let late = self.data.lateEvents - min(earlier, self.data.lateEvents)
         let hasPassed = self.result.guardrails.contains {
             $0.status == .passed && $0.guardrail.metric != nil
         }
-        let summary = self.data.summary
-        let exposures = Int64(summary.armUnits.reduce(0, +)) + summary.repeatedExposures
-        return (hasPassed || !self.pairs.isEmpty)
-            && late >= Comparison.eventUnitsMin && late > exposures / 10
+        return (hasPassed || !self.pairs.isEmpty) && self.experiment.hasManyLateEvents(self.data)
     }
 
     /// Randomized arms are alike before the exposure.
@@ -196,6 +189,17 @@ struct BiasAnalysis {
         }
         let counted = lead { _ in .zero }
         return counted > 0 && lead(excluded) < counted / 2
+    }
+}
+
+extension Experiment {
+    /// Whether the events that came late in this phase exceed a tenth of its exposures.
+    func hasManyLateEvents(_ data: PhaseData) -> Bool {
+        // The count runs through all steps, the exposures are those of the current one.
+        let earlier = self.decisions.last { $0.cause == .passed }?.quality.lateEvents ?? 0
+        let late = data.lateEvents - min(earlier, data.lateEvents)
+        let exposures = Int64(data.summary.armUnits.reduce(0, +)) + data.summary.repeatedExposures
+        return late >= Comparison.eventUnitsMin && late > exposures / 10
     }
 }
 

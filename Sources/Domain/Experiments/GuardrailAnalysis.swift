@@ -6,6 +6,8 @@ internal import Statistics
 struct GuardrailAnalysis {
     /// The share of units that a cap may clip without further proof.
     private static let outlierShare = 0.01
+    /// The users outside an audience for each one inside, up to which their errors are expected.
+    private static let outsidersMax = 100
 
     private let plan: ExperimentPlan
     private let summary: PhaseSummary
@@ -65,7 +67,7 @@ struct GuardrailAnalysis {
         return result
     }
 
-    /// Checks an arm, and then what its figures leave out: excluded units, extra evaluations, and clipped or missing values.
+    /// Checks an arm, and then what its figures leave out: excluded and unexposed units, extra evaluations, and clipped or missing values.
     private func check(_ guardrail: Guardrail, _ metric: FlagMetric, arm: Int) -> GuardrailResult {
         let statistics = self.summary.statistics(of: metric)
         let window = self.signals.windowStart?.sums(of: metric)
@@ -91,7 +93,35 @@ struct GuardrailAnalysis {
         self.checkCap(&result, statistics, arm: arm)
         MissingValues(metric, self.summary, arm: arm, test: self.test)?
             .check(&result, after: self.decisions, ageMilliseconds: self.ageMilliseconds)
+        self.checkUnexposedUnits(&result, statistics, arm: arm)
         return result
+    }
+
+    /// Doubts a pass that would fail if the errors or latencies of units without an exposure were the feature's.
+    ///
+    /// They hold the step if they outnumber those of exposed units by more than users outside the groups explain.
+    /// Other outcomes, such as purchases, need no evaluation of the flag.
+    private func checkUnexposedUnits(
+        _ result: inout GuardrailResult,
+        _ statistics: MetricSummary,
+        arm: Int
+    ) {
+        let (guardrail, metric, sums) = (result.guardrail, statistics.metric, statistics.sums)
+        let unexposed = statistics.unexposedSums.units
+        guard result.status == .passed, BuiltInEvent.alwaysCounts(metric.event),
+            unexposed >= Comparison.eventUnitsMin
+        else { return }
+        var treatment = sums[arm]
+        treatment.add(statistics.unexposedSums)
+        let all = ArmPair(control: sums[0], treatment: treatment)
+        let second =
+            guardrail.threshold.map { self.compare(guardrail, metric, all, { _ in all }, with: $0) }
+            ?? self.compareWithControl(guardrail, metric, all, { _ in all })
+        guard second.status != .passed else { return }
+        let exposed = sums.reduce(0) { $0 + $1.nonzeroUnits }
+        result.note(.unexposedUnits, found: Double(unexposed), expected: Double(exposed))
+        let ratio = self.signals.measuresEverybody ? 1 : Self.outsidersMax
+        if unexposed > ratio * (exposed + 1) { result.status = .undecided }
     }
 
     /// If the feature's number of evaluations flatters a rate, it must also pass with that of the control group.

@@ -11,6 +11,8 @@ enum GuardrailDoubt: String {
     case unansweredEvaluations = "there are fewer values per evaluation than in the control group"
     case unansweredEvaluationsAlone = "there are fewer values per evaluation than expected"
     case unequalEvaluations = "the evaluations per unit differ from those of the control group"
+    case unexposedUnits = "units without an exposure report events of the flag"
+    case unevenEvaluations = "a difference in evaluations per unit may hide requests that hang"
     case overlap = "units that got several variations may be harmed"
     case cap = "the cap may hide harm"
     case busyUnits = "a few busy units exceed the maximum"
@@ -37,8 +39,15 @@ extension GuardrailResult {
     /// Keeps it from passing because a figure is not as expected.
     mutating func hold(_ doubt: GuardrailDoubt, found: Double, expected: Double) {
         self.hold(doubt, units: 0)
+        self.note(doubt, found: found, expected: expected)
+    }
+
+    /// Names a doubt with its figures, and keeps the status.
+    mutating func note(_ doubt: GuardrailDoubt, found: Double, expected: Double) {
         let figures = [found, expected].map { ($0 * 10_000).rounded() / 10_000 }
-        self.problem += ": \(figures[0]) against \(figures[1])"
+        (self.problem, self.blockingUnits) = (
+            "\(doubt.rawValue): \(figures[0]) against \(figures[1])", 0
+        )
     }
 }
 

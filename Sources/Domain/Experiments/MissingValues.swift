@@ -56,6 +56,12 @@ struct MissingValues {
             self.test.shows(found, below: expected), self.isIrregular
         {
             result.hold(.unansweredEvaluations, found: found.value, expected: expected.value)
+        } else if let sums = self.reports?.sums {
+            // Fewer reads can offset repeated attempts, and one hang in each request looks like a second read.
+            let (found, usual) = (sums[self.arm].denominators, sums[0].denominators)
+            if self.test.shows(found, below: usual) || self.test.shows(usual, below: found) {
+                result.note(.unevenEvaluations, found: found.value, expected: usual.value)
+            }
         }
     }
 

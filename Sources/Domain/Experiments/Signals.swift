@@ -1,6 +1,6 @@
 package import FlagStore
 
-/// What a node knows about an experiment in addition to the replicated state.
+/// What a node knows about an experiment in addition to its plan and its data.
 package struct Signals: Sendable {
     /// The length of the window in which thresholds of rates and means are also checked.
     package static let windowMilliseconds: Int64 = 60_000
@@ -27,6 +27,8 @@ package struct Signals: Sendable {
     package var readings: [String: Reading]
     /// The queries that have had no complete result for longer than a passing fault lasts.
     package var failingQueries: Set<String> = []
+    /// Whether every evaluation of the flag is an exposure, so that no user is outside the groups.
+    package var measuresEverybody = false
 
     package init(windowStart: PhaseSummary? = nil, readings: [String: Reading] = [:]) {
         self.windowStart = windowStart

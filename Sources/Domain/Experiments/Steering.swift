@@ -10,8 +10,10 @@ package struct Steering: Sendable {
     private static let stallMilliseconds: Int64 = 60 * 60_000
     /// The time after which a step without a control group raises an alert, if its guardrail never passed.
     private static let unwatchedMilliseconds: Int64 = 5_000
-    /// The time after which values that are under way cannot explain evaluations without a value.
+    /// The time after which reports that are under way cannot explain evaluations without a value, or the reverse.
     private static let reportingMilliseconds: Int64 = 60_000
+    /// The time after which the events of a step outweigh those that were under way when it began.
+    private static let settlingMilliseconds: Int64 = 30_000
 
     private let experiment: Experiment
     private let data: PhaseData
@@ -151,7 +153,11 @@ package struct Steering: Sendable {
             return self.decision(.brokenSplit, .warn)
         }
         let blind = results.filter { self.isBlind($0, isStepDue: isStepDue) }
-        guard !blind.isEmpty else { return nil }
+        let isLate =
+            isStepDue && self.ageMilliseconds >= Self.settlingMilliseconds
+            && self.experiment.hasManyLateEvents(self.data)
+            && !earlier.contains(where: \.reportsLateEvents)
+        guard !blind.isEmpty || isLate else { return nil }
         var decision = self.decision(.predictedBreach, .warn, evidence: blind)
         decision.isBlind = true
         return decision
@@ -180,7 +186,8 @@ package struct Steering: Sendable {
             let isDoubted =
                 switch result.doubt {
                 case nil, .unequalEvaluations: false
-                case .missingValuesAlone, .unansweredEvaluations, .unansweredEvaluationsAlone:
+                case .missingValuesAlone, .unansweredEvaluations, .unansweredEvaluationsAlone,
+                    .unexposedUnits:
                     self.ageMilliseconds >= Self.reportingMilliseconds
                 default: true
                 }

@@ -11,7 +11,7 @@ extension ExperimentsRequest: ServedRequest {
         guard context.store.hasEnvironment(self.environment) else {
             throw .noEnvironment(self.environment)
         }
-        let revision = context.store.applied
+        let (store, revision) = (context.store, context.store.applied)
         let selected = context.store.experiments(in: self.environment).filter { stored in
             (self.after == .zero || stored.experiment.id < self.after)
                 && (self.flag.isEmpty || stored.experiment.flag.rawValue == self.flag)
@@ -21,7 +21,7 @@ extension ExperimentsRequest: ServedRequest {
         return .computed(for: self.environment.organization) {
             let analyzed = selected.map { stored in
                 var experiment = stored.experiment
-                let signals = source?.signals(of: experiment) ?? Signals()
+                let signals = store.signals(of: experiment, from: source)
                 experiment.result = experiment.analyzed(stored.data, signals: signals, now: now)
                 return experiment
             }

@@ -10,7 +10,7 @@ extension ReleaseWaitRequest: ServedRequest {
         in context: ServiceContext
     ) throws(Status) -> AnswerSource<ReleaseWaitResponse> {
         let milliseconds = try self.timeoutMilliseconds()
-        let progress = try self.progress(in: context.store)
+        let progress = try self.progress(in: context.store, isLast: milliseconds == 0)
         guard progress.outcome == .timedOut, milliseconds > 0 else { return .state(progress) }
         // A later release of the flag must not end this wait.
         var pinned = self
@@ -19,7 +19,12 @@ extension ReleaseWaitRequest: ServedRequest {
     }
 
     /// The answer if the wait ends now.
-    package func progress(in store: FlagStore) throws(Status) -> ReleaseWaitResponse {
+    ///
+    /// - Parameter isLast: whether the time is over. Only then is a held step analyzed.
+    package func progress(
+        in store: FlagStore,
+        isLast: Bool = true
+    ) throws(Status) -> ReleaseWaitResponse {
         let isLatest = self.release == .zero
         let id =
             isLatest ? store.latestReleaseAttempt(of: self.key, in: self.environment) : self.release
@@ -39,7 +44,7 @@ extension ReleaseWaitRequest: ServedRequest {
                 id: release.id,
                 summary: "release \(release.id) of flag \(self.key) is \(release.state.rawValue) "
                     + "at step \(Int(release.step) + 1) of \(release.plan.steps.count)"
-                    + Self.guardrailNote(on: release, in: store),
+                    + Self.guardrailNote(on: release, in: store, explains: isLast),
                 release: release
             )
         case .proposed(let proposal):
@@ -52,11 +57,19 @@ extension ReleaseWaitRequest: ServedRequest {
     }
 
     /// Why guardrails hold the release or have stopped it; empty if they do not.
-    private static func guardrailNote(on release: Release, in store: FlagStore) -> String {
-        let stored = store.experiment(release.id, of: release.environment.organization)
-        guard let experiment = stored?.experiment else { return "" }
+    private static func guardrailNote(
+        on release: Release,
+        in store: FlagStore,
+        explains: Bool
+    ) -> String {
+        guard let stored = store.experiment(release.id, of: release.environment.organization) else {
+            return ""
+        }
+        let experiment = stored.experiment
         if store.isStepDue(of: experiment, now: store.time) {
-            return " and waits for its guardrails"
+            let causes = explains ? self.causes(holding: stored, in: store) : []
+            return " and waits for its guardrails" + (causes.isEmpty ? "" : ". ")
+                + causes.joined(separator: " ")
         }
         let stop = experiment.decisions.last {
             $0.phase == experiment.phase
@@ -65,6 +78,17 @@ extension ReleaseWaitRequest: ServedRequest {
         return stop?.evidence.first.map {
             ". " + ExperimentWording(.english).sentence($0, isRelease: true)
         } ?? ""
+    }
+
+    /// The state has no results of queries, so those appear only if they have raised a warning.
+    private static func causes(holding stored: StoredExperiment, in store: FlagStore) -> [String] {
+        var experiment = stored.experiment
+        let signals = store.signals(of: experiment, from: nil)
+        let result = experiment.analyzed(stored.data, signals: signals, now: store.time)
+        experiment.result = result
+        let wording = ExperimentWording(.english)
+        let held = result.guardrails.filter { !$0.permitsProgress && $0.guardrail.metric != nil }
+        return held.map { wording.sentence($0, isRelease: true) } + wording.obstacles(experiment)
     }
 
     private func timeoutMilliseconds() throws(Status) -> Int64 {

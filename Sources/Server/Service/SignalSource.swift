@@ -1,6 +1,6 @@
 package import BanderaWire
 package import Experiments
-internal import FlagStore
+package import FlagStore
 package import Flags
 
 /// What a node has collected for guardrails in addition to the replicated state.
@@ -49,6 +49,22 @@ extension SignalSource {
             }
         }
         return warnings
+    }
+}
+
+extension FlagStore {
+    /// The signals of a node, completed by the state of the experiment's flag.
+    package func signals(of experiment: Experiment, from source: (any SignalSource)?) -> Signals {
+        var signals = source?.signals(of: experiment) ?? Signals()
+        guard let flag = self.flag(experiment.environment, experiment.flag)?.flag else {
+            return signals
+        }
+        let targeting = flag.targeting
+        signals.measuresEverybody =
+            experiment.plan.share ?? .all == .all && flag.audience.isEverybody
+            && targeting.rules.isEmpty && targeting.targets.isEmpty && targeting.overrides.isEmpty
+            && targeting.prerequisites.isEmpty
+        return signals
     }
 }
 

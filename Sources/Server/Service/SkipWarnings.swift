@@ -14,7 +14,7 @@ extension FlagStore {
             let stored = self.experiment(id, of: place.organization)
         else { return [] }
         var experiment = stored.experiment
-        let signals = source?.signals(of: experiment) ?? Signals()
+        let signals = self.signals(of: experiment, from: source)
         let result = experiment.analyzed(stored.data, signals: signals, now: now)
         experiment.result = result
         func warning(_ reason: (ExperimentWording) -> String) -> Phrase {

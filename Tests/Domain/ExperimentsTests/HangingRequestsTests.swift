@@ -84,6 +84,16 @@ struct HangingRequestsTests {
         #expect(harmless.status == .passed)
     }
 
+    @Test(arguments: [1, 2, 3] as [UInt64])
+    mutating func aPassNamesUnevenEvaluations(reads: UInt64) throws {
+        var step = try ObservedPhase(guarding: "latency margin=10%")
+        self.serve(&step, arm: 0, reads: 2)
+        self.serve(&step, arm: 1, reads: reads)
+        #expect(step.command(isStepDue: true)?.decision?.cause == .passed)
+        #expect(step.sentence.contains("evaluations, against 2 in") == (reads != 2))
+        #expect(step.sentence.contains("greater harm is ruled out") == (reads == 2))
+    }
+
     @Test mutating func valuesUnderWayHoldNoFeatureThatReadsMoreOften() throws {
         var step = try ObservedPhase(guarding: "latency max=300ms")
         self.serve(&step, arm: 0, reporting: 0.9)

@@ -139,6 +139,18 @@ def test_a_resumed_release_grows_with_the_evidence(cluster):
     eventually(lambda: flag.decisions() == [("breach", "pause"), ("passed", None), ("passed", None)])
 
 
+def test_errors_under_another_key_hold_a_step(cluster):
+    flag = Flag(cluster)
+    flag.release(ERRORS, hold_ms=0)
+    errors = [{"name": "error", "flag": flag.key}]
+    send(flag.sdk, flag.environment, ({"context": {"targetingKey": new_name()}, "events": errors} for _ in range(90)))
+    eventually(lambda: flag.experiment()["result"]["quality"]["unexposed_units"] == 90)
+    flag.serve()
+    eventually(lambda: flag.units() == 600)
+    waited = cluster.run(f"release wait {flag.key} --timeout 1s -e {flag.place}")
+    assert waited.returncode == 7 and "90 units without an exposure" in waited.stderr
+
+
 def test_a_bandit_moves_traffic_to_what_converts(cluster):
     flag = Flag(cluster)
     answer = flag.start(goal={"event": "conversion"}, bandit={"period_seconds": 1, "floor": 0.1}, window_seconds=1)

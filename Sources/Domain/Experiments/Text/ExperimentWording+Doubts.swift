@@ -41,6 +41,16 @@ extension ExperimentWording {
                     "A unit has \(found) evaluations, against \(expected) in the control group. That flatters the rate, so these figures assume \(expected) in both groups.",
                     "Una unidad tiene \(found) evaluaciones, frente a \(expected) en el grupo de control. Eso favorece a la tasa, así que estas cifras suponen \(expected) en ambos grupos."
                 )
+            case .unevenEvaluations:
+                self.say(
+                    "A unit has \(found) evaluations, against \(expected) in the control group. Unless the feature reads the flag that often on purpose, requests may hang and be repeated; this guardrail cannot tell.",
+                    "Una unidad tiene \(found) evaluaciones, frente a \(expected) en el grupo de control. Salvo que la funcionalidad lea el flag esas veces a propósito, puede haber solicitudes que se cuelgan y se repiten; este guardrail no puede distinguirlo."
+                )
+            case .unexposedUnits:
+                self.say(
+                    "It does not pass with the events of \(self.units(Int(exactly: figures.found) ?? 0)) without an exposure, which no group counts. Check that events and evaluations have the same targeting key.",
+                    "No se cumple con los eventos de \(self.units(Int(exactly: figures.found) ?? 0)) sin exposición, que ningún grupo cuenta. Verifica que los eventos y las evaluaciones tengan la misma targeting key."
+                )
             case .busyUnits:
                 self.say(
                     "The maximum is far exceeded, but by too few busy units to prove that the feature is the cause. Check them now, and roll the flag back if it is.",
@@ -74,7 +84,7 @@ extension ExperimentWording {
 
     /// The way on for a release that a doubt holds, in case the feature is harmless.
     func remedy(_ doubt: GuardrailDoubt, _ result: GuardrailResult, isRelease: Bool) -> String? {
-        guard isRelease, result.status != .breached else { return nil }
+        guard isRelease, result.status != .breached, result.status != .passed else { return nil }
         return switch doubt {
         case .missingValues, .fewerValues:
             self.say(
@@ -98,7 +108,12 @@ extension ExperimentWording {
             )
         case .unequalEvaluations:
             self.say("It needs more units or events.", "Necesita más unidades o eventos.")
-        case .overlap, .cap, .busyUnits: nil
+        case .unexposedUnits:
+            self.say(
+                "If these users do not have the feature, skip the step.",
+                "Si estos usuarios no tienen la funcionalidad, salta el paso."
+            )
+        case .overlap, .cap, .busyUnits, .unevenEvaluations: nil
         }
     }
 }

@@ -130,6 +130,12 @@ extension ExperimentWording {
         let size = self.amount(tolerance, metric.differenceUnit)
         let text = self.say("The tolerance is \(size)", "La tolerancia es de \(size)")
         return switch result.status {
+        case .passed where result.doubt != nil:
+            text
+                + self.say(
+                    "; only the counted events rule out greater harm.",
+                    "; solo los eventos contados descartan un daño mayor."
+                )
         case .passed:
             text + self.say("; greater harm is ruled out.", "; se descarta un daño mayor.")
         case .breached where result.guardrail.margin == nil:

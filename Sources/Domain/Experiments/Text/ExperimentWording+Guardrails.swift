@@ -82,6 +82,42 @@ extension ExperimentWording {
         )
     }
 
+    /// Advice on the harm that the guardrails of a release cannot see.
+    ///
+    /// - Parameter lastRollout: that of the release's last step.
+    package func advice(on guardrails: [Guardrail], lastRollout: RolloutPercentage?) -> [String] {
+        var advice = [self.blindSpot(of: guardrails)].compactMap(\.self)
+        if guardrails.contains(where: { BuiltInEvent.alwaysCounts($0.metric?.event ?? "") }) {
+            advice.append(
+                self.say(
+                    "A step does not count events that arrive after it. Hold each step for several times your longest timeout.",
+                    "Un paso no cuenta los eventos que llegan después. Cada paso debe durar varias veces tu timeout más largo."
+                )
+            )
+        }
+        if lastRollout == .all, !guardrails.isEmpty, guardrails.allSatisfy({ $0.threshold == nil })
+        {
+            advice.append(
+                self.say(
+                    "No guardrail checks 100 %: there is no control group. To check it, add a threshold and a hold time.",
+                    "Ningún guardrail revisa el 100 %: no hay grupo de control. Para revisarlo, agrega un umbral y un tiempo de espera."
+                )
+            )
+        }
+        return advice
+    }
+
+    /// The causes of a held step that no single guardrail shows, and the warnings that the step has raised.
+    package func obstacles(_ experiment: Experiment) -> [String] {
+        guard let result = experiment.result else { return [] }
+        let causes = result.isComparable ? self.biases(result) : [self.reason(experiment)]
+        let warnings = experiment.decisions.filter {
+            $0.phase == experiment.phase && $0.action == .warn
+        }
+        return causes
+            + warnings.map { "\($0.time.rfc3339): \(self.sentence($0, of: experiment))" }
+    }
+
     /// The state of a guardrail with its evidence.
     package func sentence(_ result: GuardrailResult, isRelease: Bool) -> String {
         "Guardrail \(self.name(result.guardrail)) (\(self.limit(result.guardrail))): \(self.name(result.status)). "
@@ -113,6 +149,15 @@ extension ExperimentWording {
                     )
                 )
             }
+        }
+        if decision.reportsLateEvents {
+            let count = self.count(decision.quality.lateEvents)
+            lead.append(
+                self.say(
+                    "\(count) events arrived after their step had ended, and no guardrail counts them. They may be errors of requests that timed out: check the metrics of the flag now.",
+                    "\(count) eventos llegaron después del final de su paso, y ningún guardrail los cuenta. Pueden ser errores de solicitudes que agotaron su tiempo: revisa ahora las métricas del flag."
+                )
+            )
         }
         if experiment.isRelease, decision.reportsStall { lead.append(self.stall) }
         return (lead + evidence).joined(separator: " ")
@@ -149,6 +194,9 @@ extension ExperimentWording {
 }
 
 extension SteeringDecision {
+    /// Whether it warns of late events, which concern no single guardrail.
+    var reportsLateEvents: Bool { self.cause == .predictedBreach && self.evidence.isEmpty }
+
     /// Whether it warns that a guardrail lacks units.
     var reportsStall: Bool { self.isBlind && self.evidence.contains(where: \.lacksUnits) }
 }

@@ -57,7 +57,7 @@ extension ExperimentWording {
                 "Dropped events: \(lost[0]). Late events: \(lost[1]). Units without an exposure: \(lost[2]).",
                 "Eventos descartados: \(lost[0]). Eventos tardíos: \(lost[1]). Unidades sin exposición: \(lost[2])."
             ) + (quality.droppedEvents > 0 ? " " + self.dropCauses(experiment.plan) : "")
-                + biases.map { " " + $0 }.joined(),
+                + (biases + self.uncountedEnd(experiment)).map { " " + $0 }.joined(),
             answer: quality.droppedEvents > 0 || !biases.isEmpty ? .no : .yes
         )
         var checks =
@@ -77,6 +77,16 @@ extension ExperimentWording {
             answer: .yes
         )
         return checks + [self.length(experiment, now: now), looks]
+    }
+
+    private func uncountedEnd(_ experiment: Experiment) -> [String] {
+        guard experiment.isRelease, !experiment.isRunning else { return [] }
+        return [
+            self.say(
+                "Events that arrive after the release has ended are in the metrics of the flag, and may be missing here.",
+                "Los eventos que llegan tras el final del lanzamiento están en las métricas del flag, y pueden faltar aquí."
+            )
+        ]
     }
 
     func brokenSplit(_ quality: DataQuality) -> String {

@@ -59,6 +59,19 @@ extension FlagStore {
         }
     }
 
+    /// Warns if a change of a flag pauses its release, or leaves it paused although the flag serves again.
+    func pauseWarnings(about command: Command) -> [Phrase] {
+        guard case .updateFlag(let place, let key, let patch) = command,
+            let flag = self.flag(place, key)?.flag, let id = flag.release,
+            let release = self.release(id, of: place.organization)
+        else { return [] }
+        let status = patch.status ?? flag.status
+        let serves = (patch.enabled ?? flag.enabled) && status == .active
+        guard serves != flag.isServing, [.active, .paused].contains(status) else { return [] }
+        if release.state == .paused { return serves ? [.releaseStaysPaused(id, key)] : [] }
+        return serves ? [] : [.releasePauses(id, key)]
+    }
+
     private func exceptionWarnings(
         of key: FlagKey,
         in environment: EnvironmentID,

@@ -7,6 +7,8 @@ package struct MetricSummary: Hashable, Sendable {
     package private(set) var histograms: [UnitHistogram]
     /// The units whose value exceeds the cap of the metric.
     package private(set) var clippedUnits: [Int]
+    /// The sums of the units that have a value and no exposure.
+    package private(set) var unexposedSums = MetricSums()
     private let reader: MetricReader
 
     init(_ metric: FlagMetric, events: [String], arms: Int, isGuarded: Bool) {
@@ -28,6 +30,12 @@ package struct MetricSummary: Hashable, Sendable {
         self.sums[arm].add(value, sign: sign)
         if !self.histograms.isEmpty { self.histograms[arm].add(value, sign: sign) }
         if self.reader.clips(record) { self.clippedUnits[arm] += sign }
+    }
+
+    /// Adds a unit without an exposure `sign` times; -1 removes it.
+    mutating func addUnexposed(_ record: UnitRecord, sign: Int) {
+        let value = self.reader.value(of: record)
+        if value.x != 0 { self.unexposedSums.add(value, sign: sign) }
     }
 
     /// Adds other units of the same metric.

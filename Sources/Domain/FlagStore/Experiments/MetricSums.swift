@@ -32,7 +32,7 @@ package struct MetricSums: Hashable, Sendable {
     }
 
     /// Adds the units of another group.
-    mutating func add(_ other: MetricSums) {
+    package mutating func add(_ other: MetricSums) {
         self.units += other.units
         self.nonzeroUnits += other.nonzeroUnits
         self.unitsWithY += other.unitsWithY

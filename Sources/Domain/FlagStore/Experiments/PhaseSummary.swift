@@ -58,6 +58,9 @@ package struct PhaseSummary: Hashable, Sendable {
             }
         } else if record.arms == 0 {
             self.unexposedUnits += sign
+            for index in self.metrics.indices {
+                self.metrics[index].addUnexposed(record, sign: sign)
+            }
         } else {
             self.multipleExposures += sign
             for arm in self.armUnits.indices.dropFirst() where record.arms >> arm & 1 == 1 {

@@ -105,9 +105,9 @@ extension Phrase {
     )
     static let holdTooShort = Phrase(
         en:
-            "step {0} holds for less than a minute: it can end before the guardrails see its effect",
+            "step {0} holds for less than a minute: it can end before the guardrails see its effect; hold it for several times the longest timeout of your requests",
         es:
-            "el paso {0} dura menos de un minuto: puede terminar antes de que los guardrails detecten su efecto"
+            "el paso {0} dura menos de un minuto: puede terminar antes de que los guardrails detecten su efecto; debe durar varias veces el timeout más largo de tus solicitudes"
     )
     static let guardrailDisabledByCap = Phrase(
         en:
@@ -156,6 +156,16 @@ extension Phrase {
             "release {0} guarded flag {1} at that revision: its rollout of {2} % is restored without the guardrails; to have them, start a new release",
         es:
             "el lanzamiento {0} protegía el flag {1} en esa revisión: su rollout de {2} % se restaura sin los guardrails; para tenerlos, inicia otro lanzamiento"
+    )
+    static let releasePauses = Phrase(
+        en:
+            "this pauses release {0} of flag {1}: when the flag is on again, resume the release (release resume)",
+        es:
+            "esto pausa el lanzamiento {0} del flag {1}: cuando el flag vuelva a estar encendido, reanuda el lanzamiento"
+    )
+    static let releaseStaysPaused = Phrase(
+        en: "release {0} of flag {1} stays paused until you resume it (release resume)",
+        es: "el lanzamiento {0} del flag {1} sigue en pausa hasta que lo reanudes"
     )
     static let releaseRolledBack = Phrase(
         en: "release {0} of flag {1} was rolled back, so no release runs",

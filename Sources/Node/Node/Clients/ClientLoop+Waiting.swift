@@ -52,7 +52,10 @@ extension ClientLoop {
                 let caller = try self.caller(of: waiter.call)
                 try self.surroundings.access.check(caller, makes: .waitForRelease(waiter.request))
                 try self.checkCurrent()
-                let progress = try waiter.request.progress(in: self.store)
+                let progress = try waiter.request.progress(
+                    in: self.store,
+                    isLast: now >= waiter.deadline
+                )
                 if progress.outcome == .timedOut, now < waiter.deadline {
                     self.waiters.append(waiter)
                 } else {

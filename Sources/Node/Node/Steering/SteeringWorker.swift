@@ -55,7 +55,7 @@ actor SteeringWorker {
     private func steer(_ stored: StoredExperiment, in store: FlagStore, analyzed: SteeringCommand?)
     {
         let (experiment, now) = (stored.experiment, self.node.time.now)
-        let signals = self.node.signals.signals(of: experiment)
+        let signals = store.signals(of: experiment, from: self.node.signals)
         let start = store.flag(experiment.environment, experiment.flag)?.flag.start
         let steering = Steering(
             experiment,

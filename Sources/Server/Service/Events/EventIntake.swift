@@ -10,6 +10,9 @@ package import Flags
 package struct EventIntake {
     private typealias Assignment = (evaluation: Evaluation, arm: Int?)
 
+    /// The age up to which an event of a release's previous step was merely under way.
+    private static let transitMilliseconds: Int64 = 15_000
+
     private let store: FlagStore
     private let view: EnvironmentView
     private let caller: Caller
@@ -343,7 +346,14 @@ extension EventIntake {
         let earliest =
             self.isPublic && event.isExposure
             ? experiment.splitStartedAt : experiment.phaseStartedAt
-        if start < min(earliest, self.now) { return lose(.late) }
+        if start < min(earliest, self.now) {
+            // Each step begins with batches under way. Only their errors cast doubt on the release.
+            guard experiment.isRelease, event.name != BuiltInEvent.error.rawValue,
+                self.now.milliseconds(since: start) <= Self.transitMilliseconds
+            else { return lose(.late) }
+            cause = .late
+            return nil
+        }
         if event.isExposure || self.isPublic && !event.variant.isEmpty {
             guard var arm = assignment.arm else {
                 return self.bypass(event, of: unit, in: flag, assignment.evaluation)

@@ -99,8 +99,8 @@ extension ExperimentRendering {
     }
 
     /// The rules of a release that is about to start, and the harm that they cannot see.
-    func rulesWithAdvice(_ guardrails: [Guardrail]) -> String {
-        self.rules(guardrails)
-            + (self.wording.blindSpot(of: guardrails).map { "\n" + self.item($0) } ?? "")
+    func rulesWithAdvice(_ guardrails: [Guardrail], lastRollout: RolloutPercentage?) -> String {
+        let advice = self.wording.advice(on: guardrails, lastRollout: lastRollout)
+        return self.rules(guardrails) + advice.map { "\n" + self.item($0) }.joined()
     }
 }

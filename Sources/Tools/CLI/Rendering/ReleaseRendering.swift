@@ -69,8 +69,10 @@ enum ReleaseRendering {
         let wait =
             isPaused
             ? "paused until 'bandera release resume \(release.flag)'" : "waiting for the guardrails"
+        let obstacles = release.isUnfinished ? rendering.wording.obstacles(measured) : []
         return [
             isHeld || isPaused ? "\(wait). \(rendering.wording.headline(measured))" : "",
+            obstacles.map { rendering.item($0) }.joined(separator: "\n"),
             rendering.guardrails(measured),
             "'bandera experiment show \(release.flag) --id \(release.id)' shows all decisions",
         ]
@@ -118,7 +120,12 @@ enum ReleaseRendering {
         let note = waits ? "\nwhile a step waits, the flag serves the rollout of that step" : ""
         let rules =
             answer.guardrails.isEmpty
-            ? "" : "\n" + ExperimentRendering().rulesWithAdvice(answer.guardrails)
+            ? ""
+            : "\n"
+                + ExperimentRendering().rulesWithAdvice(
+                    answer.guardrails,
+                    lastRollout: answer.steps.last?.rollout
+                )
         return Document(text: table.text + note + rules, json: answer)
     }
 

@@ -44,7 +44,10 @@ struct ReleaseStartAction: PanelAction {
             writes = handover + writes.map { WriteRequest(command: $0.command) }
         }
         let steps = ReleaseWords(context: self.context).plan(plan)
-        let advice = self.wording.blindSpot(of: plan.guardrails).map { " " + $0 } ?? ""
+        let advice = self.wording.advice(
+            on: plan.guardrails,
+            lastRollout: plan.steps.compactMap(\.rollout).last
+        ).map { " " + $0 }.joined()
         return PanelChange(
             title: self.say(
                 "Start the release of \(flag.key)",

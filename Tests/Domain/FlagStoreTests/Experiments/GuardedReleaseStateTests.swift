@@ -133,6 +133,18 @@ import Testing
         #expect(resumed.refusal == .notFound && resumed.message.contains("was rolled back"))
     }
 
+    @Test func turningTheFlagOffAndOnReportsThePause() {
+        var log = self.started()
+        for (enabled, text) in [(false, "this pauses release"), (true, "stays paused")] {
+            var patch = FlagPatch()
+            patch.enabled = enabled
+            let command = Command.updateFlag(Log.production, Log.checkout, patch)
+            #expect(log.store.warnings(about: command).map(\.english).joined().contains(text))
+            log.apply(command)
+            #expect(log.store.warnings(about: command).isEmpty)
+        }
+    }
+
     @Test func resumingAfterABreachMeasuresAgain() {
         var log = self.started()
         for action in [ReleaseAction.pause, .resume] {

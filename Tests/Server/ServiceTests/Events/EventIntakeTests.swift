@@ -44,13 +44,25 @@ struct EventIntakeTests {
         #expect(Set(rows.map(\.variation)) == ["on", UsageRow.others])
     }
 
+    @Test func ofABatchUnderWayOnlyErrorsCountAgainstAStep() throws {
+        var cluster = EventCluster()
+        cluster.startRelease()
+        var events = [UnitEvent(exposureTo: "menu"), UnitEvent("error", EventTotal(count: 1))]
+        for index in events.indices {
+            (events[index].flag, events[index].time) = ("menu", cluster.now.advanced(by: -6_000))
+        }
+        try cluster.send(cluster.report(of: "ana", events: events))
+        cluster.settle()
+        #expect(cluster.uncounted(.late) == 2 && cluster.data?.lateEvents == 1)
+    }
+
     @Test func droppedAndLateEventsAreCountedByCause() throws {
         var cluster = EventCluster { $0.bucketBy = "company" }
         cluster.startRelease()
         let order = UnitEvent("order", EventTotal(count: 1))
         var report = cluster.report(of: "ana", events: [order, order])
         var old = order
-        old.time = Timestamp(milliseconds: cluster.now.milliseconds - 1)
+        old.time = Timestamp(milliseconds: cluster.now.milliseconds - 60_000)
         let events = [
             old, order, UnitEvent(exposureTo: "typo"), UnitEvent("other", EventTotal(count: 1)),
             UnitEvent(exposureTo: "menu", variant: "typo"),

@@ -65,7 +65,10 @@ struct ReleaseStartCommand: AsyncParsableCommand {
             mutation.basis = basis
             if session.format == .table, !plan.guardrails.isEmpty {
                 StandardStreams.output(
-                    ExperimentRendering().rulesWithAdvice(plan.guardrails) + "\n"
+                    ExperimentRendering().rulesWithAdvice(
+                        plan.guardrails,
+                        lastRollout: plan.steps.compactMap(\.rollout).last
+                    ) + "\n"
                 )
             }
             try await mutation.run(in: session, on: self.change.terms)
