@@ -2,6 +2,9 @@ package import Flags
 internal import HashTreeCollections
 
 extension FlagStore {
+    /// The time for which an event of a release's previous step is merely under way.
+    package static let transitMilliseconds: Int64 = 15_000
+
     /// The experiments and guarded releases of an environment, newest first.
     package func experiments(in environment: EnvironmentID) -> [StoredExperiment] {
         let all = self.tenants[environment.organization]?.experiments.sorted ?? []
@@ -36,12 +39,32 @@ extension FlagStore {
                 self.limits.unitsMax - total,
                 self.limits.unitsPerOrganizationMax - used[organization, default: 0]
             )
-            effects.append(.experiment(stored.add(report, now: self.time, unitsMax: before + room)))
+            let counted = self.withoutTransit(report, of: stored.experiment)
+            effects.append(
+                .experiment(stored.add(counted, now: self.time, unitsMax: before + room))
+            )
             used[organization, default: 0] += stored.data.unitCount - before
             total += stored.data.unitCount - before
             self.tenants[organization]?.experiments.set(stored, for: stored.experiment.id)
         }
         return effects
+    }
+
+    /// Keeps only the errors of a report that was under way when the step changed.
+    ///
+    /// Nodes have already done that for the phase 0.
+    private func withoutTransit(_ report: Observations, of experiment: Experiment) -> Observations {
+        guard report.phase != experiment.phase, report.phase != .zero,
+            self.cluster.format >= FormatLevel.events, experiment.isRelease, experiment.isRunning,
+            self.time.milliseconds(since: experiment.phaseStartedAt) <= Self.transitMilliseconds
+        else { return report }
+        let error = experiment.plan.events.firstIndex(of: BuiltInEvent.error.rawValue)
+        var errors = report
+        for index in errors.rows.indices {
+            let total = error.map { report.rows[index].record[$0] } ?? EventTotal()
+            errors.rows[index].record = UnitRecord(totals: [total])
+        }
+        return errors
     }
 
     private func experiment(for report: Observations) -> StoredExperiment? {

@@ -10,9 +10,6 @@ package import Flags
 package struct EventIntake {
     private typealias Assignment = (evaluation: Evaluation, arm: Int?)
 
-    /// The age up to which an event of a release's previous step was merely under way.
-    private static let transitMilliseconds: Int64 = 15_000
-
     private let store: FlagStore
     private let view: EnvironmentView
     private let caller: Caller
@@ -349,7 +346,7 @@ extension EventIntake {
         if start < min(earliest, self.now) {
             // Each step begins with batches under way. Only their errors cast doubt on the release.
             guard experiment.isRelease, event.name != BuiltInEvent.error.rawValue,
-                self.now.milliseconds(since: start) <= Self.transitMilliseconds
+                self.now.milliseconds(since: start) <= FlagStore.transitMilliseconds
             else { return lose(.late) }
             cause = .late
             return nil

@@ -30,7 +30,8 @@ import Testing
         #expect(
             log.stored?.experiment.plan.variations.map(\.weight) == [0, WeightedVariation.total]
         )
-        log.observe([.exposure(2)], phase: first)
+        // Of a report that was under way, only the error counts as late.
+        log.observe([.exposure(2), .exposure(3), .outcome(2)], phase: first)
         #expect(log.stored?.data.unitCount == 0 && log.stored?.data.lateEvents == 1)
         log.apply(log.steering(.passed))
         #expect(log.apply(log.steering(.passed)).releases.map(\.state) == [.completed])
