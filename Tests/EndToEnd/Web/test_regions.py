@@ -70,20 +70,6 @@ def test_regions_match_in_any_case_and_by_the_map(cluster, option, node):
     wait_until(lambda: cluster.json(f"evaluate search --user ana {option}")["node"] == node, 60)
 
 
-def test_the_proxy_of_the_manual_prefers_its_region(cluster, tmp_path):
-    single, regional = re.findall(r"```nginx\n(.*?)```", MANUAL.read_text(), re.DOTALL)
-    for node in cluster.nodes:
-        regional = regional.replace(f"10.0.{node.number}.1:8080", node.web)
-    assert "10.0." not in regional and HOST in regional
-    proxy = Proxy(tmp_path, http=regional, server=single[single.index("location") : single.rindex("}")])
-    try:
-        assert {evaluate(cluster, proxy.address).headers["bandera-region"] for _ in range(6)} == {"AR"}
-        kill(cluster.nodes[2])
-        assert evaluate(cluster, proxy.address).headers["bandera-region"] in ("MX", "CO")
-    finally:
-        proxy.stop()
-
-
 def test_a_thawed_leader_gives_no_old_answer_as_current(cluster):
     leader = cluster.json("cluster status")["leader"]
     frozen, other = cluster.nodes[leader - 1], f"http://{cluster.nodes[leader % 3].web}"
@@ -98,6 +84,20 @@ def test_a_thawed_leader_gives_no_old_answer_as_current(cluster):
     metadata = evaluate(cluster, f"http://{frozen.web}").json()["metadata"]
     assert metadata.get("stale") or metadata["revision"] >= revision
     wait_until(lambda: "bandera-stale" not in evaluate(cluster, f"http://{frozen.web}").headers, 60)
+
+
+def test_the_proxy_of_the_manual_prefers_its_region(cluster, tmp_path):
+    single, regional = re.findall(r"```nginx\n(.*?)```", MANUAL.read_text(), re.DOTALL)
+    for node in cluster.nodes:
+        regional = regional.replace(f"10.0.{node.number}.1:8080", node.web)
+    assert "10.0." not in regional and HOST in regional
+    proxy = Proxy(tmp_path, http=regional, server=single[single.index("location") : single.rindex("}")])
+    try:
+        assert {evaluate(cluster, proxy.address).headers["bandera-region"] for _ in range(6)} == {"AR"}
+        kill(cluster.nodes[2])
+        assert evaluate(cluster, proxy.address).headers["bandera-region"] in ("MX", "CO")
+    finally:
+        proxy.stop()
 
 
 @pytest.fixture(scope="module")
