@@ -80,7 +80,7 @@ package enum ReplicaLimits {
 
     /// How often the round trip to each peer is measured.
     package static let probeIntervalMilliseconds: UInt64 = 250
-    /// Round trips that are remembered of each peer: eight seconds.
+    /// Round trips that are remembered of each peer: about eight seconds.
     static let roundTripSamples = 32
     /// The timing follows round trips up to this long; longer ones are congestion, not distance.
     package static let roundTripMillisecondsMax: UInt64 = 500

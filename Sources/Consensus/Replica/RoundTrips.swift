@@ -11,9 +11,9 @@ struct RoundTrips: Sendable {
     /// By how much the slowest tenth exceeds the median: retransmissions, and busy processes.
     private(set) var jitter: UInt64 = 0
 
-    /// Takes a sample, unless it came with the previous one: what a stall held back counts once.
+    /// Takes a sample, unless it was under way with the previous one: a stall counts once.
     mutating func add(_ microseconds: UInt64, now: Tick) {
-        if let sampledAt, now < sampledAt + ReplicaLimits.probeIntervalMilliseconds / 4 { return }
+        if let sampledAt, now < sampledAt + microseconds / 1_000 { return }
         self.sampledAt = now
         if self.samples.count == ReplicaLimits.roundTripSamples { self.samples.removeFirst() }
         self.samples.append(microseconds)

@@ -34,17 +34,18 @@ struct NetworkTests {
         #expect(cluster.replica(2).raft.timing.electionTimeoutMin == 150)
     }
 
-    @Test func aPauseOfOnePeerChangesNoTiming() {
+    @Test func oneStallChangesNoTiming() {
         let cluster = TestCluster(voters: 3, adaptive: [1, 2, 3])
         cluster.measure(milliseconds: 0)
-        for late in (1...40).reversed() {
+        let start = cluster.now.rawValue
+        cluster.run(2_000)
+        // After a stall, TCP delivers the backlog in several round trips.
+        for probe: UInt64 in 1...8 {
+            let late = cluster.now.rawValue - (start + probe * 250)
             cluster.input(1) {
-                $0.measured(
-                    NodeID(2),
-                    roundTripMicroseconds: UInt64(late) * 250_000,
-                    now: cluster.now
-                )
+                $0.measured(NodeID(2), roundTripMicroseconds: late * 1_000, now: cluster.now)
             }
+            cluster.run(70)
         }
         cluster.run(1_000)
         #expect(cluster.replica(1).raft.timing.electionTimeoutMin == 150)
