@@ -219,6 +219,17 @@ struct ValueWatchTests {
         #expect(deliveries.map(\.milliseconds) == [700])
     }
 
+    @Test func aRollbackThatArrivesLateIsReportedLate() {
+        var tenant = Tenant()
+        tenant.create("b", rollout: .all)
+        var hub = WatchHub<WatchEvent>(store: tenant.store)
+        var sink = RecordingSink()
+        hub.now = Timestamp(milliseconds: 40_000)
+        let rollback = Command.emergencyRollback(Self.place, FlagKey("b"))
+        hub.publish(tenant.publish(rollback, at: 5_000), to: &sink)
+        #expect(hub.takeDeliveries().map(\.milliseconds) == [35_000])
+    }
+
     // MARK: Helpers
 
     private static func watch(

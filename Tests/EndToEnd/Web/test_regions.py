@@ -48,6 +48,15 @@ def kill(node):
     node.process.wait()
 
 
+def test_a_node_without_a_state_sends_tokens_elsewhere(tmp_path):
+    with Cluster(tmp_path, 2) as empty:
+        node = empty.nodes[0]
+        node.start()
+        wait_until(lambda: node.logged("node serves"), 60)
+        address = f"http://{node.web}/ofrep/v1/evaluate/flags/search"
+        wait_until(lambda: Client("a" * 48).post(address, json=CONTEXT).status_code == 503, 60)
+
+
 def test_every_response_names_its_node(cluster):
     address = f"http://{cluster.nodes[1].web}"
     for response in (evaluate(cluster, address), Client().get(f"{address}/nothing")):
@@ -98,6 +107,14 @@ def test_the_proxy_of_the_manual_prefers_its_region(cluster, tmp_path):
         assert evaluate(cluster, proxy.address).headers["bandera-region"] in ("MX", "CO")
     finally:
         proxy.stop()
+
+
+def test_a_rollback_names_the_node_that_it_cannot_reach(cluster):
+    kill(cluster.nodes[2])
+    wait_until(lambda: cluster.http.get(f"{cluster.api}/cluster").json()["nodes"][2]["health"] == "unreachable", 60)
+    cluster.json("flag create night --status active")
+    result = cluster.run("flag emergency-rollback night")
+    assert result.returncode == 0 and "node 3 (AR) is unreachable" in result.stderr
 
 
 @pytest.fixture(scope="module")

@@ -8,7 +8,7 @@ package struct UrgentDelivery: Hashable, Sendable {
     package let watchers: UInt32
     /// How many of them said that they have it.
     package let acknowledged: UInt32
-    /// From when the command was taken in to the last acknowledgement.
+    /// From when the command was taken in to the last acknowledgement, or else to its arrival here.
     package let milliseconds: UInt32
 }
 
@@ -22,7 +22,7 @@ struct UrgentDeliveries: Sendable {
         let until: Timestamp
         var watchers: UInt32
         var acknowledged: UInt32 = 0
-        var milliseconds: UInt32 = 0
+        var milliseconds: UInt32
         var missing: Set<WatcherSlot>
     }
 
@@ -43,12 +43,14 @@ struct UrgentDeliveries: Sendable {
     ) {
         if self.open.count >= ReplicaLimits.urgentDeliveriesMax { self.close(0) }
         let wait = ReplicaLimits.urgentAcknowledgementMilliseconds
+        let asked = asked ?? now
         self.open.append(
             Open(
                 revision: revision,
-                asked: asked ?? now,
+                asked: asked,
                 until: Timestamp(milliseconds: now.milliseconds &+ wait),
                 watchers: UInt32(clamping: slots.count),
+                milliseconds: UInt32(clamping: now.milliseconds &- asked.milliseconds),
                 missing: Set(slots)
             )
         )

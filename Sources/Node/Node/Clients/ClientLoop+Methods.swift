@@ -85,7 +85,17 @@ extension ClientLoop {
     }
 
     private func caller(of call: any ServiceCall, in store: FlagStore) throws(Status) -> Caller {
-        try self.surroundings.access.caller(with: call.credentials, in: store, now: self.now)
+        do throws(Status) {
+            return try self.surroundings.access.caller(
+                with: call.credentials,
+                in: store,
+                now: self.now
+            )
+        } catch {
+            // A node that waits to be added knows no tokens; another node may know this one.
+            if error.code == .unauthenticated, store.applied == .zero { try self.checkCurrent() }
+            throw error
+        }
     }
 
     /// How the state machine's refusal is told to who asked.

@@ -17,8 +17,8 @@ extension ClusterRendering {
     static func linkSummary(_ status: StatusResponse) -> String? {
         guard !status.links.isEmpty else { return nil }
         guard let longest = status.links.filter(\.isMeasured).map(\.roundTripMicroseconds).max()
-        else { return "no link between running nodes is broken" }
-        return "no link between running nodes is broken; the longest round trip is "
+        else { return "no link is known to be broken" }
+        return "no link is known to be broken; the longest round trip is "
             + self.milliseconds(longest)
     }
 

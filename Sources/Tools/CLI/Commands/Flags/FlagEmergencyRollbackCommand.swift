@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BanderaClient
+internal import BanderaClientProtocol
 internal import Flags
 
 /// The command `bandera flag emergency-rollback`.
@@ -52,6 +53,18 @@ struct FlagEmergencyRollbackCommand: AsyncParsableCommand {
                 .emergencyRollback(environment, key)
             )
             try await mutation.run(in: session, on: self.why.terms, waiting: limit)
+            if limit == nil { await Self.warnAboutUnreachableNodes(in: session) }
+        }
+    }
+
+    /// The commit does not show that a node is cut off, whose clients keep the feature.
+    private static func warnAboutUnreachableNodes(in session: ClusterSession) async {
+        let nodes = (try? await session.client.status().nodes) ?? []
+        for node in nodes where node.health == .unreachable {
+            StandardStreams.warn(
+                "node \(node.id) (\(Table.printable(node.region))) is unreachable; if it runs, "
+                    + "clients that reach no other node still have the feature"
+            )
         }
     }
 }
