@@ -29,6 +29,9 @@ package enum ServiceLimits {
     }
     /// Events that wait on a node for a log entry: so many of servers, and as many of `client_sdk` tokens.
     package static let eventsPendingMax = 400_000
+    /// How much earlier than the node's clock a served evaluation is dated: the outcomes of its
+    /// request may carry the request's start, or the time of a slower clock.
+    static let servedLeadMilliseconds: Int64 = 2_000
     /// Events in one log entry, unless one report has more.
     static let eventsPerEntry = 4_096
     /// Tallies that one log entry writes: 320 KiB.

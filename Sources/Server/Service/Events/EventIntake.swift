@@ -18,6 +18,8 @@ package struct EventIntake {
     private var buffer = ObservationBuffer(capacity: UsageLimits.unitsPendingMax)
     /// Whether built-in events count as usage.
     private var countsUnits = true
+    /// The milliseconds by which exposures are dated earlier.
+    private var lead: Int64 = 0
     /// Those of the current unit: a flag is evaluated once, however many events name it.
     private var assignments: [FlagKey: Assignment] = [:]
     /// The variants that the current unit's exposures name.
@@ -57,6 +59,7 @@ package struct EventIntake {
         guard let view = store.view(of: request.environment) else { return nil }
         var intake = Self(request.environment, view, caller, store, now)
         guard let flag = intake.flag(request.key), !flag.flag.isArchived else { return nil }
+        intake.lead = ServiceLimits.servedLeadMilliseconds
         let assignment = flag.assign(request.context, now: now, in: intake.view)
         let unit = UnitActivity(context: request.context)
         let event = UnitEvent(exposureTo: request.key.rawValue)
@@ -328,7 +331,8 @@ extension EventIntake {
         if self.isPublic, experiment.plan.serversOnly { return lose(.serversOnly) }
         // Without a time of its own, an exposure gets the earliest possible one, and an outcome the latest.
         let start = self.bounded(event.time) ?? self.bounded(unit.start) ?? self.now
-        let time = event.isExposure ? start : self.bounded(event.time) ?? self.now
+        let exposed = max(start.advanced(by: -self.lead), min(start, experiment.splitStartedAt))
+        let time = event.isExposure ? exposed : self.bounded(event.time) ?? self.now
         guard
             var observation = Observation(
                 event.name,

@@ -127,6 +127,19 @@ struct EventIntakeTests {
         #expect(cluster.measured("error") == (serversOnly ? 0 : 9))
     }
 
+    @Test(arguments: [(500 as Int64, 0 as UInt64), (30_000, 1)])
+    func anOutcomeMayCarryTheStartOfItsRequest(earlier: Int64, excluded: UInt64) throws {
+        var cluster = EventCluster()
+        cluster.startRelease()
+        cluster.wait(minutes: 1)
+        cluster.serve("a")
+        var order = UnitEvent("order", EventTotal(count: 1))
+        order.time = cluster.now.advanced(by: -earlier)
+        try cluster.send(cluster.report(of: "a", events: [order]))
+        cluster.settle()
+        #expect(cluster.data?.attribution?.outcomesBeforeExposure == excluded)
+    }
+
     @Test func theEventsOfAnSDKAreNoUsageASecondTime() throws {
         var cluster = EventCluster()
         cluster.startRelease()
