@@ -66,20 +66,24 @@ extension ExperimentWording {
                     "It does not pass with the units that also got another variation, such as by a fallback.",
                     "No se cumple con las unidades que también recibieron otra variación, por ejemplo como respaldo."
                 )
-            case .cap where result.guardrail.isDisabledByCap:
-                self.say(
-                    "It cannot pass, because the cap is not above the maximum. Raise or remove the cap.",
-                    "No puede cumplirse, porque el tope no supera el máximo. Sube o quita el tope."
-                )
-            case .cap:
-                self.say(
-                    "The cap clips more than outliers, and it does not pass without the cap. Raise or remove the cap.",
-                    "El tope recorta más que valores atípicos, y no se cumple sin él. Sube o quita el tope."
-                )
+            case .cap: self.capExplanation(result.guardrail)
             }
         guard result.blockingUnits > 0 else { return text }
         return text + self.say(" This concerns ", " Esto afecta a ")
             + self.units(result.blockingUnits) + "."
+    }
+
+    private func capExplanation(_ guardrail: Guardrail) -> String {
+        guard guardrail.isDisabledByCap else {
+            return self.say(
+                "The cap clips more than outliers, and it does not pass without the cap. Raise or remove the cap.",
+                "El tope recorta más que valores atípicos, y no se cumple sin él. Sube o quita el tope."
+            )
+        }
+        return self.say(
+            "It cannot pass, because the cap is not above the maximum. Raise or remove the cap.",
+            "No puede cumplirse, porque el tope no supera el máximo. Sube o quita el tope."
+        )
     }
 
     /// The way on for a release that a doubt holds, in case the feature is harmless.
