@@ -1,14 +1,15 @@
-# The token and the link of the example shop. Sourced after nodes.sh, never run.
+# The SDK tokens, and the link of the example shop. Sourced after nodes.sh, never run.
 # shellcheck shell=bash
 
 # Prints a text field of the JSON that bandera writes, which has one field per line.
 json_text() { sed -n "s/^ *\"$1\": \"\(.*\)\",\{0,1\}\$/\1/p"; }
 
-make_shop_token() {
-    [[ ! -s "$home/shop-token" ]] || return 0
+# Creates the file NAME-token once, for a role: NAME ROLE.
+make_sdk_token() {
+    [[ ! -s "$home/$1-token" ]] || return 0
     # The name of a token whose file was deleted is still in use.
-    "$program" token create "example-shop-$(date +%s)" --role client_sdk --no-expiry -o json |
-        (umask 077 && json_text secret >"$home/shop-token")
+    "$program" token create "example-$1-$(date +%s)" --role "$2" --no-expiry -o json |
+        (umask 077 && json_text secret >"$home/$1-token")
 }
 
 # Lets the page of one node fail over to the others. Keeps the origins that are allowed already.
@@ -27,8 +28,10 @@ allow_shop_origins() {
 }
 
 # Quotas or approvals can reject these changes. The cluster works without them.
-prepare_shop() {
-    make_shop_token || echo "The example shop has no token: run cluster/up again" >&2
+prepare_examples() {
+    make_sdk_token service server_sdk || echo "BANDERA_SDK_TOKEN is empty: run cluster/up again" >&2
+    echo "export BANDERA_SDK_TOKEN=\"$(<"$home/service-token")\"" >>"$home/env"
+    make_sdk_token shop client_sdk || echo "The example shop has no token: run cluster/up again" >&2
     allow_shop_origins || echo "The example shop cannot fail over to other nodes" >&2
 }
 
