@@ -104,7 +104,8 @@ def value(one: Member) -> str:
         return f".number({path}.percent)"
     if type == "Revision?":
         return f"{path}.map {{ .whole($0.rawValue) }} ?? .null"
-    return form(one.property, item, path, one.json, False, type.endswith("?"))[0]
+    # A message without contents is null.
+    return form(one.property, item, path, one.json, item.kind == Kind.TYPE_MESSAGE, type.endswith("?"))[0]
 
 
 def plain(one: Member) -> str:
@@ -209,7 +210,7 @@ def document(contract: Contract, message: Message) -> list[str]:
         "",
         "/// Creates a value from its document, in which fields with a default may be missing.",
         "public init(document: Value) throws(FlagsError) {",
-        f'try self.init(try DocumentReader(document, "{message.options["document"]}", Self.names))',
+        f'try self.init(try DocumentReader(document.withoutLevel, "{message.options["document"]}", Self.names))',
         "}",
         "",
         "/// Reads the members, which may be among others.",

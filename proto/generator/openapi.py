@@ -18,6 +18,12 @@ MOMENT: Schema = {"type": "string", "format": "date-time"}
 PERCENT: Schema = {"type": "number", "minimum": 0, "maximum": 100}
 CLAUSES: Schema = {"type": "array", "items": {"$ref": "#/components/schemas/Clause"}}
 SPLIT: Schema = {"type": "array", "items": {"$ref": "#/components/schemas/WeightedVariation"}}
+HASHING: Schema = {"$ref": "#/components/schemas/Hashing"}
+LEVEL: Schema = {
+    "type": "integer",
+    "readOnly": True,
+    "description": "The evaluation level that SDKs need, if it is above 1.",
+}
 # Documents that are written by hand.
 WRITTEN: dict[str, Schemas] = {
     "Clause": {
@@ -26,6 +32,7 @@ WRITTEN: dict[str, Schemas] = {
         "values": {"type": "array", "items": ANY},
         "negate": {"type": "boolean"},
         "ignore_case": {"type": "boolean"},
+        "lenient": {"type": "boolean"},
     },
     "SegmentDefinition": {
         "key": TEXT,
@@ -45,7 +52,7 @@ WRITTEN: dict[str, Schemas] = {
         "evaluations_min": {"type": "integer", "minimum": 0},
     },
     "WeightedVariation": {"variation": TEXT, "weight": PERCENT},
-    "Serve": {"variation": TEXT, "weights": SPLIT, "bucket_by": TEXT},
+    "Serve": {"variation": TEXT, "weights": SPLIT, "bucket_by": TEXT, "hashing": HASHING},
     "EvaluationContext": {
         "targetingKey": {"type": "string", "description": "Who asks, such as the id of a user."},
         "company": TEXT,
@@ -93,7 +100,7 @@ class Document:
             made["properties"] = WRITTEN[name]
             if name in NEEDED:
                 made["required"] = NEEDED[name]
-            for other in ("Clause", "WeightedVariation", "Audience"):
+            for other in ("Clause", "WeightedVariation", "Audience", "Hashing"):
                 if f"schemas/{other}\"" in json.dumps(made):
                     self.reference(self.contract.messages[f"bandera.flags.v1.{other}"])
         else:
@@ -105,6 +112,8 @@ class Document:
             needed = [name for name, one in found if isRequired(one)]
             if needed:
                 made["required"] = needed
+        if name == "Flag":
+            made["properties"]["level"] = LEVEL
         if name not in OPEN:
             made["additionalProperties"] = False
         return made

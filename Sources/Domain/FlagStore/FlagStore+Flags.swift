@@ -6,6 +6,9 @@ extension FlagStore {
     /// Whether restoring a revision undoes the completion of a flag; earlier releases refuse that.
     package var undoesCompletion: Bool { self.cluster.format >= FormatLevel.events }
 
+    /// The evaluation level whose operators flags and segments can use.
+    var evaluationLevel: UInt32 { EvaluationLevel.newest(atFormat: self.cluster.format) }
+
     mutating func create(
         _ definition: FlagDefinition,
         in environment: EnvironmentID,
@@ -16,7 +19,7 @@ extension FlagStore {
             throw Refusal.noEnvironment(environment)
         }
         let complete = try Refusal.checking { () throws(FlagsError) in
-            try definition.validated()
+            try definition.validated(at: self.evaluationLevel)
         }
         if let taken = self.flag(environment, complete.key)?.flag {
             let exists: Phrase = taken.isArchived ? .flagExistsArchived : .flagExists
@@ -69,6 +72,7 @@ extension FlagStore {
         let namesOthers = patch.prerequisites != nil || patch.rules != nil
         let keepsForced = self.cluster.format > FormatLevel.first
         let undoesCompletion = self.undoesCompletion
+        let level = self.evaluationLevel
         let row = try self.change(
             key,
             in: environment,
@@ -77,7 +81,7 @@ extension FlagStore {
             namesOthers: namesOthers
         ) { (previous) throws(Refusal) in
             var flag = try Refusal.checking { () throws(FlagsError) in
-                try patch.applied(to: previous)
+                try patch.applied(to: previous, at: level)
             }
             if undoesCompletion, previous.status == .completed, flag.status != .completed {
                 throw Refusal(code: .illegalTransition, message: .completionNeedsRollback(key))
@@ -146,7 +150,7 @@ extension FlagStore {
         var named = definition
         named.key = key
         let complete = try Refusal.checking { () throws(FlagsError) in
-            try named.validatedInAnyStatus()
+            try named.validatedInAnyStatus(at: self.evaluationLevel)
         }
         try self.checkReferences(complete.targeting, of: key, in: environment)
         try self.checkVariations(complete.variations, of: key, in: environment)
@@ -240,6 +244,11 @@ extension Flag {
             )
         }
         var restored = definition
+        // With another salt, one of the two states is that of an experiment, which has no hashings.
+        if !definition.salt.isSame(as: self.salt) {
+            restored.targeting.hashing = self.targeting.hashing
+            restored.targeting.weightsHashing = self.targeting.weightsHashing
+        }
         (restored.key, restored.salt, restored.bucketBy) = (self.key, self.salt, self.bucketBy)
         self.definition = restored
         self.targeting.overrides.removeAll { override in

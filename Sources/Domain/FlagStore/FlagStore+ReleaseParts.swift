@@ -118,13 +118,20 @@ extension Flag {
         throw Refusal(code: .illegalTransition, message: .releaseNeedsServing(self.key, state))
     }
 
+    /// Whether the rollout and the weights have the same hashings as in `other`.
+    func hasHashings(of other: Flag) -> Bool {
+        self.targeting.hashing == other.targeting.hashing
+            && self.targeting.weightsHashing == other.targeting.weightsHashing
+    }
+
     /// Refuses a change of what the release decides; to take the flag away is always possible.
     func checkRelease(_ release: Revision, since before: Flag) throws(Refusal) {
         guard self.status != .rolledBack else { return }
         let isFinal = self.status != before.status && self.status == .completed
         guard
             self.rollout != before.rollout || self.audience != before.audience
-                || self.targeting.weights != before.targeting.weights || isFinal
+                || self.targeting.weights != before.targeting.weights
+                || !self.hasHashings(of: before) || isFinal
         else { return }
         throw .releaseRuns(release, self.key)
     }

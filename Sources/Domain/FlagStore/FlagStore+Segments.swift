@@ -10,7 +10,9 @@ extension FlagStore {
         guard let count = self.states[environment]?.segments.count else {
             throw .noEnvironment(environment)
         }
-        try Refusal.checking { () throws(FlagsError) in try definition.validate() }
+        try Refusal.checking { () throws(FlagsError) in
+            try definition.validate(at: self.evaluationLevel)
+        }
         let key = definition.key
         let before = self.segment(environment, key)
         try Self.checkBase(

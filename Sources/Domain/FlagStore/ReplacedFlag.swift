@@ -17,7 +17,7 @@ extension FlagStore.StoredFlag {
             flag.enabled == old.enabled && flag.status == old.status && flag.rollout == old.rollout
             && flag.phase == old.phase && flag.audience == old.audience
             && flag.onVariation == old.onVariation && flag.targeting.rules == old.targeting.rules
-            && flag.targeting.weights == old.targeting.weights
+            && flag.targeting.weights == old.targeting.weights && flag.hasHashings(of: old)
         return Self(
             compiled: CompiledFlag(flag, previous: self.compiled),
             replaced: isSame

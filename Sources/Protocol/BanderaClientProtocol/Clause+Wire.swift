@@ -14,6 +14,7 @@ extension Clause: WireStruct {
         message.values = arena.messages(self.values)
         message.is_negated = self.isNegated ? 1 : 0
         message.ignores_case = self.ignoresCase ? 1 : 0
+        message.is_lenient = self.isLenient ? 1 : 0
     }
 
     /// Reads the C form; an operator that is not known here is kept as it is.
@@ -29,7 +30,8 @@ extension Clause: WireStruct {
                 "values"
             ),
             isNegated: raw.is_negated != 0,
-            ignoresCase: raw.ignores_case != 0
+            ignoresCase: raw.ignores_case != 0,
+            isLenient: raw.is_lenient != 0
         )
     }
 }

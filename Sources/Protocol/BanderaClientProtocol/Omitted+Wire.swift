@@ -12,6 +12,8 @@ extension Targeting: OmittedWireStruct {
     static var empty: Targeting { Targeting() }
 }
 
+extension Hashing: OmittedWireStruct {}
+
 extension Branding: OmittedWireStruct {
     static var empty: Branding { Branding() }
 }

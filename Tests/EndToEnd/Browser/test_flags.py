@@ -199,6 +199,26 @@ def test_a_number_flag_declares_its_type(tenant, reader):
     assert tenant.operator.get(f"{tenant.flags}/limit").json()["number_type"] == "float"
 
 
+def test_the_editor_keeps_hashings_and_lenient_clauses(tenant, reader):
+    hashing = {"algorithm": "murmur3_modulo", "prefix": 'a, "b":', "positions": 100}
+    weights = [{"variation": "on", "weight": 50}, {"variation": "off", "weight": 50}]
+    clauses = [
+        {"attribute": "company", "operator": "position", "values": [{"hashing": hashing, "to": 30}]},
+        {"attribute": "app", "operator": "semver_greater", "values": ["v2", 1.5], "lenient": True},
+    ]
+    rule = {"id": "r", "clauses": clauses, "serve": {"weights": weights, "hashing": hashing}}
+    kept = {"hashing": hashing, "weights_hashing": hashing, "weights": weights, "rules": [rule]}
+    tenant.create_flag("imported", rollout_percentage=30, **kept)
+    ana = reader(tenant.name).open("flags/imported/edit")
+    expect(ana.main).to_contain_text("company is in the range 0–30 % murmur3_modulo(")
+    ana.main.locator("[name=rollout]").fill("40")
+    ana.press("Review and save")
+    ana.confirm()
+    flag = tenant.operator.get(f"{tenant.flags}/imported").json()
+    assert {name: flag[name] for name in kept} == kept
+    assert flag["rollout_percentage"] == 40
+
+
 def test_a_segment_and_an_override_show_in_the_playground(tenant, reader):
     ana = reader(tenant.name).open("segments?new=1")
     ana.main.get_by_label("Key").fill("pilots")

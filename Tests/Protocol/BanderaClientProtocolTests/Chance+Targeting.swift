@@ -17,7 +17,20 @@ extension Chance {
             overrides: self.list { $0.override() },
             targets: self.list { $0.target() },
             rules: self.list { $0.rule() },
-            weights: self.list { $0.weight() }
+            weights: self.list { $0.weight() },
+            hashing: self.hashing(),
+            weightsHashing: self.hashing()
+        )
+    }
+
+    mutating func hashing() -> Hashing {
+        guard self.flip() else { return Hashing() }
+        return Hashing(
+            algorithm: self.string(),
+            prefix: self.string(),
+            suffix: self.string(),
+            seed: self.number(),
+            positions: self.number()
         )
     }
 
@@ -49,7 +62,13 @@ extension Chance {
             clauses: self.list { $0.clause() },
             serve: self.flip()
                 ? .variation(self.string())
-                : .split(Split(weights: self.list { $0.weight() }, bucketBy: self.string()))
+                : .split(
+                    Split(
+                        weights: self.list { $0.weight() },
+                        bucketBy: self.string(),
+                        hashing: self.hashing()
+                    )
+                )
         )
     }
 
@@ -62,7 +81,8 @@ extension Chance {
                 : ClauseOperator(self.string()),
             self.list { $0.value() },
             isNegated: self.flip(),
-            ignoresCase: self.flip()
+            ignoresCase: self.flip(),
+            isLenient: self.flip()
         )
     }
 

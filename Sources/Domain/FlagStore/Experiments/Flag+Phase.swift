@@ -3,7 +3,8 @@ package import Flags
 extension Flag {
     /// What decides which arm a unit is in, and what it gets there.
     static let assignment: FieldSet<Field> = [
-        .rollout, .weights, .variations, .onVariation, .offVariation, .prerequisites,
+        .rollout, .weights, .variations, .onVariation, .offVariation, .prerequisites, .hashing,
+        .weightsHashing,
     ]
 
     /// Refuses a flag that a release or an experiment controls.
@@ -45,6 +46,8 @@ extension Flag {
         self.phase = nil
         guard let previous = experiment.previous else { return }
         (self.salt, self.bucketBy) = (previous.salt, previous.bucketBy)
+        self.targeting.hashing = previous.hashing
+        self.targeting.weightsHashing = previous.weightsHashing
         if self.targeting.weights == experiment.plan.variations,
             previous.weights.allSatisfy({ self.variation(named: $0.variation) != nil })
         {

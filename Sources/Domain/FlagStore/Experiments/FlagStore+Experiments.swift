@@ -29,7 +29,9 @@ extension FlagStore {
             rollout: flag.rollout,
             weights: flag.targeting.weights,
             salt: flag.salt,
-            bucketBy: flag.bucketBy
+            bucketBy: flag.bucketBy,
+            hashing: flag.targeting.hashing,
+            weightsHashing: flag.targeting.weightsHashing
         )
         if let group = try self.gate(plan.group, of: flag, for: experiment) {
             experiment.slot = try self.freeSlot(of: group, in: environment)
@@ -47,6 +49,7 @@ extension FlagStore {
         flag.bucketBy = plan.unit
         // A new salt, so that the groups of earlier experiments do not carry over.
         flag.salt = "experiment-\(experiment.id)"
+        (flag.targeting.hashing, flag.targeting.weightsHashing) = (Hashing(), Hashing())
         flag.phase = experiment.currentPhase
         try Refusal.checking { () throws(FlagsError) in
             _ = try flag.definition.validatedInAnyStatus()

@@ -28,7 +28,7 @@ package struct ChangeImpact: Hashable, Sendable {
     static let evaluatedFields: FieldSet<Flag.Field> = [
         .enabled, .status, .archived, .rollout, .plans, .roles, .companies, .regions, .start, .end,
         .variations, .onVariation, .offVariation, .salt, .bucketBy, .prerequisites, .overrides,
-        .targets, .rules, .weights, .clientSide, .numberType,
+        .targets, .rules, .weights, .hashing, .weightsHashing, .clientSide, .numberType,
     ]
 
     /// The edited flags first, then those that depend on what was edited.

@@ -185,7 +185,7 @@ final class FlagOutcomes {
             let parts = flag.parts(split.weights)
             guard !parts.isEmpty else { return .leaf(Outcome.missing) }
             let unit = split.bucketBy.isEmpty ? flag.bucketBy : split.bucketBy
-            return self.space.split(parts, by: unit, salt: flag.salt)
+            return self.space.split(parts, by: unit, flag.hashing(of: split))
         }
     }
 
@@ -194,11 +194,11 @@ final class FlagOutcomes {
         let inside =
             parts.isEmpty
             ? flag.leaf(flag.onVariation)
-            : self.space.split(parts, by: flag.bucketBy, salt: flag.salt, isForWeights: true)
+            : self.space.split(parts, by: flag.bucketBy, flag.weightsHashing)
         let included = self.space.split(
             [(flag.rollout.thousandths, .yes), (0, .no)],
             by: flag.bucketBy,
-            salt: flag.salt
+            flag.rolloutHashing
         )
         return self.space.diagram.first(
             of: [self.space.diagram.when(included, inside), flag.leaf(flag.offVariation)]

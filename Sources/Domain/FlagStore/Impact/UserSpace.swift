@@ -28,13 +28,13 @@ final class UserSpace {
         /// Whether an attribute has a value that `in` can compare.
         case comparable(String)
         case clause(OpaqueClause)
-        /// Salts are values, because those compare by bytes.
-        case bucket(String, salt: Value, isForWeights: Bool)
+        /// The place of a unit in the order that a hashing gives.
+        case bucket(String, Hashing)
 
         var attribute: String {
             switch self {
             case .field(let name), .element(let name, _), .comparable(let name),
-                .bucket(let name, _, _):
+                .bucket(let name, _):
                 name
             case .clause(let opaque): opaque.clause.attribute
             }
@@ -94,7 +94,11 @@ final class UserSpace {
         var clause = clause
         clause.attribute = Self.name(of: clause.attribute)
         guard self.diagram.spend(1) else { return .no }
+        if clause.comparison == .position, Self.fields.contains(clause.attribute) {
+            return self.users(withPosition: clause)
+        }
         guard [.isIn, Self.isUnit].contains(clause.comparison), !clause.ignoresCase,
+            !clause.isLenient,
             isEdited || clause.values.count <= Self.shortListMax,
             !clause.values.contains(where: Self.matchesDigits)
         else { return self.users(with: .clause(OpaqueClause(clause: clause))) }
@@ -112,14 +116,14 @@ final class UserSpace {
     func split(
         _ parts: [(weight: UInt32, result: Node)],
         by attribute: String,
-        salt: String,
-        isForWeights: Bool = false
+        _ hashing: Hashing
     ) -> Node {
         let name = Self.name(of: attribute)
-        let bucket = self.number(.bucket(name, salt: .string(salt), isForWeights: isForWeights))
-        var end = 0
+        let bucket = self.number(.bucket(name, hashing.ordering))
+        var sum = 0
         let edges = parts.enumerated().map { index, part in
-            end += Int(part.weight)
+            sum += Int(part.weight)
+            let end = Int(hashing.share(below: UInt32(clamping: sum)))
             let isLast = index == parts.count - 1 || end >= Int(WeightedVariation.total)
             return Edge(end: isLast ? .max : end, node: part.result)
         }
@@ -187,6 +191,24 @@ final class UserSpace {
             on: self.number(.field(clause.attribute)),
             edges + [Edge(end: .max, node: outside)]
         )
+    }
+
+    /// A field is never a list, so it has one bucket, or none if it is missing.
+    private func users(withPosition clause: Clause) -> Node {
+        let ranges = clause.values.compactMap { PositionRange($0) }.map { range in
+            let width = max(range.from, range.to) - range.from
+            return self.split(
+                [(range.from, .no), (width, .yes), (0, .no)],
+                by: clause.attribute,
+                range.hashing
+            )
+        }
+        let inside = self.diagram.first(of: ranges)
+        let met = clause.isNegated ? self.diagram.not(inside) : inside
+        let present = self.users(
+            withField: Clause(attribute: clause.attribute, .isIn, isNegated: true)
+        )
+        return self.diagram.when(present, met)
     }
 
     private func users(withElement clause: Clause) -> Node {

@@ -12,8 +12,8 @@ package enum FormatLevel {
     /// Release 05cfee8: epochs of the log, record schema 3, a replicated time that can be corrected, and
     /// certificates that can be revoked.
     package static let epochs: UInt32 = 2
-    /// Record schema 4, batches of events that every node recognizes, and measurements that count from
-    /// a unit's first exposure.
+    /// Record schema 4, batches of events that every node recognizes, measurements that count from a
+    /// unit's first exposure, and evaluation level 2.
     package static let events: UInt32 = 3
     /// The newest that this build knows.
     package static let newest = Self.events
@@ -40,8 +40,10 @@ extension Command {
             case .correctTime, .notifications, .revokeCertificates, .signIn: FormatLevel.epochs
             }
         case .createFlag(_, let definition), .restoreFlag(_, _, let definition, _):
-            definition.format
-        case .updateFlag(_, _, let patch): patch.fields.format
+            max(definition.format, definition.targeting.format)
+        case .updateFlag(_, _, let patch): max(patch.fields.format, patch.values.targeting.format)
+        case .putSegment(_, let definition):
+            definition.rules.reduce(FormatLevel.first) { max($0, $1.format) }
         case .putOrganization(let organization):
             organization.timeZone.isEmpty && EmbeddedLogo(url: organization.branding.logo) == nil
                 ? FormatLevel.first : FormatLevel.epochs

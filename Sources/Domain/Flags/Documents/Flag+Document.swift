@@ -1,5 +1,5 @@
 extension Flag {
-    /// The JSON object that `JSONWriter.flag` writes, without its null members.
+    /// The JSON object that `JSONWriter.flag` writes, without its null members and its level.
     public var document: Value {
         .document(of: self) { field, value in
             value == .null || value.isNothing && Field.later.contains(field)

@@ -47,9 +47,10 @@ extension FlagPatch: Documented {
 
     /// Whether a change can take a member away.
     package static func isRemovable(_ name: String) -> Bool {
-        let removable = [Flag.Field.start, .end, .schema, .temporaryUntil, .numberType].map(
-            \.rawValue
-        )
+        let removable = [
+            Flag.Field.start, .end, .schema, .temporaryUntil, .numberType, .hashing,
+            .weightsHashing,
+        ].map(\.rawValue)
         return removable.contains(name) || !FlagDefinition.fields.contains { $0.rawValue == name }
     }
 

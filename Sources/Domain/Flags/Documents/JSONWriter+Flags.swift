@@ -15,12 +15,14 @@ extension JSONWriter {
     /// Writes a flag as an object with its fields in document order.
     ///
     /// Fields added after the first release are omitted when empty, so that existing hashes stay
-    /// the same.
+    /// the same. So is the evaluation level 1.
     public mutating func flag(_ flag: Flag) {
         self.beginObject()
         for field in Flag.Field.inOrder {
             flag.write(field, to: &self, isSparse: Flag.Field.later.contains(field))
         }
+        let level = flag.level
+        if level > EvaluationLevel.first { self.member("level", level) }
         self.endObject()
     }
 
@@ -48,6 +50,10 @@ extension JSONWriter {
     package mutating func member(_ name: StaticString, _ phase: ExperimentPhase?, _ isSparse: Bool)
     {
         self.member(name, phase?.document ?? .null, isSparse)
+    }
+
+    package mutating func member(_ name: StaticString, _ hashing: Hashing, _ isSparse: Bool) {
+        self.member(name, hashing.isEmpty ? Value.null : hashing.document, isSparse)
     }
 
     /// Writes flags with all their fields.

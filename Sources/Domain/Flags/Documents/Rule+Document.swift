@@ -1,5 +1,5 @@
 extension Serve: Documented {
-    private static let names = ["variation", "weights", "bucket_by"]
+    private static let names = ["variation", "weights", "bucket_by", "hashing"]
 
     /// A JSON object with `variation`, or with the members of a split.
     public var document: Value {
@@ -16,7 +16,7 @@ extension Serve: Documented {
             self = .split(try Split(document: document))
             return
         }
-        guard !reader.has("weights"), !reader.has("bucket_by") else {
+        guard !reader.has("weights"), !reader.has("bucket_by"), !reader.has("hashing") else {
             throw FlagsError(
                 .invalidDocument,
                 "a rule serves either one variation or weights, not both"

@@ -23,7 +23,7 @@ extension SegmentDefinition: Documented {
 
     /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
-        try self.init(try DocumentReader(document, "a segment", Self.names))
+        try self.init(try DocumentReader(document.withoutLevel, "a segment", Self.names))
     }
 
     fileprivate init(_ reader: DocumentReader) throws(FlagsError) {
@@ -53,8 +53,8 @@ extension Segment: Documented {
             "created_at", "created_by", "updated_at", "updated_by", "revision",
         ]
 
-    /// A JSON object with the definition's members, the revision, and the authors and times of
-    /// creation and last update.
+    /// A JSON object with the definition's members, the revision, the authors and times of
+    /// creation and last update, and the evaluation level if it is above 1.
     public var document: Value {
         .document(
             self.definition.document,
@@ -64,13 +64,14 @@ extension Segment: Documented {
                 "updated_at": .moment(self.updatedAt),
                 "updated_by": .text(self.updatedBy),
                 "revision": .revision(self.revision),
+                "level": self.level > EvaluationLevel.first ? .whole(self.level) : .null,
             ])
         )
     }
 
     /// Creates an instance from its JSON document.
     public init(document: Value) throws(FlagsError) {
-        let reader = try DocumentReader(document, "a segment", Self.names)
+        let reader = try DocumentReader(document.withoutLevel, "a segment", Self.names)
         self.init(
             definition: try SegmentDefinition(reader),
             createdAt: try reader.moment("created_at"),
@@ -83,9 +84,11 @@ extension Segment: Documented {
 }
 
 extension Clause: Documented {
-    private static let names = ["attribute", "operator", "values", "negate", "ignore_case"]
+    private static let names = [
+        "attribute", "operator", "values", "negate", "ignore_case", "lenient",
+    ]
 
-    /// A JSON object with `attribute`, `operator`, `values`, `negate` and `ignore_case`.
+    /// A JSON object with `attribute`, `operator`, `values`, `negate`, `ignore_case` and `lenient`.
     public var document: Value {
         .document([
             "attribute": .text(self.attribute),
@@ -93,6 +96,7 @@ extension Clause: Documented {
             "values": self.values.isEmpty ? .null : .array(self.values),
             "negate": .ifTrue(self.isNegated),
             "ignore_case": .ifTrue(self.ignoresCase),
+            "lenient": .ifTrue(self.isLenient),
         ])
     }
 
@@ -104,7 +108,8 @@ extension Clause: Documented {
             ClauseOperator(try reader.text("operator")),
             try reader.values("values"),
             isNegated: try reader.bool("negate", default: false),
-            ignoresCase: try reader.bool("ignore_case", default: false)
+            ignoresCase: try reader.bool("ignore_case", default: false),
+            isLenient: try reader.bool("lenient", default: false)
         )
     }
 }

@@ -17,6 +17,11 @@ public struct Bucket: Hashable, Comparable, Sendable {
         self.rawValue = UInt32(truncatingIfNeeded: (UInt64(hash) &* UInt64(Self.count)) >> 32)
     }
 
+    /// The bucket of one of `count` positions.
+    init(position: UInt64, of count: UInt64) {
+        self.rawValue = UInt32(position * UInt64(Self.count) / count)
+    }
+
     /// The bucket of `unit` under `salt`.
     public init(salt: String, unit: String) {
         var hash = Murmur3()

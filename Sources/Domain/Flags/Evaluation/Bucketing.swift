@@ -1,14 +1,5 @@
-/// How units are spread over buckets, as data: which hash, of what text, by which attribute.
-///
-/// Flags imported from other systems keep their own bucketing: each will be a `HashAlgorithm` and a
-/// prefix.
+/// How units are spread over buckets: which hash, of what text, by which attribute.
 struct Bucketing: ~Copyable, Sendable {
-    /// The hash functions that a compiled flag can name.
-    enum HashAlgorithm: Sendable {
-        /// The state after everything that precedes the unit (the salt and "."), hashed once.
-        case murmur3(prefix: Murmur3)
-    }
-
     /// What a bucket decides: each is hashed apart, so that one tells nothing of the other.
     enum Purpose: Sendable {
         /// Whether a unit is in: `salt "." unit`.
@@ -16,80 +7,86 @@ struct Bucketing: ~Copyable, Sendable {
         /// Which variation a unit that is in gets: `salt ".weights." unit`.
         case weights
 
-        private var infix: String {
+        var infix: String {
             switch self {
             case .share: "."
             case .weights: ".weights."
             }
         }
-
-        fileprivate func prefix(salt: String) -> Murmur3 {
-            var prefix = Murmur3()
-            prefix.update(salt)
-            prefix.update(self.infix)
-            return prefix
-        }
     }
 
-    private let algorithm: HashAlgorithm
+    /// Bandera's own hash after everything that precedes the unit.
+    private let prefix: Murmur3
+    /// The hashing that replaces Bandera's own.
+    private let hashing: CompiledHashing?
     private let unit: AttributeReference
 
-    /// Bandera's own bucketing.
-    init(salt: String, bucketBy: String, for purpose: Purpose = .share) {
-        self.algorithm = .murmur3(prefix: purpose.prefix(salt: salt))
+    /// Uses the salt if `hashing` is empty.
+    init(_ hashing: Hashing, salt: String, bucketBy: String, for purpose: Purpose = .share) {
+        var prefix = Murmur3()
+        prefix.update(salt)
+        prefix.update(purpose.infix)
+        self.prefix = prefix
+        self.hashing = hashing.isEmpty ? nil : CompiledHashing(hashing)
         self.unit = AttributeReference(bucketBy)
+    }
+
+    /// The bucketing of a flag's rollout.
+    init(rolloutOf flag: Flag) {
+        self.init(flag.targeting.hashing, salt: flag.salt, bucketBy: flag.bucketBy)
     }
 
     /// The context's bucket; `nil` when the context does not have the unit.
     func bucket(_ context: borrowing EvaluationContext) -> Bucket? {
-        self.bucket(value: self.unit.value(in: context))
-    }
-
-    /// The text that is hashed for the context; `nil` when the context does not have the unit.
-    func unitText(_ context: borrowing EvaluationContext) -> String? {
-        switch self.unit.value(in: context) {
-        case .string(let text): text.isEmpty ? nil : text
-        case .number(let number): Self.whole(number).map { String($0) }
-        case .null, .bool, .array, .object, nil: nil
-        }
-    }
-
-    private static func whole(_ number: Double) -> Int64? {
-        number.magnitude <= Value.wholeNumberMax ? Int64(exactly: number) : nil
-    }
-
-    /// Strings and whole numbers are units; anything else would differ from one language to the
-    /// next.
-    private func bucket(value: Value?) -> Bucket? {
-        switch value {
+        let value = self.unit.value(in: context)
+        if let hashing = self.hashing { return value?.unitText.flatMap { hashing.bucket(of: $0) } }
+        return switch value {
         case .string(let text): self.bucket(text: text)
         case .number(let number): self.bucket(number: number)
         case .null, .bool, .array, .object, nil: nil
         }
     }
 
+    /// The text that is hashed for the context; `nil` when the context does not have the unit.
+    func unitText(_ context: borrowing EvaluationContext) -> String? {
+        self.unit.value(in: context)?.unitText
+    }
+
+    fileprivate static func whole(_ number: Double) -> Int64? {
+        number.magnitude <= Value.wholeNumberMax ? Int64(exactly: number) : nil
+    }
+
     private func bucket(text: String) -> Bucket? {
         guard !text.isEmpty else { return nil }
-        switch self.algorithm {
-        case .murmur3(var hash):
-            hash.update(text)
-            return Bucket(hash: hash.finalized())
-        }
+        var hash = self.prefix
+        hash.update(text)
+        return Bucket(hash: hash.finalized())
     }
 
     /// Hashes the decimal digits without making a string of them: an evaluation does not allocate.
     private func bucket(number: Double) -> Bucket? {
         guard let whole = Self.whole(number) else { return nil }
-        switch self.algorithm {
-        case .murmur3(var hash):
-            if whole < 0 { hash.update(UInt8(ascii: "-")) }
-            var divisor: UInt64 = 1
-            while whole.magnitude / divisor >= 10 { divisor *= 10 }
-            while divisor > 0 {
-                hash.update(UInt8(ascii: "0") + UInt8(whole.magnitude / divisor % 10))
-                divisor /= 10
-            }
-            return Bucket(hash: hash.finalized())
+        var hash = self.prefix
+        if whole < 0 { hash.update(UInt8(ascii: "-")) }
+        var divisor: UInt64 = 1
+        while whole.magnitude / divisor >= 10 { divisor *= 10 }
+        while divisor > 0 {
+            hash.update(UInt8(ascii: "0") + UInt8(whole.magnitude / divisor % 10))
+            divisor /= 10
+        }
+        return Bucket(hash: hash.finalized())
+    }
+}
+
+extension Value {
+    /// The text of a unit; `nil` for other values.
+    ///
+    /// Strings and whole numbers are units; anything else would differ from one language to the next.
+    var unitText: String? {
+        switch self {
+        case .string(let text): text.isEmpty ? nil : text
+        case .number(let number): Bucketing.whole(number).map { String($0) }
+        case .null, .bool, .array, .object: nil
         }
     }
 }

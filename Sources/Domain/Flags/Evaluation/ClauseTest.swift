@@ -11,6 +11,7 @@ enum ClauseTest: ~Copyable, Sendable {
     case moment(Bounds<Timestamp>)
     case version(Bounds<SemanticVersion>)
     case network(NetworkSet)
+    case positions(PositionSet)
     case exists
     case segments([String])
     /// There is nothing to compare with, or an operator of a newer version.
@@ -18,7 +19,7 @@ enum ClauseTest: ~Copyable, Sendable {
 
     /// Values that the operator cannot use are passed over.
     init(_ clause: Clause) {
-        self.init(ready: clause)
+        self.init(ready: clause.converted)
         if self.isEmpty { self = .nothing }
     }
 
@@ -42,13 +43,14 @@ enum ClauseTest: ~Copyable, Sendable {
         case .numberGreaterOrEqual: self = .number(Bounds(.greaterOrEqual, Self.numbers(values)))
         case .before: self = .moment(Bounds(.less, Self.moments(values)))
         case .after: self = .moment(Bounds(.greater, Self.moments(values)))
-        case .versionEqual: self = .version(Bounds(.equal, Self.versions(values)))
-        case .versionLess: self = .version(Bounds(.less, Self.versions(values)))
-        case .versionLessOrEqual: self = .version(Bounds(.lessOrEqual, Self.versions(values)))
-        case .versionGreater: self = .version(Bounds(.greater, Self.versions(values)))
+        case .versionEqual: self = .version(Bounds(.equal, Self.versions(clause)))
+        case .versionLess: self = .version(Bounds(.less, Self.versions(clause)))
+        case .versionLessOrEqual: self = .version(Bounds(.lessOrEqual, Self.versions(clause)))
+        case .versionGreater: self = .version(Bounds(.greater, Self.versions(clause)))
         case .versionGreaterOrEqual:
-            self = .version(Bounds(.greaterOrEqual, Self.versions(values)))
+            self = .version(Bounds(.greaterOrEqual, Self.versions(clause)))
         case .inNetwork: self = .network(NetworkSet(Self.texts(values)))
+        case .position: self = .positions(PositionSet(values))
         case .exists: self = .exists
         case .segment: self = .segments(Self.texts(values))
         default: self = .nothing
@@ -64,6 +66,7 @@ enum ClauseTest: ~Copyable, Sendable {
         case .moment(let bounds): bounds.isEmpty
         case .version(let bounds): bounds.isEmpty
         case .network(let networks): networks.isEmpty
+        case .positions(let ranges): ranges.isEmpty
         case .segments(let keys): keys.isEmpty
         case .exists: false
         case .nothing: false
@@ -86,8 +89,9 @@ enum ClauseTest: ~Copyable, Sendable {
         values.compactMap { $0.moment }
     }
 
-    private static func versions(_ values: [Value]) -> [SemanticVersion] {
-        Self.texts(values).compactMap { SemanticVersion($0) }
+    private static func versions(_ clause: Clause) -> [SemanticVersion] {
+        let bytesMax = clause.leniency.versionBytesMax
+        return Self.texts(clause.values).compactMap { SemanticVersion($0, bytesMax: bytesMax) }
     }
 }
 

@@ -24,9 +24,12 @@ extension CompiledClause {
     /// Whether `bytes` are a version within `bounds`; undecided when they are no version.
     static func verdict(
         _ bounds: borrowing Bounds<SemanticVersion>,
-        on bytes: Span<UInt8>
+        on bytes: Span<UInt8>,
+        bytesMax: Int
     ) -> Verdict {
-        guard let layout = SemanticVersion.layout(of: bytes) else { return .undecided }
+        guard let layout = SemanticVersion.layout(of: bytes, bytesMax: bytesMax) else {
+            return .undecided
+        }
         return Verdict(bounds.admits { $0.order(to: layout, in: bytes) })
     }
 

@@ -4,6 +4,7 @@
 struct CompiledClause: ~Copyable, Sendable {
     // Not last: a clause is then read in whole words, and a read that overlaps another stalls.
     private let isNegated: Bool
+    private let leniency: Leniency?
     private let reference: AttributeReference
     private let test: ClauseTest
 
@@ -11,6 +12,7 @@ struct CompiledClause: ~Copyable, Sendable {
         self.reference = AttributeReference(clause.attribute)
         self.test = ClauseTest(clause)
         self.isNegated = clause.isNegated
+        self.leniency = clause.leniency
     }
 
     /// Whether `context` meets it, at `depth` segments below the flag.
@@ -58,7 +60,18 @@ struct CompiledClause: ~Copyable, Sendable {
             return asksWhetherThere ? .fails : .undecided
         }
         if asksWhetherThere { return .holds }
+        if let leniency = self.leniency { return self.verdict(on: value, leniency, &effort) }
         guard case .array(let elements) = value else { return self.verdict(on: value, &effort) }
+        return self.verdict(onAnyOf: elements, &effort)
+    }
+
+    /// Not inlined, so that strict clauses pay nothing for it.
+    @inline(never)
+    private func verdict(on value: Value, _ leniency: Leniency, _ effort: inout Effort) -> Verdict {
+        let converted = leniency.converted(attribute: value)
+        guard case .array(let elements) = converted else {
+            return self.verdict(on: converted, &effort)
+        }
         return self.verdict(onAnyOf: elements, &effort)
     }
 
@@ -94,10 +107,13 @@ struct CompiledClause: ~Copyable, Sendable {
             return Self.verdict(patterns, on: text, &effort)
         case .version(let bounds):
             guard case .string(let text) = copy value else { return .undecided }
-            return text.withBytes { Self.verdict(bounds, on: $0) }
+            let bytesMax = self.leniency.versionBytesMax
+            return text.withBytes { Self.verdict(bounds, on: $0, bytesMax: bytesMax) }
         case .network(let networks):
             guard case .string(let text) = copy value else { return .undecided }
             return networks.verdict(on: text)
+        case .positions(let ranges):
+            return ranges.verdict(on: copy value)
         case .exists:
             return .holds
         default:

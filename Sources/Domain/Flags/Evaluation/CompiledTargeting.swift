@@ -70,7 +70,7 @@ extension Distribution {
             self.init(
                 split.weights,
                 of: flag,
-                bucketing: Bucketing(salt: flag.salt, bucketBy: unit)
+                bucketing: Bucketing(split.hashing, salt: flag.salt, bucketBy: unit)
             )
         }
     }

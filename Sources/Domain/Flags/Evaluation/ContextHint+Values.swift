@@ -13,7 +13,10 @@ extension ContextHint {
             self.init(.nestedAttribute, name, found: value.json, suggestion: path)
             return
         }
-        guard let (code, better) = Self.remedy(for: value, in: clause) else { return nil }
+        let compared = clause.converted(attribute: value)
+        guard let (code, better) = Self.remedy(for: compared, in: clause.converted) else {
+            return nil
+        }
         if code == .otherType, isField {
             self.init(.fieldIsString, name, found: value.json, suggestion: value.json)
         } else {
@@ -47,6 +50,7 @@ extension ContextHint {
             return (.version, .string(Self.version(for: value.description) ?? "1.2.3"))
         case .startsWith, .endsWith, .contains, .matches, .inNetwork:
             return value.kind == .string ? nil : (.otherType, .string(value.description))
+        case .position: return value.unitText == nil ? (.unit, "user-42") : nil
         default: return nil
         }
     }

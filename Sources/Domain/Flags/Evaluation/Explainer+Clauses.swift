@@ -25,10 +25,21 @@ extension Explainer {
         if clause.comparison == .isIn, Self.looksListed(value, in: clause.values) {
             return "the value looks like one in the list, but its accents are encoded differently"
         }
-        guard let wanted = Self.kind(wantedBy: clause, than: value) else {
+        if clause.comparison == .position { return Self.cause(ofPosition: value, clause) }
+        let compared = clause.converted(attribute: value)
+        guard let wanted = Self.kind(wantedBy: clause.converted, than: compared) else {
             return "the value does not match"
         }
         return "the value is \(Self.kind(of: value)), not \(wanted)"
+    }
+
+    private static func cause(ofPosition value: Value, _ clause: Clause) -> String {
+        guard let unit = value.unitText else {
+            return "the value is neither a whole number nor a string that is not empty"
+        }
+        let buckets = PositionSet(clause.values).buckets(of: unit).prefix(Self.listedMax)
+        let percentages = buckets.map { Value.number(Double($0.rawValue) / 1_000).json + " %" }
+        return "the value is in no range: its position is \(percentages.joined(separator: ", "))"
     }
 
     /// Whether a text that a list does not have looks like one that it has.

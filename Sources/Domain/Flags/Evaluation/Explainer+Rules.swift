@@ -52,6 +52,7 @@ extension Explainer {
             Value.Field(name: "values", value: Self.list(values: values, of: clause.values.count)),
         ]
         if clause.isNegated { fields.append(Value.Field(name: "negated", value: .bool(true))) }
+        if clause.isLenient { fields.append(Value.Field(name: "lenient", value: .bool(true))) }
         if clause.comparison != .segment {
             let name = Self.attribute(clause.attribute)
             let value = AttributeReference(clause.attribute).value(in: context) ?? .null
@@ -76,7 +77,7 @@ extension Explainer {
     /// `bucket` is nil when the context has no unit.
     func noteRollout(_ bucket: Bucket?, below end: UInt32, _ inside: borrowing Distribution) {
         var inputs: [(String, Value)] = [
-            ("percentage", .number(self.percentage)), ("salt", .string(self.flag.salt)),
+            ("percentage", .number(self.percentage)), self.input(self.flag.targeting.hashing),
             ("bucket by", .string(Self.attribute(self.flag.bucketBy))),
         ]
         guard let bucket else {
@@ -108,7 +109,7 @@ extension Explainer {
         guard distribution.single == nil else { return }
         let named = split?.bucketBy ?? ""
         var inputs: [(String, Value)] = [
-            ("salt", .string(self.flag.salt)),
+            self.input(split?.hashing ?? self.flag.targeting.weightsHashing),
             ("bucket by", .string(Self.attribute(named.isEmpty ? self.flag.bucketBy : named))),
         ]
         for share in split?.weights ?? self.flag.targeting.weights {
@@ -122,6 +123,11 @@ extension Explainer {
             self.review.check(unit: named.isEmpty ? self.flag.bucketBy : named)
             self.note("weights", inputs, Self.noUnit, isDecisive: true)
         }
+    }
+
+    /// The input that says how the unit is hashed.
+    private func input(_ hashing: Hashing) -> (String, Value) {
+        hashing.isEmpty ? ("salt", .string(self.flag.salt)) : ("hashing", .string(hashing.formula))
     }
 
     private static let noUnit = "the context lacks what is bucketed by"

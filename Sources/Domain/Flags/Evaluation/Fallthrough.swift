@@ -28,6 +28,7 @@ struct Fallthrough: ~Copyable, Sendable {
                 weights,
                 of: flag,
                 bucketing: Bucketing(
+                    flag.targeting.weightsHashing,
                     salt: flag.salt,
                     bucketBy: flag.bucketBy,
                     for: .weights
@@ -35,7 +36,7 @@ struct Fallthrough: ~Copyable, Sendable {
             )
         }
         self.isOpen = isAlwaysOff || flag.rollout == .all
-        self.bucketing = Bucketing(salt: flag.salt, bucketBy: flag.bucketBy)
+        self.bucketing = Bucketing(rolloutOf: flag)
         self.end = flag.rollout.thousandths
         self.outside = off
     }

@@ -22,15 +22,17 @@ struct SemanticVersion: Comparable, Sendable {
     private let layout: Layout
 
     /// `nil` for anything but a version.
-    init?(_ text: String) {
-        guard let layout = text.withBytes({ Self.layout(of: $0) }) else { return nil }
+    init?(_ text: String, bytesMax: Int = FlagsLimits.versionBytesMax) {
+        guard let layout = text.withBytes({ Self.layout(of: $0, bytesMax: bytesMax) }) else {
+            return nil
+        }
         self.text = text
         self.layout = layout
     }
 
     /// `nil` for anything but a version.
-    static func layout(of bytes: Span<UInt8>) -> Layout? {
-        guard bytes.count <= FlagsLimits.versionBytesMax,
+    static func layout(of bytes: Span<UInt8>, bytesMax: Int) -> Layout? {
+        guard bytes.count <= bytesMax,
             let major = Self.numberEnd(bytes, 0), Self.has(bytes, major, "."),
             let minor = Self.numberEnd(bytes, major + 1), Self.has(bytes, minor, "."),
             let patch = Self.numberEnd(bytes, minor + 1)

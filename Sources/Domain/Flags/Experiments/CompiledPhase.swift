@@ -27,7 +27,7 @@ package final class CompiledPhase: Sendable {
                 ? mask : mask | 1 << event.offset
         }
         self.isRelease = flag.release == phase.experiment
-        self.bucketing = Bucketing(salt: flag.salt, bucketBy: flag.bucketBy)
+        self.bucketing = Bucketing(rolloutOf: flag)
         self.rollout = flag.rollout
         self.variations =
             self.isRelease

@@ -22,6 +22,8 @@ public struct Clause: Hashable, Sendable {
     public var isNegated: Bool
     /// Whether string comparisons ignore case, using Unicode simple lowercasing.
     public var ignoresCase: Bool
+    /// Whether values are converted to the operator's type first, such as `"12"` to a number.
+    public var isLenient: Bool
 
     /// Creates a clause without validating it.
     public init(
@@ -29,13 +31,15 @@ public struct Clause: Hashable, Sendable {
         _ comparison: ClauseOperator,
         _ values: [Value] = [],
         isNegated: Bool = false,
-        ignoresCase: Bool = false
+        ignoresCase: Bool = false,
+        isLenient: Bool = false
     ) {
         self.attribute = attribute
         self.comparison = comparison
         self.values = values
         self.isNegated = isNegated
         self.ignoresCase = ignoresCase
+        self.isLenient = isLenient
     }
 
     /// Compares two clauses, with strings compared byte by byte and not Unicode-normalized.
@@ -43,7 +47,7 @@ public struct Clause: Hashable, Sendable {
         lhs.attribute.isSame(as: rhs.attribute)
             && lhs.comparison.rawValue.isSame(as: rhs.comparison.rawValue)
             && lhs.values == rhs.values && lhs.isNegated == rhs.isNegated
-            && lhs.ignoresCase == rhs.ignoresCase
+            && lhs.ignoresCase == rhs.ignoresCase && lhs.isLenient == rhs.isLenient
     }
 }
 
@@ -98,13 +102,15 @@ public struct ClauseOperator: Hashable, Sendable, CustomStringConvertible {
     public static let exists = ClauseOperator("exists")
     /// The context is in one of the segments whose keys are the values.
     public static let segment = ClauseOperator("segment")
+    /// The bucket of a unit is in a range: an object with `hashing`, and the percentages `from` and `to`.
+    public static let position = ClauseOperator("position")
 
     /// The operators that this version supports, in the order of the documentation.
     public static let known: [ClauseOperator] = [
         .isIn, .startsWith, .endsWith, .contains, .matches, .numberEqual, .numberLess,
         .numberLessOrEqual, .numberGreater, .numberGreaterOrEqual, .before, .after, .versionEqual,
         .versionLess, .versionLessOrEqual, .versionGreater, .versionGreaterOrEqual, .inNetwork,
-        .exists, .segment,
+        .exists, .segment, .position,
     ]
 
     /// Whether this version supports the operator.

@@ -3,14 +3,24 @@ extension FlagDefinition {
     ///
     /// Tags and overrides are sorted in the result. The status must be draft or active.
     public func validated() throws(FlagsError) -> FlagDefinition {
+        try self.validated(at: EvaluationLevel.newest)
+    }
+
+    /// Validates like `validated()`, with only the operators of an evaluation level.
+    package func validated(at level: UInt32) throws(FlagsError) -> FlagDefinition {
         guard self.status == .draft || self.status == .active else {
             throw FlagsError(.invalidStatus, .invalidFirstStatus(self.status.phrase))
         }
-        return try self.validatedInAnyStatus()
+        return try self.validatedInAnyStatus(at: level)
     }
 
     /// Validates like `validated()`, but accepts any status, for updates of an existing flag.
     public func validatedInAnyStatus() throws(FlagsError) -> FlagDefinition {
+        try self.validatedInAnyStatus(at: EvaluationLevel.newest)
+    }
+
+    /// Validates like `validatedInAnyStatus()`, with only the operators of an evaluation level.
+    package func validatedInAnyStatus(at level: UInt32) throws(FlagsError) -> FlagDefinition {
         try FlagsError.checking("key") { () throws(FlagsError) in try self.key.validate() }
         try FlagsError.checking("name") { () throws(FlagsError) in try Flag.checkName(self.name) }
         try FlagsError.checking("description") { () throws(FlagsError) in
@@ -33,7 +43,7 @@ extension FlagDefinition {
         try self.check(Self.allFields)
         let complete = self.completed()
         try complete.checkVariations()
-        try complete.targeting.validate(of: complete.key, complete.variations)
+        try complete.targeting.validate(of: complete.key, complete.variations, at: level)
         try FlagSize.check(
             complete.variations,
             complete.audience,
@@ -46,7 +56,11 @@ extension FlagDefinition {
     private static let allFields = FieldSet(FlagDefinition.fields)
 
     /// Checks the named fields of a new flag or of a patch, each by itself.
-    func check(_ fields: FieldSet<Flag.Field>) throws(FlagsError) { try self.labels.check(fields) }
+    func check(_ fields: FieldSet<Flag.Field>) throws(FlagsError) {
+        try self.labels.check(fields)
+        try self.targeting.hashing.validate(as: "hashing")
+        try self.targeting.weightsHashing.validate(as: "weights_hashing")
+    }
 
     private func checkVariations() throws(FlagsError) {
         try FlagsError.checking("variations") { () throws(FlagsError) in

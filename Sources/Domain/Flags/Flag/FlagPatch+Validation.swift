@@ -5,10 +5,15 @@ extension FlagPatch {
     /// stays cheap on a flag with large values. This method does not record the author or check
     /// status transitions.
     public func applied(to flag: Flag) throws(FlagsError) -> Flag {
+        try self.applied(to: flag, at: EvaluationLevel.newest)
+    }
+
+    /// Applies the patch like `applied(to:)`, with only the operators of an evaluation level.
+    package func applied(to flag: Flag, at level: UInt32) throws(FlagsError) -> Flag {
         try self.check()
         var patched = flag
         self.fill(&patched.definition)
-        try self.checkTogether(patched)
+        try self.checkTogether(patched, at: level)
         return patched
     }
 
@@ -34,7 +39,7 @@ extension FlagPatch {
     }
 
     /// Checks fields that the patch names against fields that it may not name.
-    private func checkTogether(_ patched: Flag) throws(FlagsError) {
+    private func checkTogether(_ patched: Flag, at level: UInt32) throws(FlagsError) {
         if self.start != nil || self.end != nil {
             try Flag.checkWindow(start: patched.start, end: patched.end)
         }
@@ -51,7 +56,7 @@ extension FlagPatch {
         if !self.fields.isDisjoint(with: FlagDefinition.typeFields) {
             try patched.definition.checkNumberType()
         }
-        try self.checkTargeting(patched)
+        try self.checkTargeting(patched, at: level)
         if self.mayGrow {
             try FlagSize.check(
                 patched.variations,
@@ -63,11 +68,11 @@ extension FlagPatch {
     }
 
     /// Checks the targeting that the patch names, or all of it when the variations change under it.
-    private func checkTargeting(_ patched: Flag) throws(FlagsError) {
+    private func checkTargeting(_ patched: Flag, at level: UInt32) throws(FlagsError) {
         if self.variations != nil {
             let targeting = patched.targeting
             guard !targeting.isEmpty else { return }
-            return try targeting.validate(of: patched.key, patched.variations)
+            return try targeting.validate(of: patched.key, patched.variations, at: level)
         }
         if let prerequisites = self.prerequisites {
             try Targeting.check(prerequisites: prerequisites, of: patched.key)
@@ -75,7 +80,9 @@ extension FlagPatch {
         if let targets = self.targets {
             try Targeting.check(targets: targets, patched.variations)
         }
-        if let rules = self.rules { try Targeting.check(rules: rules, patched.variations) }
+        if let rules = self.rules {
+            try Targeting.check(rules: rules, patched.variations, at: level)
+        }
         if let weights = self.weights {
             try Targeting.check(weights: weights, patched.variations)
         }

@@ -601,6 +601,25 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
+    /// Replaces the hashing of the rollout; an empty one returns to Bandera's own.
+    public var hashing: Hashing? {
+        get { self.fields.contains(.hashing) ? self.values.targeting.hashing : nil }
+        set {
+            self.values.targeting.hashing = newValue ?? FlagDefinition.nothing.targeting.hashing
+            self.fields.set(.hashing, newValue != nil)
+        }
+    }
+
+    /// Replaces the hashing of the weights; an empty one returns to Bandera's own.
+    public var weightsHashing: Hashing? {
+        get { self.fields.contains(.weightsHashing) ? self.values.targeting.weightsHashing : nil }
+        set {
+            self.values.targeting.weightsHashing =
+                newValue ?? FlagDefinition.nothing.targeting.weightsHashing
+            self.fields.set(.weightsHashing, newValue != nil)
+        }
+    }
+
 }
 
 /// A named set of contexts that the rules of an environment's flags can ask for.

@@ -494,6 +494,8 @@ extension FlagDefinition: Fielded {
         case .targets: .array(self.targeting.targets.map { $0.document })
         case .rules: .array(self.targeting.rules.map { $0.document })
         case .weights: .array(self.targeting.weights.map { $0.document })
+        case .hashing: .documentIfAny(self.targeting.hashing)
+        case .weightsHashing: .documentIfAny(self.targeting.weightsHashing)
         case .clientSide: .ifFalse(self.clientSide)
         case .numberType: .string(self.numberType)
         default: .null
@@ -529,6 +531,9 @@ extension FlagDefinition: Fielded {
         case .targets: json.member("targets", self.targeting.targets, isSparse)
         case .rules: json.member("rules", self.targeting.rules, isSparse)
         case .weights: json.member("weights", self.targeting.weights, isSparse)
+        case .hashing: json.member("hashing", self.targeting.hashing, isSparse)
+        case .weightsHashing:
+            json.member("weights_hashing", self.targeting.weightsHashing, isSparse)
         case .clientSide: json.member("client_side", Value.ifFalse(self.clientSide), isSparse)
         case .numberType: json.member("number_type", self.numberType, isSparse)
         default: break
@@ -596,6 +601,12 @@ extension FlagDefinition: Fielded {
             if self.parts.targeting.weights != other.parts.targeting.weights {
                 fields.insert(.weights)
             }
+            if self.parts.targeting.hashing != other.parts.targeting.hashing {
+                fields.insert(.hashing)
+            }
+            if self.parts.targeting.weightsHashing != other.parts.targeting.weightsHashing {
+                fields.insert(.weightsHashing)
+            }
         }
         if self.parts.clientSide != other.parts.clientSide { fields.insert(.clientSide) }
         if !self.parts.numberType.isSame(as: other.parts.numberType) { fields.insert(.numberType) }
@@ -631,6 +642,8 @@ extension FlagDefinition: Fielded {
         case .targets: self.targeting.targets = other.targeting.targets
         case .rules: self.targeting.rules = other.targeting.rules
         case .weights: self.targeting.weights = other.targeting.weights
+        case .hashing: self.targeting.hashing = other.targeting.hashing
+        case .weightsHashing: self.targeting.weightsHashing = other.targeting.weightsHashing
         case .clientSide: self.clientSide = other.clientSide
         case .numberType: self.numberType = other.numberType
         default: break
@@ -643,13 +656,13 @@ extension FlagDefinition: Documented {
         .key, .name, .description, .enabled, .status, .rollout, .plans, .roles, .companies,
         .regions, .start, .end, .variations, .onVariation, .offVariation, .salt, .bucketBy, .tags,
         .owner, .schema, .temporaryUntil, .prerequisites, .overrides, .targets, .rules, .weights,
-        .clientSide, .numberType,
+        .hashing, .weightsHashing, .clientSide, .numberType,
     ]
     private static let names = Self.fields.map(\.rawValue)
 
     /// Creates a value from its document, in which fields with a default may be missing.
     public init(document: Value) throws(FlagsError) {
-        try self.init(try DocumentReader(document, "a flag", Self.names))
+        try self.init(try DocumentReader(document.withoutLevel, "a flag", Self.names))
     }
 
     /// Reads the members, which may be among others.
@@ -685,7 +698,9 @@ extension FlagDefinition: Documented {
                 overrides: try reader.items("overrides"),
                 targets: try reader.items("targets"),
                 rules: try reader.items("rules"),
-                weights: try reader.items("weights")
+                weights: try reader.items("weights"),
+                hashing: try reader.itemIfAny("hashing") ?? Hashing(),
+                weightsHashing: try reader.itemIfAny("weights_hashing") ?? Hashing()
             ),
             clientSide: try reader.bool("client_side", default: true),
             numberType: try reader.text("number_type", default: "")
@@ -1216,6 +1231,8 @@ extension Flag {
         case targets
         case rules
         case weights
+        case hashing
+        case weightsHashing = "weights_hashing"
         case clientSide = "client_side"
         case numberType = "number_type"
         case recordedStart = "recorded_start"
@@ -1234,7 +1251,7 @@ extension Flag {
 
         /// The fields that were added after the first release.
         public static let later: FieldSet<Field> = [
-            .temporaryUntil, .clientSide, .numberType, .phase,
+            .temporaryUntil, .hashing, .weightsHashing, .clientSide, .numberType, .phase,
         ]
 
         /// The field's index in `inOrder`.
@@ -1267,18 +1284,20 @@ extension Flag {
             case .targets: 24
             case .rules: 25
             case .weights: 26
-            case .clientSide: 27
-            case .numberType: 28
-            case .recordedStart: 29
-            case .recordedEnd: 30
-            case .release: 31
-            case .phase: 32
-            case .createdAt: 33
-            case .createdBy: 34
-            case .updatedAt: 35
-            case .updatedBy: 36
-            case .revision: 37
-            case .createdRevision: 38
+            case .hashing: 27
+            case .weightsHashing: 28
+            case .clientSide: 29
+            case .numberType: 30
+            case .recordedStart: 31
+            case .recordedEnd: 32
+            case .release: 33
+            case .phase: 34
+            case .createdAt: 35
+            case .createdBy: 36
+            case .updatedAt: 37
+            case .updatedBy: 38
+            case .revision: 39
+            case .createdRevision: 40
             }
         }
 
@@ -1286,6 +1305,8 @@ extension Flag {
         public var format: UInt32 {
             switch self {
             case .temporaryUntil: 2
+            case .hashing: 3
+            case .weightsHashing: 3
             case .clientSide: 2
             case .numberType: 3
             case .phase: 2
@@ -1358,14 +1379,15 @@ extension Flag: Documented {
         .key, .name, .description, .enabled, .status, .archived, .rollout, .plans, .roles,
         .companies, .regions, .start, .end, .variations, .onVariation, .offVariation, .salt,
         .bucketBy, .tags, .owner, .schema, .temporaryUntil, .prerequisites, .overrides, .targets,
-        .rules, .weights, .clientSide, .numberType, .recordedStart, .recordedEnd, .release, .phase,
-        .createdAt, .createdBy, .updatedAt, .updatedBy, .revision, .createdRevision,
+        .rules, .weights, .hashing, .weightsHashing, .clientSide, .numberType, .recordedStart,
+        .recordedEnd, .release, .phase, .createdAt, .createdBy, .updatedAt, .updatedBy, .revision,
+        .createdRevision,
     ]
     private static let names = Self.fields.map(\.rawValue)
 
     /// Creates a value from its document, in which fields with a default may be missing.
     public init(document: Value) throws(FlagsError) {
-        try self.init(try DocumentReader(document, "a flag", Self.names))
+        try self.init(try DocumentReader(document.withoutLevel, "a flag", Self.names))
     }
 
     /// Reads the members, which may be among others.
@@ -1491,6 +1513,14 @@ public struct Targeting: Hashable, Sendable {
     /// The weights add up to `WeightedVariation.total`. A context's variation does not depend
     /// on the rollout percentage.
     public var weights: [WeightedVariation]
+    /// The hashing of the rollout; if empty, Bandera's own with the salt.
+    ///
+    /// A change moves users in and out.
+    public var hashing: Hashing
+    /// The hashing of the weights; if empty, Bandera's own with the salt.
+    ///
+    /// A change moves users between variations.
+    public var weightsHashing: Hashing
 
     /// Creates a value without validating it.
     public init(
@@ -1498,33 +1528,43 @@ public struct Targeting: Hashable, Sendable {
         overrides: [Override] = [],
         targets: [Target] = [],
         rules: [Rule] = [],
-        weights: [WeightedVariation] = []
+        weights: [WeightedVariation] = [],
+        hashing: Hashing = Hashing(),
+        weightsHashing: Hashing = Hashing()
     ) {
         self.prerequisites = prerequisites
         self.overrides = overrides
         self.targets = targets
         self.rules = rules
         self.weights = weights
+        self.hashing = hashing
+        self.weightsHashing = weightsHashing
     }
 }
 
 extension Targeting: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 5 + self.prerequisites.packedBytesMax + self.overrides.packedBytesMax
+        fieldBytesMax * 7 + self.prerequisites.packedBytesMax + self.overrides.packedBytesMax
             + self.targets.packedBytesMax + self.rules.packedBytesMax + self.weights.packedBytesMax
+            + self.hashing.packedBytesMax + self.weightsHashing.packedBytesMax
     }
 }
 
 extension Targeting: Documented {
-    private static let names = ["prerequisites", "overrides", "targets", "rules", "weights"]
+    private static let names = [
+        "prerequisites", "overrides", "targets", "rules", "weights", "hashing", "weights_hashing",
+    ]
 
-    /// An object of `prerequisites`, `overrides`, `targets`, `rules`, `weights`.
+    /// An object of `prerequisites`, `overrides`, `targets`, `rules`, `weights`, `hashing`,
+    /// `weights_hashing`.
     public var document: Value {
         .document([
             "prerequisites": .documents(self.prerequisites),
             "overrides": .documents(self.overrides), "targets": .documents(self.targets),
             "rules": .documents(self.rules), "weights": .documents(self.weights),
+            "hashing": .documentIfAny(self.hashing),
+            "weights_hashing": .documentIfAny(self.weightsHashing),
         ])
     }
 
@@ -1540,7 +1580,87 @@ extension Targeting: Documented {
             overrides: try reader.items("overrides"),
             targets: try reader.items("targets"),
             rules: try reader.items("rules"),
-            weights: try reader.items("weights")
+            weights: try reader.items("weights"),
+            hashing: try reader.itemIfAny("hashing") ?? Hashing(),
+            weightsHashing: try reader.itemIfAny("weights_hashing") ?? Hashing()
+        )
+    }
+}
+
+/// The way in which units get their buckets, for flags that must divide users as another
+/// system does.
+///
+/// The algorithm hashes `prefix + unit + suffix` to a position, and the positions spread
+/// evenly over the buckets.
+public struct Hashing: Hashable, Sendable {
+    /// One of `murmur3`, `murmur3_modulo`, `murmur3_signed`, `murmur3_cbor`,
+    /// `murmur3_cbor_pair`, `sha1`, `fnv1a` and `fnv1a_twice`.
+    public var algorithm: String
+    /// The text before the unit.
+    public var prefix: String
+    /// The text after the unit.
+    public var suffix: String
+    /// The seed of the algorithms that use MurmurHash3.
+    public var seed: UInt32
+    /// The number of positions, up to 100,000; 0 means 100,000.
+    public var positions: UInt32
+
+    /// Creates a value without validating it.
+    public init(
+        algorithm: String = "",
+        prefix: String = "",
+        suffix: String = "",
+        seed: UInt32 = 0,
+        positions: UInt32 = 0
+    ) {
+        self.algorithm = algorithm
+        self.prefix = prefix
+        self.suffix = suffix
+        self.seed = seed
+        self.positions = positions
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    public static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.algorithm.isSame(as: rhs.algorithm) && lhs.prefix.isSame(as: rhs.prefix)
+            && lhs.suffix.isSame(as: rhs.suffix) && lhs.seed == rhs.seed
+            && lhs.positions == rhs.positions
+    }
+}
+
+extension Hashing: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 5 + self.algorithm.packedBytesMax + self.prefix.packedBytesMax
+            + self.suffix.packedBytesMax
+    }
+}
+
+extension Hashing: Documented {
+    private static let names = ["algorithm", "prefix", "suffix", "seed", "positions"]
+
+    /// An object of `algorithm`, `prefix`, `suffix`, `seed`, `positions`.
+    public var document: Value {
+        .document([
+            "algorithm": .text(self.algorithm), "prefix": .text(self.prefix),
+            "suffix": .text(self.suffix), "seed": .wholeIfAny(self.seed),
+            "positions": .wholeIfAny(self.positions),
+        ])
+    }
+
+    /// Creates a value from its document.
+    public init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a hashing", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            algorithm: try reader.text("algorithm", default: ""),
+            prefix: try reader.text("prefix", default: ""),
+            suffix: try reader.text("suffix", default: ""),
+            seed: try reader.whole("seed", default: 0),
+            positions: try reader.whole("positions", default: 0)
         )
     }
 }
@@ -1815,33 +1935,39 @@ public struct Split: Hashable, Sendable {
     public var weights: [WeightedVariation]
     /// The context attribute that the split hashes; empty means that of the flag.
     public var bucketBy: String
+    /// The hashing of the split; if empty, Bandera's own with the flag's salt.
+    public var hashing: Hashing
 
     /// Creates a value without validating it.
-    public init(weights: [WeightedVariation], bucketBy: String = "") {
+    public init(weights: [WeightedVariation], bucketBy: String = "", hashing: Hashing = Hashing()) {
         self.weights = weights
         self.bucketBy = bucketBy
+        self.hashing = hashing
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     public static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.weights == rhs.weights && lhs.bucketBy.isSame(as: rhs.bucketBy)
+            && lhs.hashing == rhs.hashing
     }
 }
 
 extension Split: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 2 + self.weights.packedBytesMax + self.bucketBy.packedBytesMax
+        fieldBytesMax * 3 + self.weights.packedBytesMax + self.bucketBy.packedBytesMax
+            + self.hashing.packedBytesMax
     }
 }
 
 extension Split: Documented {
-    private static let names = ["weights", "bucket_by"]
+    private static let names = ["weights", "bucket_by", "hashing"]
 
-    /// An object of `weights`, `bucket_by`.
+    /// An object of `weights`, `bucket_by`, `hashing`.
     public var document: Value {
         .document([
             "weights": .array(self.weights.map(\.document)), "bucket_by": .text(self.bucketBy),
+            "hashing": .documentIfAny(self.hashing),
         ])
     }
 
@@ -1854,7 +1980,8 @@ extension Split: Documented {
     init(_ reader: DocumentReader) throws(FlagsError) {
         self.init(
             weights: try reader.items("weights"),
-            bucketBy: try reader.text("bucket_by", default: "")
+            bucketBy: try reader.text("bucket_by", default: ""),
+            hashing: try reader.itemIfAny("hashing") ?? Hashing()
         )
     }
 }

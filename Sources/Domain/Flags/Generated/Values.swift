@@ -889,23 +889,30 @@ extension Experiment {
         package var weights: [WeightedVariation]
         package var salt: String
         package var bucketBy: String
+        package var hashing: Hashing
+        package var weightsHashing: Hashing
 
         package init(
             rollout: RolloutPercentage,
             weights: [WeightedVariation] = [],
             salt: String,
-            bucketBy: String
+            bucketBy: String,
+            hashing: Hashing = .empty,
+            weightsHashing: Hashing = .empty
         ) {
             self.rollout = rollout
             self.weights = weights
             self.salt = salt
             self.bucketBy = bucketBy
+            self.hashing = hashing
+            self.weightsHashing = weightsHashing
         }
 
         /// Compares strings by their bytes, without Unicode normalization.
         package static func == (lhs: Self, rhs: Self) -> Bool {
             lhs.rollout == rhs.rollout && lhs.weights == rhs.weights
                 && lhs.salt.isSame(as: rhs.salt) && lhs.bucketBy.isSame(as: rhs.bucketBy)
+                && lhs.hashing == rhs.hashing && lhs.weightsHashing == rhs.weightsHashing
         }
     }
 }
@@ -913,20 +920,25 @@ extension Experiment {
 extension Experiment.Allocation: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 4 + self.weights.packedBytesMax + self.salt.packedBytesMax
-            + self.bucketBy.packedBytesMax
+        fieldBytesMax * 6 + self.weights.packedBytesMax + self.salt.packedBytesMax
+            + self.bucketBy.packedBytesMax + self.hashing.packedBytesMax
+            + self.weightsHashing.packedBytesMax
     }
 }
 
 extension Experiment.Allocation: Documented {
-    private static let names = ["rollout_percentage", "weights", "salt", "bucket_by"]
+    private static let names = [
+        "rollout_percentage", "weights", "salt", "bucket_by", "hashing", "weights_hashing",
+    ]
 
-    /// An object of `rollout_percentage`, `weights`, `salt`, `bucket_by`.
+    /// An object of `rollout_percentage`, `weights`, `salt`, `bucket_by`, `hashing`,
+    /// `weights_hashing`.
     package var document: Value {
         .document([
             "rollout_percentage": .number(self.rollout.percent),
             "weights": .documents(self.weights), "salt": .string(self.salt),
-            "bucket_by": .string(self.bucketBy),
+            "bucket_by": .string(self.bucketBy), "hashing": .documentIfAny(self.hashing),
+            "weights_hashing": .documentIfAny(self.weightsHashing),
         ])
     }
 
@@ -941,7 +953,9 @@ extension Experiment.Allocation: Documented {
             rollout: try reader.percentageIfAny("rollout_percentage") ?? .none,
             weights: try reader.items("weights"),
             salt: try reader.text("salt"),
-            bucketBy: try reader.text("bucket_by")
+            bucketBy: try reader.text("bucket_by"),
+            hashing: try reader.itemIfAny("hashing") ?? Hashing(),
+            weightsHashing: try reader.itemIfAny("weights_hashing") ?? Hashing()
         )
     }
 }

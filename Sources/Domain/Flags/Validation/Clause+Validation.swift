@@ -1,23 +1,28 @@
 extension Clause {
-    /// Requires a known operator, an attribute, and values that the operator can compare with.
+    /// Requires an operator of the level, an attribute, and values that the operator can compare with.
     ///
     /// Whether a regular expression compiles is not asked: that must not decide what a replicated
     /// command does.
-    func validate() throws(FlagsError) {
-        guard self.comparison.isKnown else {
+    func validate(at level: UInt32) throws(FlagsError) {
+        guard self.comparison.isKnown, self.comparison.level <= level else {
+            let known = ClauseOperator.known.filter { $0.level <= level }
             throw FlagsError(
                 .invalidTargeting,
                 .noOperator(
                     TextRules.abridged(self.comparison.rawValue),
-                    ClauseOperator.known.map(\.rawValue).joined(separator: ", ")
+                    known.map(\.rawValue).joined(separator: ", ")
                 )
             )
+        }
+        guard !self.isLenient || self.comparison.canBeLenient else {
+            throw FlagsError(.invalidTargeting, .operatorNotLenient(self.comparison))
         }
         try self.checkAttribute()
         try TextRules.checkCount(
             self.values.count,
             .clauseValues,
-            max: FlagsLimits.valuesPerClauseMax
+            max: self.comparison == .position
+                ? FlagsLimits.rangesPerClauseMax : FlagsLimits.valuesPerClauseMax
         )
         guard self.values.isEmpty == (self.comparison == .exists) else {
             throw FlagsError(
@@ -68,7 +73,7 @@ extension Clause {
             default: throw self.wrong(value, .scalars)
             }
         case .startsWith, .endsWith, .contains:
-            try self.checkText(value)
+            try self.checkText(self.leniency?.converted(value) ?? value)
         case .matches:
             try self.checkText(value, bytesMax: FlagsLimits.patternBytesMax)
         case .numberEqual, .numberLess, .numberLessOrEqual, .numberGreater,
@@ -80,7 +85,7 @@ extension Clause {
             try self.checkMoment(value)
         case .versionEqual, .versionLess, .versionLessOrEqual, .versionGreater,
             .versionGreaterOrEqual:
-            guard SemanticVersion(try self.checkText(value)) != nil else {
+            guard try self.isVersion(value) else {
                 throw self.wrong(value, .versions)
             }
         case .inNetwork:
@@ -90,9 +95,19 @@ extension Clause {
         case .segment:
             guard case .string(let key) = value else { throw self.wrong(value, .segmentKeyList) }
             try TextRules.checkIdentifier(key, .keyOfSegment)
+        case .position:
+            try PositionRange.validate(value)
         default:
             try self.checkText(value)
         }
+    }
+
+    private func isVersion(_ value: Value) throws(FlagsError) -> Bool {
+        guard let leniency = self.leniency else {
+            return SemanticVersion(try self.checkText(value)) != nil
+        }
+        guard case .string(let text) = leniency.converted(value) else { return false }
+        return SemanticVersion(text, bytesMax: self.leniency.versionBytesMax) != nil
     }
 
     @discardableResult
@@ -140,11 +155,11 @@ extension Clause {
 
 extension [Clause] {
     /// Requires at most so many clauses, each valid.
-    func validate() throws(FlagsError) {
+    func validate(at level: UInt32) throws(FlagsError) {
         try TextRules.checkCount(self.count, .ruleClauses, max: FlagsLimits.clausesPerRuleMax)
         for index in self.indices {
             do {
-                try self[index].validate()
+                try self[index].validate(at: level)
             } catch {
                 throw FlagsError(
                     error.code,

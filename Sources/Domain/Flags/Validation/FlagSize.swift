@@ -4,7 +4,7 @@ struct FlagSize {
     /// What is measured.
     static let fields: FieldSet<Flag.Field> = [
         .variations, .plans, .roles, .companies, .regions, .tags, .schema, .prerequisites, .targets,
-        .rules, .weights,
+        .rules, .weights, .hashing, .weightsHashing,
     ]
 
     private(set) var bytes = 0
@@ -45,10 +45,13 @@ struct FlagSize {
             for clause in rule.clauses { self.bytes += clause.sizeInBytes }
             switch rule.serve {
             case .variation(let name): self.bytes += name.utf8.count
-            case .split(let split): self.add(split.weights)
+            case .split(let split):
+                self.add(split.weights)
+                self.bytes += split.hashing.sizeInBytes
             }
         }
         self.add(targeting.weights)
+        self.bytes += targeting.hashing.sizeInBytes + targeting.weightsHashing.sizeInBytes
     }
 
     private mutating func add(_ weights: [WeightedVariation]) {

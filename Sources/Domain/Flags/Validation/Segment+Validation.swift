@@ -2,7 +2,10 @@ extension SegmentDefinition {
     /// Validates the segment's key, list sizes and rules.
     ///
     /// This method does not check whether referenced segments exist or form a cycle.
-    public func validate() throws(FlagsError) {
+    public func validate() throws(FlagsError) { try self.validate(at: EvaluationLevel.newest) }
+
+    /// Validates like `validate()`, with only the operators of an evaluation level.
+    package func validate(at level: UInt32) throws(FlagsError) {
         try FlagsError.checking("key") { () throws(FlagsError) in
             try TextRules.checkIdentifier(self.key, .segmentKey)
         }
@@ -34,7 +37,7 @@ extension SegmentDefinition {
                 )
             }
             do {
-                try self.rules[index].validate()
+                try self.rules[index].validate(at: level)
             } catch {
                 throw FlagsError(
                     error.code,

@@ -1,6 +1,7 @@
 /// The checks that a definition and a patch share; `variations` are those of the flag.
 extension Targeting {
-    static func check(rules: [Rule], _ variations: [Variation]) throws(FlagsError) {
+    static func check(rules: [Rule], _ variations: [Variation], at level: UInt32) throws(FlagsError)
+    {
         try TextRules.checkCount(rules.count, .rules, max: FlagsLimits.rulesPerFlagMax)
         try rules.map(\.clauses).checkPatternCount()
         var ids: Set<String> = []
@@ -18,7 +19,7 @@ extension Targeting {
             }
             do {
                 try Flag.checkDescription(rule.description)
-                try rule.clauses.validate()
+                try rule.clauses.validate(at: level)
                 try Self.check(rule.serve, variations)
             } catch {
                 throw FlagsError(
@@ -39,6 +40,7 @@ extension Targeting {
                 throw FlagsError(.invalidTargeting, .splitWithoutWeights)
             }
             try Self.check(weights: split.weights, variations)
+            try split.hashing.validate(as: "serve")
             try TextRules.checkText(
                 split.bucketBy,
                 .bucketAttribute,
@@ -143,7 +145,7 @@ extension Targeting {
     }
 
     /// Checks every part against the flag's key and variations.
-    func validate(of key: FlagKey, _ variations: [Variation]) throws(FlagsError) {
+    func validate(of key: FlagKey, _ variations: [Variation], at level: UInt32) throws(FlagsError) {
         try FlagsError.checking("prerequisites") { () throws(FlagsError) in
             try Self.check(prerequisites: self.prerequisites, of: key)
         }
@@ -154,7 +156,7 @@ extension Targeting {
             try Self.check(targets: self.targets, variations)
         }
         // Their errors name the rule.
-        try Self.check(rules: self.rules, variations)
+        try Self.check(rules: self.rules, variations, at: level)
         try FlagsError.checking("weights") { () throws(FlagsError) in
             try Self.check(weights: self.weights, variations)
         }

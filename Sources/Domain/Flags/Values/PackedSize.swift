@@ -59,7 +59,7 @@ extension Clause: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
         self.attribute.packedBytesMax + self.comparison.rawValue.packedBytesMax
-            + self.values.packedBytesMax + 4 * fieldBytesMax
+            + self.values.packedBytesMax + 5 * fieldBytesMax
     }
 }
 

@@ -375,6 +375,8 @@ extension Experiment.Allocation: WireStruct {
         message.weights = arena.messages(self.weights)
         message.salt = arena.bytes(self.salt)
         message.bucket_by = arena.bytes(self.bucketBy)
+        message.hashing = self.hashing.buildUnlessEmpty(in: arena)
+        message.weights_hashing = self.weightsHashing.buildUnlessEmpty(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Allocation>) throws(WireError) {
@@ -388,7 +390,9 @@ extension Experiment.Allocation: WireStruct {
                 "weights"
             ),
             salt: try raw.salt.identifier("salt"),
-            bucketBy: try raw.bucket_by.identifier("bucket by")
+            bucketBy: try raw.bucket_by.identifier("bucket by"),
+            hashing: try readMessageOrEmpty(raw.hashing),
+            weightsHashing: try readMessageOrEmpty(raw.weights_hashing)
         )
     }
 }

@@ -346,6 +346,8 @@ extension FlagPatch: WireStruct {
                 BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE_NUMBER_TYPE
             message.number_type = arena.bytes(numberType)
         }
+        message.hashing = self.hashing?.build(in: arena)
+        message.weights_hashing = self.weightsHashing?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__FlagPatch>) throws(WireError) {
@@ -540,6 +542,10 @@ extension FlagPatch: WireStruct {
         {
             self.numberType = value
         }
+        if let value: Hashing = (try readMessageIfAny(raw.hashing)) { self.hashing = value }
+        if let value: Hashing = (try readMessageIfAny(raw.weights_hashing)) {
+            self.weightsHashing = value
+        }
     }
 }
 
@@ -589,6 +595,8 @@ extension Targeting: WireStruct {
         message.rules = arena.messages(self.rules)
         message.n_weights = self.weights.count
         message.weights = arena.messages(self.weights)
+        message.hashing = self.hashing.buildUnlessEmpty(in: arena)
+        message.weights_hashing = self.weightsHashing.buildUnlessEmpty(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Targeting>) throws(WireError) {
@@ -613,7 +621,34 @@ extension Targeting: WireStruct {
                 raw.weights,
                 max: ListMax.weightedVariation,
                 "weights"
-            )
+            ),
+            hashing: try readMessageOrEmpty(raw.hashing),
+            weightsHashing: try readMessageOrEmpty(raw.weights_hashing)
+        )
+    }
+}
+
+extension Hashing: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__Hashing>?) {
+        bandera__flags__v1__hashing__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__Hashing, in arena: Arena) {
+        message.algorithm = arena.bytes(self.algorithm)
+        message.prefix = arena.bytes(self.prefix)
+        message.suffix = arena.bytes(self.suffix)
+        message.seed = self.seed
+        message.positions = self.positions
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__Hashing>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            algorithm: try raw.algorithm.identifier("algorithm"),
+            prefix: try raw.prefix.text("prefix"),
+            suffix: try raw.suffix.text("suffix"),
+            seed: raw.seed,
+            positions: raw.positions
         )
     }
 }
@@ -762,6 +797,7 @@ extension Split: WireStruct {
         message.n_weights = self.weights.count
         message.weights = arena.messages(self.weights)
         message.bucket_by = arena.bytes(self.bucketBy)
+        message.hashing = self.hashing.buildUnlessEmpty(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Split>) throws(WireError) {
@@ -773,7 +809,8 @@ extension Split: WireStruct {
                 max: ListMax.weightedVariation,
                 "weights"
             ),
-            bucketBy: try raw.bucket_by.identifier("bucket by")
+            bucketBy: try raw.bucket_by.identifier("bucket by"),
+            hashing: try readMessageOrEmpty(raw.hashing)
         )
     }
 }

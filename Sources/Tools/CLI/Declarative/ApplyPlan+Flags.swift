@@ -45,6 +45,10 @@ extension ApplyPlan {
             wanted.targeting.weights = present.targeting.weights
             wanted.targeting.prerequisites = present.targeting.prerequisites
         }
+        if known.release != nil || known.experiment != nil {
+            wanted.targeting.hashing = present.targeting.hashing
+            wanted.targeting.weightsHashing = present.targeting.weightsHashing
+        }
         wanted = try self.completed(wanted)
         let difference = Difference(
             kind: "flag",

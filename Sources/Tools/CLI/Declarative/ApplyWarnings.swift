@@ -43,7 +43,7 @@ enum ApplyWarnings {
     }
 
     private static let released: [Flag.Field] = [
-        .rollout, .plans, .roles, .companies, .regions, .weights,
+        .rollout, .plans, .roles, .companies, .regions, .weights, .hashing, .weightsHashing,
     ]
 
     /// An export contains only the placeholder of an uploaded logo.

@@ -5,7 +5,9 @@ internal import Flags
 
 extension Flag {
     /// The fields that an experiment sets while it runs.
-    static let experimentFields: [Field] = [.rollout, .weights, .prerequisites, .salt, .bucketBy]
+    static let experimentFields: [Field] = [
+        .rollout, .weights, .prerequisites, .salt, .bucketBy, .hashing, .weightsHashing,
+    ]
 
     /// The running experiment; `nil` also for a guarded release.
     var experiment: Revision? { self.release == nil ? self.phase?.experiment : nil }

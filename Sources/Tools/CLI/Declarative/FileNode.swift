@@ -79,7 +79,7 @@ struct FileNode: Sendable {
         "evaluations_min", "negate", "ignore_case", "locked", "target_plans", "target_roles",
         "target_companies", "target_regions", "plans", "roles", "companies", "regions", "rules",
         "clauses", "values", "targets", "prerequisites", "overrides", "weights", "included",
-        "excluded", "guardrails", "share",
+        "excluded", "guardrails", "share", "lenient",
     ]
 
     /// Members that hold data of the user's own.

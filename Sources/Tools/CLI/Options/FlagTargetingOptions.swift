@@ -92,6 +92,21 @@ struct FlagTargetingOptions: ParsableArguments {
         )
     )
     var weights: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "The hashing of the rollout, to keep the users that another system chose; null returns "
+                + "to Bandera's own.",
+            valueName: "JSON"
+        )
+    )
+    var hashing: String?
+
+    @Option(
+        name: .customLong("weights-hashing"),
+        help: ArgumentHelp("The hashing of the weights; see --hashing.", valueName: "JSON")
+    )
+    var weightsHashing: String?
 }
 
 extension FlagTargetingOptions {
@@ -110,6 +125,17 @@ extension FlagTargetingOptions {
         patch.targets = try Self.list(self.targets, Self.target)
         patch.weights = try Self.list(self.weights, Self.weight)
         patch.rules = try self.givenRules()
+        patch.hashing = try self.hashing.map(Self.parsedHashing)
+        patch.weightsHashing = try self.weightsHashing.map(Self.parsedHashing)
+    }
+
+    private static func parsedHashing(_ text: String) throws(CommandFailure) -> Hashing {
+        let document = try JSONText.value(text)
+        do throws(FlagsError) {
+            return document == .null ? Hashing() : try Hashing(document: document)
+        } catch {
+            throw .usage("invalid hashing: \(error.message)")
+        }
     }
 
     private func givenRules() throws(CommandFailure) -> [Rule]? {

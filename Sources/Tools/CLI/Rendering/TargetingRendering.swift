@@ -43,6 +43,11 @@ enum TargetingRendering {
                 targeting.rules.map { "\($0.id): \(self.text($0))" }.joined(separator: "; ")
             ),
             ("WEIGHTS", self.text(targeting.weights)),
+            ("HASHING", targeting.hashing.isEmpty ? "" : targeting.hashing.formula),
+            (
+                "WEIGHTS HASHING",
+                targeting.weightsHashing.isEmpty ? "" : targeting.weightsHashing.formula
+            ),
             ("RELEASE", flag.release.map(\.description) ?? ""),
             ("EXPERIMENT", flag.experiment.map(\.description) ?? ""),
         ] + self.others(flag)
@@ -50,7 +55,8 @@ enum TargetingRendering {
 
     /// Fields that are printed as JSON.
     private static func others(_ flag: Flag) -> [(String, String)] {
-        Flag.Field.later.inOrder.filter { $0 != .phase }.map { field in
+        Flag.Field.later.inOrder.filter { ![.phase, .hashing, .weightsHashing].contains($0) }.map {
+            field in
             let name = String(field.rawValue.map { $0 == "_" ? " " : $0 })
             return (name.uppercased(), FlagRendering.cell(flag.value(of: field)))
         }
@@ -73,16 +79,19 @@ enum TargetingRendering {
         let serve =
             switch rule.serve {
             case .variation(let name): name
-            case .split(let split): self.text(split.weights)
+            case .split(let split):
+                self.text(split.weights)
+                    + (split.hashing.isEmpty ? "" : " by \(split.hashing.formula)")
             }
         return "\(clauses.isEmpty ? "everybody" : clauses) → \(serve)"
     }
 
     /// A clause as a sentence.
     static func text(_ clause: Clause) -> String {
-        let values = self.shortList(clause.values.map(FlagRendering.json))
+        let texts = clause.values.map { PositionRange($0)?.formula ?? FlagRendering.json($0) }
         let parts = [
-            clause.isNegated ? "not" : "", clause.attribute, clause.comparison.rawValue, values,
+            clause.isNegated ? "not" : "", clause.attribute, clause.comparison.rawValue,
+            self.shortList(texts), clause.isLenient ? "(lenient)" : "",
         ]
         return parts.filter { !$0.isEmpty }.joined(separator: " ")
     }

@@ -26,7 +26,7 @@ struct DifferenceView: PanelView {
     private static let unsaid: Set = [
         "revision", "created_revision", "created_at", "created_by", "updated_at", "updated_by",
         "revoked_at", "release", "recorded_start", "recorded_end", "salt", "sha256", "organization",
-        "phase",
+        "phase", "level",
     ]
     /// Objects that only accompany the change of another one.
     static let sideEffects: Set = ["release", "alert", "proposal", "experiment"]

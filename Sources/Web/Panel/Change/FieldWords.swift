@@ -83,6 +83,7 @@ struct FieldWords: PanelView {
         case "overrides": return [words.override(try Override(document: value))]
         case "prerequisites": return [words.prerequisite(try Prerequisite(document: value))]
         case "weights": return [words.shares([try WeightedVariation(document: value)])]
+        case "hashing", "weights_hashing": return [try Hashing(document: value).formula]
         case "targets":
             let target = try Target(document: value)
             return target.values.map { "\(target.attribute) \($0): \(target.variation)".trimmed }

@@ -66,6 +66,10 @@ struct FlagEditAction: PanelAction {
             )
         }.filter { !$0.values.isEmpty }
         flag.targeting.rules = try self.rules(form)
+        if let hashing = try self.hashing("hashing", form) { flag.targeting.hashing = hashing }
+        if let hashing = try self.hashing("weights_hashing", form) {
+            flag.targeting.weightsHashing = hashing
+        }
         flag.offVariation = form.exact("off_variation")
         switch try self.serve("rest", form) {
         case .variation(let name): (flag.onVariation, flag.targeting.weights) = (name, [])
@@ -101,6 +105,13 @@ struct FlagEditAction: PanelAction {
                 )
             )
         }
-        return .split(Split(weights: weights, bucketBy: form.exact("\(name).by")))
+        let hashing = try self.hashing("\(name).hashing", form) ?? Hashing()
+        return .split(Split(weights: weights, bucketBy: form.exact("\(name).by"), hashing: hashing))
+    }
+
+    /// `nil` if the form has no such field.
+    private func hashing(_ name: String, _ form: PanelForm) throws -> Hashing? {
+        guard form.has(name) else { return nil }
+        return form[name].isEmpty ? Hashing() : try Hashing(document: ValueText.json(form[name]))
     }
 }

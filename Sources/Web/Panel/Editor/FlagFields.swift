@@ -39,7 +39,9 @@ struct FlagFields: PanelView {
             )
         case .rollout:
             """
-            \(self.slider)\(self.serve("rest", self.flag.targeting.weights.isEmpty ? self.flag.onVariation : "", self.flag.targeting.weights))
+            \(self.slider)\(self.serve("rest", self.flag.targeting.weights.isEmpty ? self.flag.onVariation : "", self.flag.targeting.weights))\
+            \(self.hashing(self.label("hashing"), "hashing", self.flag.targeting.hashing))\
+            \(self.hashing(self.label("weights_hashing"), "weights_hashing", self.flag.targeting.weightsHashing))
             """
         }
     }
@@ -180,7 +182,10 @@ struct FlagFields: PanelView {
             switch rule.serve {
             case .variation(let name): self.serve("serve", name, [])
             case .split(let split):
-                "\(self.serve("serve", "", split.weights))\(HTML.hidden([("serve.by", split.bucketBy)]))"
+                """
+                \(self.serve("serve", "", split.weights))\(HTML.hidden([("serve.by", split.bucketBy)]))\
+                \(self.hashing(self.label("weights_hashing"), "serve.hashing", split.hashing))
+                """
             }
         return RuleFields(context: self.context).rule(
             id: rule.id,
@@ -188,6 +193,16 @@ struct FlagFields: PanelView {
             rule.clauses,
             "\(serve)\(HTML.hidden([("rule.description", rule.description)]))"
         )
+    }
+
+    /// A hashing as JSON; nothing for Bandera's own.
+    private func hashing(_ label: String, _ name: String, _ hashing: Hashing) -> HTML {
+        guard !hashing.isEmpty else { return "" }
+        let hint = self.say(
+            "A change moves users. Leave it empty for Bandera's own hashing.",
+            "Un cambio mueve a los usuarios. Déjalo vacío para usar el hashing propio de Bandera."
+        )
+        return .field(label, name, hashing.document.json, "class=\"code\"", hint: hint)
     }
 
     /// One variation, or a split; the order of its weights decides who gets what, so it is kept.

@@ -52,12 +52,18 @@ struct RuleFields: PanelView {
         }
         let chosen = (clause.isNegated ? Self.negation : "") + clause.comparison.rawValue
         let anyCase = self.say("Ignore letter case", "Ignorar mayúsculas")
+        let lenient = self.say(
+            "Convert types, such as “12” to a number",
+            "Convertir tipos, como «12» en un número"
+        )
         return """
             <li><input name="clause" value="\(clause.attribute)" list="attribute-names" autocomplete="off" aria-label="\(self.say("Attribute", "Atributo"))">\
             <select name="operator" aria-label="\(self.say("Operator", "Operador"))">\(HTML.options(options, chosen: chosen))</select>\
             \(self.chips(self.say("Values", "Valores"), "values", Self.lines(of: clause)))\
-            <label class="case" title="\(anyCase)"><input type="checkbox" name="any_case" aria-label="\(anyCase)"\
-            \(if: clause.ignoresCase, " checked")>a=A</label>\(if: Self.isTyped(clause), .hidden([("typed", "1")]))\(self.removeButton)</li>
+            <span class="case"><label class="case" title="\(anyCase)"><input type="checkbox" name="any_case" aria-label="\(anyCase)"\
+            \(if: clause.ignoresCase, " checked")>a=A</label>\
+            <label class="case" title="\(lenient)"><input type="checkbox" name="lenient" aria-label="\(lenient)"\
+            \(if: clause.isLenient, " checked")>≈</label></span>\(if: Self.isTyped(clause), .hidden([("typed", "1")]))\(self.removeButton)</li>
             """
     }
 
@@ -66,7 +72,7 @@ struct RuleFields: PanelView {
     private static func takesTexts(_ clause: Clause) -> Bool {
         if clause.comparison == .isIn { return self.textAttributes.contains(clause.attribute) }
         return !clause.comparison.rawValue.hasPrefix("number_")
-            && ![.before, .after].contains(clause.comparison)
+            && ![.before, .after, .position].contains(clause.comparison)
     }
 
     /// Whether a stored clause has other values where texts are expected; they must stay what they are.
@@ -97,7 +103,8 @@ struct RuleFields: PanelView {
                 attribute: comparison == .segment ? "" : form["clause"],
                 comparison,
                 isNegated: isNegated,
-                ignoresCase: form.has("any_case")
+                ignoresCase: form.has("any_case"),
+                isLenient: form.has("lenient") && comparison.canBeLenient
             )
             guard comparison != .exists else { return clause }
             clause.values =

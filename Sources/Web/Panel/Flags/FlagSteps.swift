@@ -62,11 +62,13 @@ struct FlagSteps: PanelView {
         case .rollout:
             let on =
                 flag.targeting.weights.isEmpty
-                ? flag.onVariation : "(\(words.shares(flag.targeting.weights)))"
+                ? flag.onVariation
+                : "(\(words.shares(flag.targeting.weights))\(words.note(flag.targeting.weightsHashing)))"
             let rest =
                 flag.rollout.share < 1
                 ? self.say(", the others ", ", los demás ") + flag.offVariation : ""
-            return ["\(words.percent(flag.rollout)) \(self.say("get", "recibe")) \(on)\(rest)"]
+            let share = words.percent(flag.rollout) + words.note(flag.targeting.hashing)
+            return ["\(share) \(self.say("get", "recibe")) \(on)\(rest)"]
         }
     }
 

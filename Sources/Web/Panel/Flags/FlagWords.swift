@@ -89,8 +89,13 @@ struct FlagWords: PanelView {
     func serve(_ serve: Serve) -> String {
         switch serve {
         case .variation(let name): name
-        case .split(let split): self.shares(split.weights)
+        case .split(let split): self.shares(split.weights) + self.note(split.hashing)
         }
+    }
+
+    /// The addition to a percentage or a split that has its own hashing.
+    func note(_ hashing: Hashing) -> String {
+        hashing.isEmpty ? "" : self.say(" by ", " según ") + hashing.formula
     }
 
     func rule(_ rule: Rule) -> String {
@@ -108,12 +113,16 @@ struct FlagWords: PanelView {
     func clause(_ clause: Clause) -> String {
         let subject =
             clause.comparison == .segment ? self.say("the user", "el usuario") : clause.attribute
-        let values = self.some(RuleFields.lines(of: clause), max: PanelLimits.differencesMax)
+        let lines = zip(clause.values, RuleFields.lines(of: clause)).map {
+            PositionRange($0)?.formula ?? $1
+        }
+        let values = self.some(lines, max: PanelLimits.differencesMax)
         return
             "\(subject) \(self.comparison(clause.comparison, isNegated: clause.isNegated)) \(values)"
             .trimmed
             + (clause.ignoresCase
                 ? self.say(" (any letter case)", " (sin distinguir mayúsculas)") : "")
+            + (clause.isLenient ? self.say(" (converting types)", " (convirtiendo tipos)") : "")
     }
 
     func comparison(_ comparison: ClauseOperator, isNegated: Bool) -> String {
@@ -142,6 +151,7 @@ struct FlagWords: PanelView {
         .versionGreaterOrEqual: ("is at least version", "es al menos la versión"),
         .inNetwork: ("is in the network", "está en la red"), .exists: ("is set", "tiene valor"),
         .segment: ("is in the segment", "está en el segmento"),
+        .position: ("is in the range", "está en el rango"),
     ]
 
     private static let negations: [ClauseOperator: String] = [

@@ -22,6 +22,7 @@ extension FieldWords {
         "excluded": ("Excluded", "Excluidos"),
         "expires_at": ("Expires", "Vence"),
         "flags": ("Flags", "Flags"),
+        "hashing": ("Hashing of the percentage", "Hashing del porcentaje"),
         "hide_new_flags": (
             "Hide new flags from browsers and apps", "Ocultar los flags nuevos a navegadores y apps"
         ),
@@ -67,6 +68,7 @@ extension FieldWords {
         "watches": ("Subscribers", "Suscriptores"),
         "web_origins": ("Web origins", "Orígenes web"),
         "weights": ("Split", "Reparto"),
+        "weights_hashing": ("Hashing of the split", "Hashing del reparto"),
         "writes_per_second": ("Writes per second", "Escrituras por segundo"),
     ]
 }

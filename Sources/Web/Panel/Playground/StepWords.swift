@@ -164,6 +164,7 @@ struct StepWords: PanelView {
                     "attribute": fields["attribute"] ?? .null,
                     "operator": fields["operator"] ?? .null,
                     "values": fields["values"] ?? .null, "negate": fields["negated"] ?? .null,
+                    "lenient": fields["lenient"] ?? .null,
                 ])
             )
         }

@@ -67,7 +67,8 @@ struct UserSample {
         guard let view = store.view(of: self.context.environment),
             let stored = view.compiledFlag(key)
         else { return [] }
-        let share = stored.flag.rollout.share
+        let buckets = stored.flag.rolloutHashing.share(below: stored.flag.rollout.thousandths)
+        let share = Double(buckets) / Double(WeightedVariation.total)
         let extremes = [RolloutPercentage.none, .all].map { rollout in
             var flag = stored.flag
             flag.rollout = rollout
@@ -112,9 +113,10 @@ struct UserSample {
 extension Flag {
     /// The values of an attribute that its rules and overrides name.
     fileprivate func values(of attribute: String) -> [String] {
-        self.targeting.rules.flatMap(\.clauses).filter { $0.attribute == attribute }.flatMap(
-            RuleFields.lines
-        )
+        self.targeting.rules.flatMap(\.clauses)
+            .filter { $0.attribute == attribute && $0.comparison != .position }.flatMap(
+                RuleFields.lines
+            )
             + self.targeting.overrides.filter { $0.level.rawValue == attribute }.map(\.subject)
     }
 

@@ -57,8 +57,8 @@ function set(area, values) {
 function add(input, pasted = '') {
   const [area, text] = [areaOf(input), input.value + pasted]
   input.value = ''
-  // Commas separate values, except in quotes, regular expressions and numbers.
-  const isWhole = text.startsWith('"') || input.closest('.clauses li')?.querySelector('select')?.value.match(/matches|number_/)
+  // Commas separate values, except in quotes, regular expressions, numbers and ranges.
+  const isWhole = text.startsWith('"') || input.closest('.clauses li')?.querySelector('select')?.value.match(/matches|number_|position/)
   if (text) set(area, [...lines(area), ...text.split(pasted || isWhole ? /[\r\n\t]/ : ',')])
 }
 

@@ -130,7 +130,7 @@ import Testing
                     + "target_companies, target_regions, start_date, end_date, variations, "
                     + "on_variation, off_variation, salt, bucket_by, tags, owner, schema, "
                     + "temporary_until, prerequisites, overrides, targets, rules, weights, "
-                    + "client_side, number_type"
+                    + "hashing, weights_hashing, client_side, number_type"
             ),
             (#"{"name":"A"}"#, "a flag must have a member named key"),
             (#"[]"#, "a flag must be an object, not an array"),
@@ -173,7 +173,7 @@ import Testing
                 #"{"key":"a","rules":[{"id":"r","clauses":[{"operator":"in","value":1}],"#
                     + #""serve":{"variation":"on"}}]}"#,
                 "rules[0]: clauses[0]: unknown member \"value\" in a clause; expected one of: "
-                    + "attribute, operator, values, negate, ignore_case"
+                    + "attribute, operator, values, negate, ignore_case, lenient"
             ),
             (
                 #"{"key":"a","rules":[{"id":"r","serve":{"variation":"on","weights":[]}}]}"#,

@@ -183,7 +183,7 @@ import Testing
                 + "starts_with, ends_with, contains, matches, number_equal, number_less, "
                 + "number_less_or_equal, number_greater, number_greater_or_equal, before, after, "
                 + "semver_equal, semver_less, semver_less_or_equal, semver_greater, "
-                + "semver_greater_or_equal, cidr, exists, segment"
+                + "semver_greater_or_equal, cidr, exists, segment, position"
         ) { () throws(FlagsError) in _ = try definition.validated() }
         // From a peer or a record it is kept as it is.
         #expect(throws: Never.self) { _ = try Flag(document: Self.flag(definition).document) }

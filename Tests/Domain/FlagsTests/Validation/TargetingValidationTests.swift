@@ -214,7 +214,7 @@ import Testing
             .numberEqual: .number(1), .numberLess: .number(1), .numberLessOrEqual: .number(1),
             .numberGreater: .number(1), .numberGreaterOrEqual: .number(1),
             .before: .string("2026-01-31"), .after: .string("2026-01-31"),
-            .inNetwork: .string("10.0.0.0/8"),
+            .inNetwork: .string("10.0.0.0/8"), .position: ["hashing": ["algorithm": "sha1"]],
         ]
         for known in ClauseOperator.known {
             let clause = Clause(

@@ -1770,7 +1770,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__steering_command__descripto
   (ProtobufCMessageInit) bandera__flags__v1__steering_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__allocation__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__allocation__field_descriptors[6] =
 {
   {
     "rollout",
@@ -1820,17 +1820,44 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__allocation__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "hashing",
+    150,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Allocation, hashing),
+    &bandera__flags__v1__hashing__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "weights_hashing",
+    151,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Allocation, weights_hashing),
+    &bandera__flags__v1__hashing__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__allocation__field_indices_by_name[] = {
   3,   /* field[3] = bucket_by */
+  4,   /* field[4] = hashing */
   0,   /* field[0] = rollout */
   2,   /* field[2] = salt */
   1,   /* field[1] = weights */
+  5,   /* field[5] = weights_hashing */
 };
-static const ProtobufCIntRange bandera__flags__v1__allocation__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__allocation__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 150, 4 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__allocation__descriptor =
 {
@@ -1840,10 +1867,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__allocation__descriptor =
   "Bandera__Flags__V1__Allocation",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Allocation),
-  4,
+  6,
   bandera__flags__v1__allocation__field_descriptors,
   bandera__flags__v1__allocation__field_indices_by_name,
-  1,  bandera__flags__v1__allocation__number_ranges,
+  2,  bandera__flags__v1__allocation__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__allocation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -862,6 +862,51 @@ void   bandera__flags__v1__targeting__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__targeting__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__hashing__init
+                     (Bandera__Flags__V1__Hashing         *message)
+{
+  static const Bandera__Flags__V1__Hashing init_value = BANDERA__FLAGS__V1__HASHING__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__hashing__get_packed_size
+                     (const Bandera__Flags__V1__Hashing *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__hashing__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__hashing__pack
+                     (const Bandera__Flags__V1__Hashing *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__hashing__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__hashing__pack_to_buffer
+                     (const Bandera__Flags__V1__Hashing *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__hashing__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__Hashing *
+       bandera__flags__v1__hashing__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__Hashing *)
+     protobuf_c_message_unpack (&bandera__flags__v1__hashing__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__hashing__free_unpacked
+                     (Bandera__Flags__V1__Hashing *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__hashing__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__prerequisite__init
                      (Bandera__Flags__V1__Prerequisite         *message)
 {
@@ -4634,7 +4679,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__flag__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__flag_patch__field_descriptors[25] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__flag_patch__field_descriptors[27] =
 {
   {
     "name",
@@ -4936,6 +4981,30 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__flag_patch__field_desc
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "hashing",
+    150,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagPatch, hashing),
+    &bandera__flags__v1__hashing__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "weights_hashing",
+    151,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__FlagPatch, weights_hashing),
+    &bandera__flags__v1__hashing__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__flag_patch__field_indices_by_name[] = {
   23,   /* field[23] = client_side */
@@ -4943,6 +5012,7 @@ static const unsigned bandera__flags__v1__flag_patch__field_indices_by_name[] = 
   1,   /* field[1] = description */
   2,   /* field[2] = enabled */
   10,   /* field[10] = end */
+  25,   /* field[25] = hashing */
   0,   /* field[0] = name */
   24,   /* field[24] = number_type */
   13,   /* field[13] = off_variation */
@@ -4963,12 +5033,14 @@ static const unsigned bandera__flags__v1__flag_patch__field_indices_by_name[] = 
   22,   /* field[22] = temporary_until */
   11,   /* field[11] = variations */
   21,   /* field[21] = weights */
+  26,   /* field[26] = weights_hashing */
 };
-static const ProtobufCIntRange bandera__flags__v1__flag_patch__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__flag_patch__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 100, 24 },
-  { 0, 25 }
+  { 150, 25 },
+  { 0, 27 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__flag_patch__descriptor =
 {
@@ -4978,10 +5050,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_patch__descriptor =
   "Bandera__Flags__V1__FlagPatch",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__FlagPatch),
-  25,
+  27,
   bandera__flags__v1__flag_patch__field_descriptors,
   bandera__flags__v1__flag_patch__field_indices_by_name,
-  2,  bandera__flags__v1__flag_patch__number_ranges,
+  3,  bandera__flags__v1__flag_patch__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__flag_patch__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -5328,7 +5400,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__flag_labels__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__flag_labels__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__targeting__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__targeting__field_descriptors[7] =
 {
   {
     "prerequisites",
@@ -5390,18 +5462,45 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__targeting__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "hashing",
+    150,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Targeting, hashing),
+    &bandera__flags__v1__hashing__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "weights_hashing",
+    151,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Targeting, weights_hashing),
+    &bandera__flags__v1__hashing__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__targeting__field_indices_by_name[] = {
+  5,   /* field[5] = hashing */
   1,   /* field[1] = overrides */
   0,   /* field[0] = prerequisites */
   3,   /* field[3] = rules */
   2,   /* field[2] = targets */
   4,   /* field[4] = weights */
+  6,   /* field[6] = weights_hashing */
 };
-static const ProtobufCIntRange bandera__flags__v1__targeting__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__targeting__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 150, 5 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__targeting__descriptor =
 {
@@ -5411,11 +5510,101 @@ const ProtobufCMessageDescriptor bandera__flags__v1__targeting__descriptor =
   "Bandera__Flags__V1__Targeting",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Targeting),
-  5,
+  7,
   bandera__flags__v1__targeting__field_descriptors,
   bandera__flags__v1__targeting__field_indices_by_name,
-  1,  bandera__flags__v1__targeting__number_ranges,
+  2,  bandera__flags__v1__targeting__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__targeting__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__hashing__field_descriptors[5] =
+{
+  {
+    "algorithm",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Hashing, algorithm),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "prefix",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Hashing, prefix),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "suffix",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Hashing, suffix),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "seed",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Hashing, seed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "positions",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Hashing, positions),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__hashing__field_indices_by_name[] = {
+  0,   /* field[0] = algorithm */
+  4,   /* field[4] = positions */
+  1,   /* field[1] = prefix */
+  3,   /* field[3] = seed */
+  2,   /* field[2] = suffix */
+};
+static const ProtobufCIntRange bandera__flags__v1__hashing__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__hashing__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.Hashing",
+  "Hashing",
+  "Bandera__Flags__V1__Hashing",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__Hashing),
+  5,
+  bandera__flags__v1__hashing__field_descriptors,
+  bandera__flags__v1__hashing__field_indices_by_name,
+  1,  bandera__flags__v1__hashing__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__hashing__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__prerequisite__field_descriptors[2] =
@@ -5751,7 +5940,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__rule__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__rule__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__split__field_descriptors[2] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__split__field_descriptors[3] =
 {
   {
     "weights",
@@ -5777,15 +5966,29 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__split__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "hashing",
+    150,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Split, hashing),
+    &bandera__flags__v1__hashing__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__split__field_indices_by_name[] = {
   1,   /* field[1] = bucket_by */
+  2,   /* field[2] = hashing */
   0,   /* field[0] = weights */
 };
-static const ProtobufCIntRange bandera__flags__v1__split__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__split__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 150, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__split__descriptor =
 {
@@ -5795,14 +5998,14 @@ const ProtobufCMessageDescriptor bandera__flags__v1__split__descriptor =
   "Bandera__Flags__V1__Split",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Split),
-  2,
+  3,
   bandera__flags__v1__split__field_descriptors,
   bandera__flags__v1__split__field_indices_by_name,
-  1,  bandera__flags__v1__split__number_ranges,
+  2,  bandera__flags__v1__split__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__split__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__clause__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__clause__field_descriptors[6] =
 {
   {
     "attribute",
@@ -5864,18 +6067,32 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__clause__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "is_lenient",
+    150,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Clause, is_lenient),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__clause__field_indices_by_name[] = {
   0,   /* field[0] = attribute */
   1,   /* field[1] = comparison */
   4,   /* field[4] = ignores_case */
+  5,   /* field[5] = is_lenient */
   3,   /* field[3] = is_negated */
   2,   /* field[2] = values */
 };
-static const ProtobufCIntRange bandera__flags__v1__clause__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__clause__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 150, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__clause__descriptor =
 {
@@ -5885,10 +6102,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__clause__descriptor =
   "Bandera__Flags__V1__Clause",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Clause),
-  5,
+  6,
   bandera__flags__v1__clause__field_descriptors,
   bandera__flags__v1__clause__field_indices_by_name,
-  1,  bandera__flags__v1__clause__number_ranges,
+  2,  bandera__flags__v1__clause__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__clause__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

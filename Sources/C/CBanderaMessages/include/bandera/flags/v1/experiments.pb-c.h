@@ -558,10 +558,12 @@ struct  Bandera__Flags__V1__Allocation
   Bandera__Flags__V1__WeightedVariation **weights;
   ProtobufCBinaryData salt;
   ProtobufCBinaryData bucket_by;
+  Bandera__Flags__V1__Hashing *hashing;
+  Bandera__Flags__V1__Hashing *weights_hashing;
 };
 #define BANDERA__FLAGS__V1__ALLOCATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__allocation__descriptor) \
-    , 0, 0,NULL, {0,NULL}, {0,NULL} }
+    , 0, 0,NULL, {0,NULL}, {0,NULL}, NULL, NULL }
 
 
 /*

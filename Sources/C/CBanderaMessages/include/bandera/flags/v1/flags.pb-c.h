@@ -34,6 +34,7 @@ typedef struct Bandera__Flags__V1__VariationList Bandera__Flags__V1__VariationLi
 typedef struct Bandera__Flags__V1__Bound Bandera__Flags__V1__Bound;
 typedef struct Bandera__Flags__V1__FlagLabels Bandera__Flags__V1__FlagLabels;
 typedef struct Bandera__Flags__V1__Targeting Bandera__Flags__V1__Targeting;
+typedef struct Bandera__Flags__V1__Hashing Bandera__Flags__V1__Hashing;
 typedef struct Bandera__Flags__V1__Prerequisite Bandera__Flags__V1__Prerequisite;
 typedef struct Bandera__Flags__V1__Override Bandera__Flags__V1__Override;
 typedef struct Bandera__Flags__V1__Target Bandera__Flags__V1__Target;
@@ -749,6 +750,14 @@ struct  Bandera__Flags__V1__FlagPatch
    * Makes the flag temporary or permanent.
    */
   Bandera__Flags__V1__Bound *temporary_until;
+  /*
+   * Replaces the hashing of the rollout; an empty one returns to Bandera's own.
+   */
+  Bandera__Flags__V1__Hashing *hashing;
+  /*
+   * Replaces the hashing of the weights; an empty one returns to Bandera's own.
+   */
+  Bandera__Flags__V1__Hashing *weights_hashing;
   Bandera__Flags__V1__FlagPatch__SetNameCase set_name_case;
   union {
     ProtobufCBinaryData name;
@@ -792,7 +801,7 @@ struct  Bandera__Flags__V1__FlagPatch
 };
 #define BANDERA__FLAGS__V1__FLAG_PATCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__flag_patch__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__FLAG_PATCH__SET_NAME__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_DESCRIPTION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ENABLED__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_STATUS__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ROLLOUT__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ON_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OFF_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OWNER__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE__NOT_SET, {0} }
+    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__FLAG_PATCH__SET_NAME__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_DESCRIPTION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ENABLED__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_STATUS__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ROLLOUT__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ON_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OFF_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OWNER__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE__NOT_SET, {0} }
 
 
 struct  Bandera__Flags__V1__PrerequisiteList
@@ -951,10 +960,52 @@ struct  Bandera__Flags__V1__Targeting
    */
   size_t n_weights;
   Bandera__Flags__V1__WeightedVariation **weights;
+  /*
+   * The hashing of the rollout; if empty, Bandera's own with the salt. A change moves users in and out.
+   */
+  Bandera__Flags__V1__Hashing *hashing;
+  /*
+   * The hashing of the weights; if empty, Bandera's own with the salt. A change moves users between variations.
+   */
+  Bandera__Flags__V1__Hashing *weights_hashing;
 };
 #define BANDERA__FLAGS__V1__TARGETING__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__targeting__descriptor) \
-    , 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
+    , 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL }
+
+
+/*
+ * The way in which units get their buckets, for flags that must divide users as another system does.
+ * The algorithm hashes `prefix + unit + suffix` to a position, and the positions spread evenly over the buckets.
+ */
+struct  Bandera__Flags__V1__Hashing
+{
+  ProtobufCMessage base;
+  /*
+   * One of `murmur3`, `murmur3_modulo`, `murmur3_signed`, `murmur3_cbor`, `murmur3_cbor_pair`, `sha1`, `fnv1a` and
+   * `fnv1a_twice`.
+   */
+  ProtobufCBinaryData algorithm;
+  /*
+   * The text before the unit.
+   */
+  ProtobufCBinaryData prefix;
+  /*
+   * The text after the unit.
+   */
+  ProtobufCBinaryData suffix;
+  /*
+   * The seed of the algorithms that use MurmurHash3.
+   */
+  uint32_t seed;
+  /*
+   * The number of positions, up to 100,000; 0 means 100,000.
+   */
+  uint32_t positions;
+};
+#define BANDERA__FLAGS__V1__HASHING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__hashing__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, 0 }
 
 
 /*
@@ -1105,10 +1156,14 @@ struct  Bandera__Flags__V1__Split
    * The context attribute that the split hashes; empty means that of the flag.
    */
   ProtobufCBinaryData bucket_by;
+  /*
+   * The hashing of the split; if empty, Bandera's own with the flag's salt.
+   */
+  Bandera__Flags__V1__Hashing *hashing;
 };
 #define BANDERA__FLAGS__V1__SPLIT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__split__descriptor) \
-    , 0,NULL, {0,NULL} }
+    , 0,NULL, {0,NULL}, NULL }
 
 
 struct  Bandera__Flags__V1__Clause
@@ -1123,10 +1178,11 @@ struct  Bandera__Flags__V1__Clause
   Bandera__Flags__V1__Value **values;
   protobuf_c_boolean is_negated;
   protobuf_c_boolean ignores_case;
+  protobuf_c_boolean is_lenient;
 };
 #define BANDERA__FLAGS__V1__CLAUSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__clause__descriptor) \
-    , {0,NULL}, {0,NULL}, 0,NULL, 0, 0 }
+    , {0,NULL}, {0,NULL}, 0,NULL, 0, 0, 0 }
 
 
 /*
@@ -3528,6 +3584,25 @@ Bandera__Flags__V1__Targeting *
 void   bandera__flags__v1__targeting__free_unpacked
                      (Bandera__Flags__V1__Targeting *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__Hashing methods */
+void   bandera__flags__v1__hashing__init
+                     (Bandera__Flags__V1__Hashing         *message);
+size_t bandera__flags__v1__hashing__get_packed_size
+                     (const Bandera__Flags__V1__Hashing   *message);
+size_t bandera__flags__v1__hashing__pack
+                     (const Bandera__Flags__V1__Hashing   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__hashing__pack_to_buffer
+                     (const Bandera__Flags__V1__Hashing   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__Hashing *
+       bandera__flags__v1__hashing__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__hashing__free_unpacked
+                     (Bandera__Flags__V1__Hashing *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__Prerequisite methods */
 void   bandera__flags__v1__prerequisite__init
                      (Bandera__Flags__V1__Prerequisite         *message);
@@ -4727,6 +4802,9 @@ typedef void (*Bandera__Flags__V1__FlagLabels_Closure)
 typedef void (*Bandera__Flags__V1__Targeting_Closure)
                  (const Bandera__Flags__V1__Targeting *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__Hashing_Closure)
+                 (const Bandera__Flags__V1__Hashing *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__Prerequisite_Closure)
                  (const Bandera__Flags__V1__Prerequisite *message,
                   void *closure_data);
@@ -4944,6 +5022,7 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__variation_list__desc
 extern const ProtobufCMessageDescriptor bandera__flags__v1__bound__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__flag_labels__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__targeting__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__hashing__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__prerequisite__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__override__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__target__descriptor;
