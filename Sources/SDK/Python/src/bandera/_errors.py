@@ -1,0 +1,82 @@
+"""The errors that a client raises, or sends to its listeners. Evaluations raise none."""
+
+from typing import ClassVar
+
+
+class Error(Exception):
+    """The base of all errors of this package. Messages never contain a token or a context."""
+
+    code: ClassVar[str] = "error"
+    """A stable name of the kind of error, for logs and metrics."""
+
+
+class ConfigurationError(Error, ValueError):
+    """A setting cannot work. The message starts with its name."""
+
+    code = "invalid_configuration"
+
+
+class UnauthorizedError(Error):
+    """The cluster rejected the token, or the token may not read the environment."""
+
+    code = "unauthorized"
+
+
+class NotFoundError(Error):
+    """The environment does not exist."""
+
+    code = "not_found"
+
+
+class RefusedError(Error):
+    """The server rejected a request for another reason."""
+
+    code = "refused"
+
+
+class UnavailableError(Error):
+    """No node could be reached, or none is up to date. The client keeps trying."""
+
+    code = "unavailable"
+
+
+class ProtocolError(Error):
+    """A node sent something invalid. The client keeps its flags and tries another node."""
+
+    code = "protocol_violation"
+
+
+class UnsupportedLevelError(Error):
+    """Some flags or segments need a later version of this SDK. The others keep working."""
+
+    code = "unsupported_level"
+
+
+class ExpiringError(Error):
+    """The token expires within 14 days. Nothing has failed yet."""
+
+    code = "expiring"
+
+
+class CacheError(Error):
+    """The last-known-good file cannot be read or written."""
+
+    code = "cache_file"
+
+
+class UsageError(Error):
+    """Counts or events were dropped."""
+
+    code = "usage_dropped"
+
+
+class TimedOutError(Error, TimeoutError):
+    """A timeout passed. The message names the cause if it is known."""
+
+    code = "timed_out"
+
+
+class ClosedError(Error):
+    """The client was closed."""
+
+    code = "shut_down"

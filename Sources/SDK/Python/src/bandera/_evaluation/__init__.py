@@ -1,0 +1,1 @@
+"""The evaluator. It performs no I/O and reads no clock."""

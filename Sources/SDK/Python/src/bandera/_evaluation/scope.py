@@ -1,0 +1,79 @@
+"""The state of one evaluation, and its access to the context."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from typing import TYPE_CHECKING, Any, Protocol
+
+from .values import field_of, plain
+
+if TYPE_CHECKING:
+    from .ruleset import Ruleset
+
+FIELD_NAMES = ("targetingKey", "company", "plan", "role", "region")
+Fields = tuple[str | None, str | None, str | None, str | None, str | None]
+
+_STEPS_MAX = 10_000
+_INVALID_ESCAPE = re.compile(r"~(?![01])")
+
+
+class Attributes(Protocol):
+    """The part of a mapping that evaluations use. They never copy a context or iterate over it."""
+
+    def get(self, name: str, /) -> Any:
+        """Returns the value with this name, or `None`."""
+
+
+class Scope:
+    """The inputs of an evaluation, and the rest of its budget."""
+
+    __slots__ = ("attribute", "fields", "now", "ruleset", "segment_depth", "steps")
+
+    def __init__(self, ruleset: Ruleset, context: Attributes, now: int) -> None:
+        self.ruleset = ruleset
+        self.attribute = get = context.get
+        self.fields: Fields = (
+            field_of(get("targetingKey")),
+            field_of(get("company")),
+            field_of(get("plan")),
+            field_of(get("role")),
+            field_of(get("region")),
+        )
+        self.now = now
+        self.steps = _STEPS_MAX
+        self.segment_depth = 0
+
+    def pay(self, steps: int) -> bool:
+        """Takes steps from the budget, and returns whether it had enough."""
+        is_enough = steps <= self.steps
+        self.steps = self.steps - steps if is_enough else 0
+        return is_enough
+
+
+# Returns a plain value, or `None` if the attribute is missing.
+Reference = Callable[[Scope], Any]
+
+
+def compile_reference(name: str) -> Reference:
+    """Returns the function that reads a field, an attribute or a path (RFC 6901)."""
+    first, path = name or "targetingKey", []
+    if name.startswith("/"):
+        first, *path = (step.replace("~1", "/").replace("~0", "~") for step in name[1:].split("/"))
+        if not first or _INVALID_ESCAPE.search(name) or (path and first in FIELD_NAMES):
+            return lambda scope: None
+    if first in FIELD_NAMES:
+        index = FIELD_NAMES.index(first)
+        return lambda scope: scope.fields[index]
+    if not path:
+        return lambda scope: plain(scope.attribute(first))
+
+    def follow_path(scope: Scope) -> Any:
+        value = scope.attribute(first)
+        for step in path:
+            if type(value) is not dict and not isinstance(value, Mapping):
+                return None
+            value = value.get(step)
+        return plain(value)
+
+    return follow_path

@@ -1,0 +1,141 @@
+"""The interface that the client and its double for tests share."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncGenerator, Callable
+from datetime import timedelta
+from functools import partial
+from typing import TypeVar
+
+from ._context import combine
+from ._getters import Getters
+from ._types import Context, Event, Flag, State
+from ._usage.tracking import track
+
+_Self = TypeVar("_Self", bound="Flags")
+
+
+class Flags(Getters):
+    """Feature flags. Write your code against this type, and pass it a `Client` or a `testing.InMemoryFlags`.
+
+    Timeouts are in seconds; `None` waits without a limit. A `with` or `async with` block closes the flags at its end.
+    """
+
+    @property
+    def state(self) -> State:
+        """The freshness of the flags."""
+        return self._current_store().view.state
+
+    @property
+    def revision(self) -> int:
+        """The revision of the environment that evaluations use, or 0 without flags."""
+        return self._current_store().view.revision
+
+    def wait_until_ready(self, timeout: float | None = 10) -> State:
+        """Waits for current flags, and returns the state.
+
+        If the client has older flags, such as those of its last-known-good file, it returns their state instead of raising.
+
+        Raises:
+            TimedOutError: No node could be reached. The client keeps trying.
+            UnauthorizedError: The cluster rejected the token. Other refusals raise their own subclass of `Error`.
+            ClosedError: The client was closed.
+        """
+        store = self._current_store()
+        return store.wait(store.check_ready, timeout)
+
+    def wait_for_revision(self, revision: int, timeout: float | None = 10) -> None:
+        """Waits until evaluations include a revision, such as the one that a write returned.
+
+        Raises:
+            TimedOutError: The revision did not arrive.
+            ClosedError: The client was closed.
+        """
+        store = self._current_store()
+        store.wait(partial(store.check_revision, revision), timeout)
+
+    def add_listener(self, listener: Callable[[Event], object]) -> Callable[[], None]:
+        """Calls a function with each event, and returns a function that removes it.
+
+        The first events are the current state and problems. Each listener has its own thread, so it can block or raise.
+        """
+        handle = object()
+        self._current_store().add_listener(handle, listener)
+        return lambda: self._current_store().remove_listener(handle)
+
+    def track(
+        self,
+        event: str,
+        context: Context | None = None,
+        *,
+        flag: str | Flag[object] | None = None,
+        value: float | timedelta | None = None,
+        variant: str | None = None,
+    ) -> None:
+        """Counts an event of a user. Never raises or blocks: an invalid event counts as dropped.
+
+        Args:
+            event: `view`, `click`, `error`, `conversion`, `latency` or `feedback`, which need a flag. Another name counts for
+                the experiments and guardrails that measure it.
+            context: The user.
+            flag: The flag that the event is about.
+            value: The milliseconds of a latency, a feedback from 0 to 5, or the value of a custom event.
+            variant: The variant that the user received, if not the one that the flag serves now.
+        """
+        store = self._current_store()
+        ruleset = store.view.ruleset
+        if store.recorder is not None and ruleset is not None:
+            key = flag.key if isinstance(flag, Flag) else flag
+            track(store.recorder, ruleset, event, combine(context, self._context), store.now(), key, value, variant)
+
+    def flush(self, timeout: float | None = 5) -> bool:
+        """Reports the counts so far, and returns whether that finished in time. If not, the client keeps trying."""
+        return True
+
+    def close(self) -> None:
+        """Stops receiving changes, and waits at most a second for the last report. Evaluations keep the last flags."""
+        self._current_store().close()
+
+    async def wait_until_ready_async(self, timeout: float | None = 10) -> State:
+        """Like `wait_until_ready`, for asyncio."""
+        from ._asyncio import wait
+
+        store = self._current_store()
+        return await wait(store, store.check_ready, timeout)
+
+    async def wait_for_revision_async(self, revision: int, timeout: float | None = 10) -> None:
+        """Like `wait_for_revision`, for asyncio."""
+        from ._asyncio import wait
+
+        store = self._current_store()
+        await wait(store, partial(store.check_revision, revision), timeout)
+
+    def events(self) -> AsyncGenerator[Event, None]:
+        """Returns the events of `add_listener` for `async for`. The loop ends when the client is closed."""
+        from ._asyncio import events
+
+        return events(self._current_store())
+
+    async def flush_async(self, timeout: float | None = 5) -> bool:
+        """Like `flush`, for asyncio."""
+        from asyncio import to_thread
+
+        return await to_thread(self.flush, timeout)
+
+    async def close_async(self) -> None:
+        """Like `close`, for asyncio."""
+        from asyncio import to_thread
+
+        await to_thread(self.close)
+
+    def __enter__(self: _Self) -> _Self:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
+
+    async def __aenter__(self: _Self) -> _Self:
+        return self
+
+    async def __aexit__(self, *exception: object) -> None:
+        await self.close_async()

@@ -1,0 +1,131 @@
+"""The methods that evaluate flags."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from typing import Any, TypeVar, overload
+
+from ._context import combine
+from ._evaluation.evaluator import evaluate
+from ._evaluation.flags import NOT_FOUND
+from ._evaluation.outcomes import Outcome, failure
+from ._store import Store, View
+from ._types import JSON, Context, Details, ErrorCode, Flag, Reason, State
+from ._values import Conversion, Values, as_boolean, as_integer, as_number, as_object, as_string, conversion_for
+
+_T = TypeVar("_T")
+
+_TYPE_MISMATCH = failure(ErrorCode.TYPE_MISMATCH, "the value of the flag does not have the type that was asked for")
+_REASONS_OF_STATES = {State.CACHED: Reason.CACHED, State.STALE: Reason.STALE}
+
+
+class Getters(ABC):
+    """Evaluations. They read only memory, never raise, and can run on any thread or event loop."""
+
+    _context: Context | None
+
+    @abstractmethod
+    def _current_store(self) -> Store: ...
+
+    def is_enabled(self, flag: str | Flag[bool], context: Context | None = None) -> bool:
+        """Returns whether a Boolean flag is on. Without a value, returns false, or the default of a `Flag`."""
+        if isinstance(flag, Flag):
+            return self._value(flag.key, context, flag.default, as_boolean)
+        return self._evaluate(flag, context)[0].value is True
+
+    @overload
+    def value(self, flag: Flag[_T], context: Context | None = None) -> _T: ...
+    @overload
+    def value(self, flag: str, context: Context | None = None) -> JSON: ...
+    @overload
+    def value(self, flag: str, context: Context | None = None, *, default: _T) -> _T: ...
+    def value(self, flag: str | Flag[Any], context: Context | None = None, *, default: Any = None) -> Any:
+        """Returns the value of a flag, or the default if it has none of the default's type.
+
+        The default can be a Boolean, a string, an integer, a float, a list, a mapping, or a member of an enum of such values.
+        Without a default, a value of any type is returned.
+        """
+        if isinstance(flag, Flag):
+            default, flag = flag.default, flag.key
+        return self._value(flag, context, default, conversion_for(default))
+
+    @overload
+    def details(self, flag: Flag[_T], context: Context | None = None) -> Details[_T]: ...
+    @overload
+    def details(self, flag: str, context: Context | None = None) -> Details[JSON]: ...
+    @overload
+    def details(self, flag: str, context: Context | None = None, *, default: _T) -> Details[_T]: ...
+    def details(self, flag: str | Flag[Any], context: Context | None = None, *, default: Any = None) -> Details[Any]:
+        """Like `value`, but also returns the variant, the reason and any error."""
+        if isinstance(flag, Flag):
+            default, flag = flag.default, flag.key
+        return self._details(flag, context, default, conversion_for(default))
+
+    def boolean_value(self, key: str, context: Context | None = None, *, default: bool) -> bool:
+        """Returns the value of a Boolean flag, or the default."""
+        return self._value(key, context, default, as_boolean)
+
+    def string_value(self, key: str, context: Context | None = None, *, default: str) -> str:
+        """Returns the value of a string flag, or the default."""
+        return self._value(key, context, default, as_string)
+
+    def integer_value(self, key: str, context: Context | None = None, *, default: int) -> int:
+        """Returns the value of a number flag if it is whole, or the default."""
+        return self._value(key, context, default, as_integer)
+
+    def number_value(self, key: str, context: Context | None = None, *, default: float) -> float:
+        """Returns the value of a number flag, or the default."""
+        return self._value(key, context, default, as_number)
+
+    def object_value(self, key: str, context: Context | None = None, *, default: JSON) -> JSON:
+        """Returns a copy of the object or list of a flag, or the default."""
+        return self._value(key, context, default, as_object)
+
+    def boolean_details(self, key: str, context: Context | None = None, *, default: bool) -> Details[bool]:
+        """Like `boolean_value`, but returns details."""
+        return self._details(key, context, default, as_boolean)
+
+    def string_details(self, key: str, context: Context | None = None, *, default: str) -> Details[str]:
+        """Like `string_value`, but returns details."""
+        return self._details(key, context, default, as_string)
+
+    def integer_details(self, key: str, context: Context | None = None, *, default: int) -> Details[int]:
+        """Like `integer_value`, but returns details."""
+        return self._details(key, context, default, as_integer)
+
+    def number_details(self, key: str, context: Context | None = None, *, default: float) -> Details[float]:
+        """Like `number_value`, but returns details."""
+        return self._details(key, context, default, as_number)
+
+    def object_details(self, key: str, context: Context | None = None, *, default: JSON) -> Details[JSON]:
+        """Like `object_value`, but returns details."""
+        return self._details(key, context, default, as_object)
+
+    def all_values(self, context: Context | None = None) -> Values:
+        """Evaluates all client-side flags except drafts, for example for a web page. These evaluations are not counted."""
+        store = self._current_store()
+        ruleset, attributes, now = store.view.ruleset, combine(context, self._context), store.now()
+        if ruleset is None:
+            return Values({}, 0)
+        keys = sorted(key for key, flag in ruleset.flags.items() if flag.is_client_side)
+        outcomes = {key: outcome for key in keys if (outcome := evaluate(ruleset, key, attributes, now)) is not NOT_FOUND}
+        return Values(outcomes, ruleset.revision)
+
+    def _evaluate(self, key: str, context: Context | None) -> tuple[Outcome, View]:
+        store = self._current_store()
+        view = store.view
+        return evaluate(view.ruleset, key, combine(context, self._context), store.now(), store.recorder), view
+
+    def _value(self, key: str, context: Context | None, default: _T, convert: Conversion) -> _T:
+        value: _T | None = convert(self._evaluate(key, context)[0].value)
+        return default if value is None else value
+
+    def _details(self, key: str, context: Context | None, default: _T, convert: Conversion) -> Details[_T]:
+        outcome, view = self._evaluate(key, context)
+        value = convert(outcome.value)
+        metadata = dict(view.ruleset.flags[key].compiled().metadata) if view.ruleset and outcome.variant is not None else {}
+        if value is not None:
+            reason = _REASONS_OF_STATES.get(view.state, outcome.reason)
+            return Details(key, value, outcome.variant, reason, None, None, view.revision, metadata)
+        error = outcome if outcome.error_code else _TYPE_MISMATCH
+        return Details(key, default, None, Reason.ERROR, error.error_code, error.error_message, view.revision, metadata)

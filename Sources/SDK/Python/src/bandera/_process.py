@@ -1,0 +1,145 @@
+"""Background threads in a process that can fork or exit at any time.
+
+A child inherits memory and sockets, but no threads, so a lock that another thread held stays locked forever. The child
+therefore replaces every object that has a lock or a socket. The locks inside OpenSSL, the resolver and the standard streams
+cannot be replaced: a fork waits until no thread of the SDK is inside them.
+"""
+
+from __future__ import annotations
+
+import _thread
+import atexit
+import logging
+import os
+import sys
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from typing import Protocol
+
+_logger = logging.getLogger("bandera")
+# A name server can take longer. The fork then goes ahead.
+_FORK_DELAY_MAX = 1.0
+
+
+class Participant(Protocol):
+    """An object with background threads."""
+
+    def restart_after_fork(self) -> None:
+        """Replaces the threads, locks and sockets of the parent."""
+
+    def close(self) -> None:
+        """Ends the threads."""
+
+
+class _Process:
+    def __init__(self) -> None:
+        self.condition = threading.Condition()
+        self.unforkable_threads = 0
+        self.is_in_fork_hook = False
+        self.has_finalizer = False
+
+
+_participants: set[Participant] = set()
+# By process ID, because uWSGI forks without running Python's hooks.
+_processes: dict[int, _Process] = {}
+
+
+def _this_process() -> _Process:
+    return _processes.get(os.getpid()) or _processes.setdefault(os.getpid(), _Process())
+
+
+@contextmanager
+def unforkable() -> Iterator[None]:
+    """Delays forks until the end of a short block."""
+    process = _this_process()
+    with process.condition:
+        process.unforkable_threads += 1
+    try:
+        yield
+    finally:
+        with process.condition:
+            process.unforkable_threads -= 1
+            process.condition.notify_all()
+
+
+def restart_lock() -> threading.Condition:
+    """Returns a reentrant lock that no thread of a parent can have held."""
+    return _this_process().condition
+
+
+def log(level: int, message: str, *arguments: object, exc_info: bool = False) -> None:
+    """Writes to the logger `bandera`."""
+    if _logger.isEnabledFor(level):
+        with unforkable():
+            _logger.log(level, message, *arguments, exc_info=exc_info)
+
+
+def spawn(name: str, target: Callable[[], None]) -> None:
+    """Runs a function on a thread that does not keep the process alive."""
+    if _this_process().is_in_fork_hook:
+        # `Thread.start` waits for the thread. Under gevent, that would run the event loop while the parent still shares it.
+        _thread.start_new_thread(target, ())
+    else:
+        threading.Thread(target=target, name=f"bandera-{name}", daemon=True).start()
+
+
+def register(participant: Participant) -> None:
+    """Restarts a participant in each child, and closes it at exit."""
+    _participants.add(participant)
+    _close_with_multiprocessing()
+
+
+def unregister(participant: Participant) -> None:
+    """Forgets a participant that was closed."""
+    _participants.discard(participant)
+
+
+def _close_all() -> None:
+    for participant in list(_participants):
+        participant.close()
+
+
+def _close_with_multiprocessing() -> None:
+    """Closes the participants at the end of a worker of `multiprocessing`, which does not run `atexit`."""
+    process = _this_process()
+    if process.has_finalizer or "multiprocessing.util" not in sys.modules:
+        return
+    process.has_finalizer = True
+    from multiprocessing import parent_process, util
+
+    def add_finalizer(close: Callable[[], None]) -> None:
+        util.Finalize(None, close, exitpriority=0)
+
+    # A worker that is starting discards its finalizers, and then runs these callbacks.
+    util.register_after_fork(_close_all, add_finalizer)
+    if parent_process() is not None:
+        add_finalizer(_close_all)
+
+
+def _before_fork() -> None:
+    process = _this_process()
+    process.condition.acquire()
+    process.condition.wait_for(lambda: not process.unforkable_threads, _FORK_DELAY_MAX)
+
+
+def _after_fork_in_parent() -> None:
+    _this_process().condition.release()
+
+
+def _after_fork_in_child() -> None:
+    _processes.clear()
+    process = _this_process()
+    process.is_in_fork_hook = True
+    try:
+        for participant in list(_participants):
+            participant.restart_after_fork()
+    finally:
+        process.is_in_fork_hook = False
+    if _participants:
+        _close_with_multiprocessing()
+
+
+atexit.register(_close_all)
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(before=_before_fork, after_in_parent=_after_fork_in_parent, after_in_child=_after_fork_in_child)

@@ -1,0 +1,297 @@
+"""Keeps a stream open: carries out the plan, and publishes what arrives."""
+
+from __future__ import annotations
+
+import logging
+import math
+import threading
+import time
+from collections.abc import Callable
+from contextlib import closing
+from functools import partial
+from random import Random
+
+from .._errors import Error, ExpiringError, ProtocolError, UnavailableError
+from .._evaluation.ruleset import Update
+from .._network.backoff import BACKOFF_MAX
+from .._network.channel import Channel, Network
+from .._network.transport import SILENCE_MAX
+from .._process import log, spawn
+from .._settings import ClusterSettings
+from .._store import Store
+from .._types import Node, State
+from .candidates import parse_topology
+from .plan import Dial, Plan, Probe, Wait
+from .receiver import Heartbeat, Receiver, heartbeat_of
+from .stream import Stream
+from .trouble import Trouble
+
+# A child may be about to close all its file descriptors, as daemons do, or to run another program.
+_DELAY_AFTER_FORK = 0.1
+_WAIT_MAX = 60.0
+_CLOCK_TOLERANCE_MS = 250
+_DAY_MS = 86_400_000
+_EXPIRY_NOTICE_DAYS = 14
+_CUT_OFF = UnavailableError("the node is cut off from its cluster")
+
+
+class Connection:
+    """One thread runs the plan, and each dial, stream and probe has another. They share all state under one lock.
+
+    For the plan, the stream of a stale node is no connection. It stays open until another node answers, or its own recovers.
+    """
+
+    def __init__(
+        self, settings: ClusterSettings, network: Network, store: Store, on_change: Callable[[], None], parent: Connection | None
+    ) -> None:
+        self._settings = settings
+        self._network = network
+        self._store = store
+        self._on_change = on_change
+        self._plan = Plan(
+            settings.urls,
+            settings.region,
+            discover=settings.discover,
+            home_stable_for=settings.home_stable_for,
+            random=Random(),
+            known=parent._nodes if parent else (),
+        )
+        self._nodes: list[Node] = self._plan.nodes
+        self._condition = threading.Condition()
+        self._stream: Stream | None = None
+        self._trouble = Trouble()
+        self._is_stopped = False
+        self._has_stale_source = False
+        self._malformed_after: int | None = None
+        """The revision at which a malformed event was told, until the stream has got past it."""
+        self._days_told: int | None = None
+        self._expires: int | None = None
+
+        now = time.monotonic()
+        self._start_at = now + _DELAY_AFTER_FORK if parent else now
+        self._heard_at: float = parent._heard_at if parent else now
+        self._live_since = math.inf
+        # A child that starts late knows only when its parent last heard from a node.
+        self._stale_at: float = min(now, self._heard_at + SILENCE_MAX) + settings.stale_after
+        if parent:
+            self._stale_at = min(self._stale_at, parent._stale_at)
+
+    @property
+    def node(self) -> Node | None:
+        """The node of the stream."""
+        stream = self._stream
+        return None if stream is None else stream.node
+
+    def urls(self) -> list[str]:
+        """Returns the URLs of all known nodes: the connected one, and then the best first."""
+        return [node.url for node in self._nodes]
+
+    def start(self) -> None:
+        """Starts to connect."""
+        if self._stale_at <= time.monotonic():
+            self._store.set_state(State.STALE)
+        spawn("connection", self._run)
+
+    def stop(self) -> None:
+        """Ends the stream."""
+        with self._condition:
+            self._is_stopped = True
+            self._replace_stream(None)
+            self._condition.notify()
+
+    def _run(self) -> None:
+        with self._condition:
+            while not self._is_stopped and not self._store.is_closed:
+                now = time.monotonic()
+                if self._stale_at <= now:
+                    self._stale_at = math.inf
+                    self._store.set_state(State.STALE)
+                action = self._plan.next(now) if now >= self._start_at else Wait(self._start_at)
+                self._nodes = self._plan.nodes
+                if isinstance(action, Wait):
+                    self._condition.wait(min(action.until - now, self._stale_at - now, _WAIT_MAX))
+                else:
+                    self._perform(action, now)
+
+    def _perform(self, action: Dial | Probe, now: float) -> None:
+        try:
+            spawn(type(action).__name__.lower(), partial(self._follow if isinstance(action, Dial) else self._probe, action.url))
+        except RuntimeError:
+            # The process has too many threads, or is exiting.
+            if isinstance(action, Dial):
+                self._plan.failed(action.url, now)
+            else:
+                self._plan.probed(action.url, None, now)
+
+    def _probe(self, url: str) -> None:
+        topology, round_trip = None, None
+        try:
+            with closing(Channel(self._network, url)) as channel:
+                response = channel.request("GET", "/api/v1/cluster/topology")
+            if response.status == 200 and "nodes" in response.document:
+                topology, round_trip = parse_topology(response.document, self._settings.region, url), response.seconds
+        except (ArithmeticError, Error, ValueError) as error:
+            log(logging.DEBUG, "No topology from %s: %s", url, str(error))
+        finally:
+            with self._condition:
+                self._plan.probed(url, round_trip, time.monotonic())
+                if topology is not None:
+                    self._plan.learned(topology)
+                self._condition.notify()
+
+    def _follow(self, url: str) -> None:
+        ruleset = self._store.view.ruleset
+        stream = Stream(self._network, url, ruleset.event_id if ruleset else None)
+        cause: Error = UnavailableError("the node ended the stream")
+        try:
+            self._read(stream)
+        except Error as error:
+            cause = error
+        except Exception as error:
+            log(logging.DEBUG, "The stream of %s failed", url, exc_info=True)
+            cause = UnavailableError(f"the stream failed with {type(error).__name__}")
+        stream.close()
+        with self._condition:
+            if not self._is_stopped:
+                self._ended(stream, cause)
+                self._condition.notify()
+
+    def _read(self, stream: Stream) -> None:
+        hello, events = stream.open()
+        with self._condition:
+            receiver = self._adopt(stream, hello)
+            self._condition.notify()
+        if receiver is None:
+            return
+        for event in events:
+            heartbeat = heartbeat_of(event)
+            receiver.receive(event)
+            with self._condition:
+                if self._stream is not stream:
+                    return
+                if heartbeat is not None:
+                    self._heard(stream, heartbeat)
+                if update := receiver.take(is_stale=stream.is_stale):
+                    self._publish(stream, update)
+                elif stream.has_published and not stream.is_stale:
+                    self._is_current(self._store.view.state)
+
+    def _adopt(self, stream: Stream, hello: Heartbeat) -> Receiver | None:
+        """Makes a stream that has answered the current one, if it is wanted."""
+        stream.has_answered = True
+        if self._is_stopped:
+            return None
+        url, now = stream.node.url, time.monotonic()
+        if hello.node is not None:
+            self._plan.identified(stream.node)
+        if stream.is_stale:
+            self._plan.failed(url, now)
+        ruleset = self._store.view.ruleset
+        if stream.is_stale and (ruleset is not None or self._stream is not None):
+            self._failed(url, _CUT_OFF)
+        if not (self._stream is None if stream.is_stale else self._plan.connected(url, now)):
+            return None
+        self._replace_stream(stream)
+        self._expires = hello.expires
+        self._heard(stream, hello)
+        log(logging.INFO, "Connected to %s", url)
+        has_advanced = ruleset is not None and ruleset.event_id != stream.last_event_id
+        return Receiver(has_flags=ruleset is not None, floor=ruleset.revision if ruleset and has_advanced else 0)
+
+    def _heard(self, stream: Stream, heartbeat: Heartbeat) -> None:
+        if heartbeat.time:
+            error = heartbeat.time - self._store.now()
+            # A smaller difference can be the delay of the network.
+            if abs(error) > _CLOCK_TOLERANCE_MS:
+                self._store.clock_offset += error
+        self._check_expiry()
+        if heartbeat.is_stale == stream.is_stale:
+            return
+        stream.is_stale = heartbeat.is_stale
+        if stream.is_stale:
+            self._plan.disconnected(time.monotonic())
+            self._is_interrupted()
+            self._failed(stream.node.url, _CUT_OFF)
+        else:
+            self._plan.connected(stream.node.url, time.monotonic())
+        self._condition.notify()
+
+    def _check_expiry(self) -> None:
+        days = None if not self._expires else max(0, (self._expires - self._store.now()) // _DAY_MS)
+        if days != self._days_told:
+            self._days_told = days
+            self._store.resolve("expiry")
+            if days is not None and days < _EXPIRY_NOTICE_DAYS:
+                self._store.report("expiry", ExpiringError(f"the token expires in less than {days + 1} day(s); issue a new one"))
+
+    def _publish(self, stream: Stream, update: Update) -> None:
+        state = self._store.view.state
+        if self._store.publish(update, State.STALE if stream.is_stale else State.LIVE):
+            self._on_change()
+        stream.has_published = True
+        stream.acknowledge(update)
+        if stream.is_stale:
+            self._has_stale_source = True
+            self._failed(stream.node.url, _CUT_OFF)
+        else:
+            self._is_current(state)
+
+    def _is_current(self, state_before: State) -> None:
+        """An up-to-date node has sent an event, and the client has its flags."""
+        self._heard_at = time.monotonic()
+        has_recovered = False
+        if self._live_since == math.inf:
+            self._live_since, self._stale_at = self._heard_at, math.inf
+            self._trouble, self._has_stale_source = Trouble(), False
+            self._store.explain_absence("", None)
+            self._store.set_state(State.LIVE)
+            has_recovered = self._store.resolve("connection")
+        # A node can send the same malformed event after every reconnection.
+        if self._malformed_after is not None and (
+            self._store.view.revision != self._malformed_after or self._heard_at - self._live_since >= BACKOFF_MAX
+        ):
+            self._malformed_after = None
+            has_recovered |= self._store.resolve("protocol")
+        if has_recovered and state_before is State.LIVE:
+            self._store.announce_state()
+
+    def _is_interrupted(self) -> None:
+        """No up-to-date node is sending changes."""
+        if self._live_since != math.inf:
+            self._live_since, self._stale_at = math.inf, time.monotonic() + self._settings.stale_after
+
+    def _replace_stream(self, stream: Stream | None) -> None:
+        previous, self._stream = self._stream, stream
+        self._is_interrupted()
+        if previous is not None:
+            previous.interrupt()
+
+    def _ended(self, stream: Stream, cause: Error) -> None:
+        url, now = stream.node.url, time.monotonic()
+        if not stream.has_answered:
+            self._plan.failed(url, now, stream.retry_after)
+        elif stream is self._stream:
+            log(logging.INFO, "The stream of %s has ended: %s", url, str(cause))
+            self._plan.disconnected(now)
+            self._replace_stream(None)
+        else:
+            return
+        if isinstance(cause, ProtocolError):
+            self._malformed_after = self._store.view.revision
+            self._store.report("protocol", ProtocolError(f"{url}: {cause}"))
+        elif stream.has_heartbeats and isinstance(cause.__cause__, TimeoutError):
+            self._store.report("connection", UnavailableError(f"{url}: the node has stopped responding"))
+        if not stream.has_published:
+            self._failed(url, cause)
+
+    def _failed(self, url: str, cause: Error) -> None:
+        """An attempt gave no current flags. That is no problem while another stream does."""
+        if self._live_since != math.inf:
+            return
+        trouble, urls = self._trouble, self.urls()
+        trouble.add(url, cause)
+        problem = trouble.problem(urls)
+        is_hopeless = trouble.have_all_failed(urls) and (trouble.refusal is not None or self._has_stale_source)
+        self._store.explain_absence(trouble.causes, problem if is_hopeless else None)
+        if problem is not None and (trouble.refusal is not None or self._malformed_after is None):
+            self._store.report("connection", problem)

@@ -1,0 +1,1 @@
+"""Counting evaluations and events, and reporting them."""

@@ -1,0 +1,77 @@
+"""The buffer that all threads count in."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Iterable, Mapping
+
+from .._evaluation.phases import Observation
+from .._evaluation.scope import Fields
+from .buffer import Buffer
+
+
+class Recorder:
+    """Counts exactly, from any thread. Its lock is held for one event or for an exchange of buffers, never for a report."""
+
+    def __init__(self) -> None:
+        # Reentrant, because a signal handler or a finalizer can evaluate a flag in the middle of an evaluation.
+        self._lock = threading.RLock()
+        self._buffer = Buffer()
+        self._dropped_earlier = 0
+
+    @property
+    def dropped(self) -> int:
+        """The number of all events and user keys that were dropped."""
+        with self._lock:
+            return self._dropped_earlier + self._buffer.dropped
+
+    @property
+    def is_dropping(self) -> bool:
+        """Whether something was dropped since the last report."""
+        return self._buffer.dropped > 0
+
+    @property
+    def is_urgent(self) -> bool:
+        """Whether the buffer should be reported before the regular time."""
+        return self._buffer.is_urgent
+
+    def count_evaluation(self, flag: str, variant: str | None, fields: Fields, observation: Observation | None, now: int) -> None:
+        """Counts an evaluation, and its exposure or bypass."""
+        with self._lock:
+            counts = self._buffer.counts(flag, variant, fields, now)
+            if counts is not None:
+                counts["evaluations"] = counts.get("evaluations", 0) + 1
+            if observation is not None:
+                self._buffer.observe(observation, 0, now)
+
+    def count_event(self, flag: str, variant: str | None, fields: Fields, amounts: Mapping[str, int], now: int) -> None:
+        """Counts a built-in event."""
+        with self._lock:
+            counts = self._buffer.counts(flag, variant, fields, now)
+            if counts is not None:
+                for name, amount in amounts.items():
+                    counts[name] = counts.get(name, 0) + amount
+
+    def observe(self, outcomes: Iterable[Observation], thousandths: int, now: int) -> None:
+        """Records the outcomes of an event."""
+        with self._lock:
+            for outcome in outcomes:
+                self._buffer.observe(outcome, thousandths, now)
+
+    def drop(self) -> None:
+        """Counts an event that is invalid."""
+        with self._lock:
+            self._buffer.dropped += 1
+
+    def lose(self, count: int) -> None:
+        """Counts events that a node did not accept. The next report does not mention them."""
+        with self._lock:
+            self._dropped_earlier += count
+
+    def drain(self) -> Buffer:
+        """Returns everything that was counted, and starts anew."""
+        empty = Buffer()
+        with self._lock:
+            buffer, self._buffer = self._buffer, empty
+            self._dropped_earlier += buffer.dropped
+        return buffer

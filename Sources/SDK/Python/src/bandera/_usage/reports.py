@@ -1,0 +1,86 @@
+"""Encodes a buffer as reports that fit a node's limits. Performs no I/O."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from .buffer import Buffer
+from .tracking import BUILT_IN_EVENTS
+
+BYTES_MAX = 1 << 20
+ROWS_MAX = 10_000
+KEYS_MAX = 50_000
+COUNT_MAX = 1_000_000
+
+_HEAD_BYTES_MAX = 512
+# Even if each byte of these keys is escaped, their row fits a report.
+_KEYS_PER_ROW = 128
+_USAGE_MEMBERS = ("flag", "variant", "company", "plan", "role", "region")
+_COUNTS_OF_SUMS = {event.sum_name: event.count_name for event in BUILT_IN_EVENTS.values() if event.sum_name}
+_encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+
+
+class Report(NamedTuple):
+    """The body of a request, and the number of events in it."""
+
+    body: bytes
+    events: int
+
+
+class _Row(NamedTuple):
+    table: str
+    members: dict[str, Any]
+    events: int = 0
+
+
+def encode_reports(buffer: Buffer, ids: Iterator[str], now: int) -> Iterator[Report]:
+    """Yields the reports of a buffer. Rows are encoded one by one, so that other threads get the interpreter in between."""
+    head = {"start": now if buffer.start is None else buffer.start, "dropped": buffer.dropped}
+    tables: dict[str, list[str]] = {}
+    size = rows = keys = events = 0
+    for row in _rows(buffer):
+        text, row_keys = _encode(row.members), len(row.members.get("keys", ()))
+        if size + len(text) + _HEAD_BYTES_MAX > BYTES_MAX or rows == ROWS_MAX or keys + row_keys > KEYS_MAX:
+            yield _report({"id": next(ids), **head}, tables, events)
+            head["dropped"], tables = 0, {}
+            size = rows = keys = events = 0
+        tables.setdefault(row.table, []).append(text)
+        size, rows, keys, events = size + len(text) + 1, rows + 1, keys + row_keys, events + row.events
+    if tables or head["dropped"]:
+        yield _report({"id": next(ids), **head}, tables, events)
+
+
+def _report(head: dict[str, Any], tables: dict[str, list[str]], events: int) -> Report:
+    members = [_encode(head)[1:-1], *(f'"{name}":[{",".join(rows)}]' for name, rows in tables.items())]
+    return Report(f"{{{','.join(members)}}}".encode(), events)
+
+
+def _rows(buffer: Buffer) -> Iterator[_Row]:
+    # Guardrails wait for observations, so they come first.
+    for (flag, phase, unit, kind, detail, _), (time, count, total) in buffer.observations.items():
+        for part in _parts({"count": count, "sum": total}, {"sum": "count"}):
+            yield _Row("observations", {"flag": flag, "phase": phase, "unit": unit, kind: detail, "time": time, **part})
+    for (flag, phase), count in buffer.dropped_observations.items():
+        yield _Row("observations", {"flag": flag, "phase": phase, "dropped": count})
+    for key, counts in buffer.usage.items():
+        members = {name: text for name, text in zip(_USAGE_MEMBERS, key, strict=True) if text is not None}
+        for part in _parts(counts, _COUNTS_OF_SUMS):
+            yield _Row("usage", {**members, "counts": part}, sum(part[name] for name in part if name not in _COUNTS_OF_SUMS))
+    for (flag, variant), users in buffer.users.items():
+        members, keys = {"flag": flag} | ({} if variant is None else {"variant": variant}), list(users)
+        for start in range(0, len(keys), _KEYS_PER_ROW):
+            yield _Row("users", {**members, "keys": keys[start : start + _KEYS_PER_ROW]})
+
+
+def _parts(amounts: dict[str, int], counts_of_sums: dict[str, str]) -> Iterator[dict[str, int]]:
+    """Divides counts that are too large for one row, and their sums in proportion. Leaves out zeros."""
+    rest = {name: amount for name, amount in amounts.items() if amount}
+    while rest:
+        part = {name: min(amount, COUNT_MAX) for name, amount in rest.items() if name not in counts_of_sums}
+        for name, count in counts_of_sums.items():
+            if name in rest:
+                part[name] = rest[name] * part[count] // rest[count]
+        yield part
+        rest = {name: amount - part[name] for name, amount in rest.items() if amount != part[name]}

@@ -1,0 +1,88 @@
+"""Turns the events that a program tracks into usage and outcomes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from datetime import timedelta
+from typing import NamedTuple
+
+from .._evaluation.documents import thousandths
+from .._evaluation.evaluator import evaluate
+from .._evaluation.flags import NOT_FOUND
+from .._evaluation.outcomes import UnsupportedError
+from .._evaluation.phases import Phase
+from .._evaluation.ruleset import Ruleset
+from .._evaluation.scope import Attributes, Scope
+from .._evaluation.values import exceeds, field_of
+from .buffer import OTHERS, STRING_BYTES_MAX
+from .recorder import Recorder
+
+_VALUE_MAX = 1e12
+
+
+class BuiltInEvent(NamedTuple):
+    """The names of an event's count and sum in reports, and its largest value if it needs one."""
+
+    count_name: str
+    sum_name: str | None = None
+    value_max: float = _VALUE_MAX
+
+
+BUILT_IN_EVENTS = {
+    "view": BuiltInEvent("views"),
+    "click": BuiltInEvent("clicks"),
+    "error": BuiltInEvent("errors"),
+    "conversion": BuiltInEvent("conversions"),
+    "latency": BuiltInEvent("latencies", "latency_microseconds", 3_600_000),
+    "feedback": BuiltInEvent("feedbacks", "feedback_thousandths", 5),
+}
+
+
+def track(
+    recorder: Recorder,
+    ruleset: Ruleset,
+    event: str,
+    context: Attributes,
+    now: int,
+    key: str | None,
+    value: float | timedelta | None,
+    variant: str | None,
+) -> None:
+    """Records an event, or counts it as dropped if it is invalid. Never raises."""
+    try:
+        built_in = BUILT_IN_EVENTS.get(event)
+        amount = _amount(value, built_in)
+        if amount is None or (built_in and key is None) or event == "evaluation":
+            recorder.drop()
+            return
+        scope, outcome = Scope(ruleset, context, now), None
+        if built_in and key is not None:
+            outcome = evaluate(ruleset, key, context, now)
+            if outcome is NOT_FOUND:
+                return
+            amounts = {built_in.count_name: 1} | ({built_in.sum_name: amount} if built_in.sum_name else {})
+            name = field_of(variant) or outcome.variant
+            recorder.count_event(key, OTHERS if name and exceeds(name, STRING_BYTES_MAX) else name, scope.fields, amounts, now)
+        for phase in _phases(ruleset, key):
+            recorder.observe(phase.observe_event(event, scope, outcome), amount, now)
+    except Exception:
+        # Contexts and values can run the caller's code.
+        recorder.drop()
+
+
+def _amount(value: float | timedelta | None, built_in: BuiltInEvent | None) -> int | None:
+    """Returns the value of an event in thousandths, or `None` if it is not valid."""
+    needs_value = built_in is not None and built_in.sum_name is not None
+    if value is None:
+        return None if needs_value else 0
+    number = value / timedelta(milliseconds=1) if isinstance(value, timedelta) else float(value)
+    is_valid = 0 <= number <= built_in.value_max if built_in and needs_value else abs(number) <= _VALUE_MAX
+    return thousandths(number) if is_valid else None
+
+
+def _phases(ruleset: Ruleset, key: str | None) -> Iterator[Phase]:
+    for measured in ruleset.measured if key is None else ruleset.measured & {key}:
+        with suppress(UnsupportedError):
+            if phase := ruleset.flags[measured].compiled().phase:
+                yield phase

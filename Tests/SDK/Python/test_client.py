@@ -1,0 +1,200 @@
+"""A client and a fake node."""
+
+import asyncio
+import logging
+import socket
+import threading
+from contextlib import suppress
+
+import pytest
+
+import bandera
+from bandera._network.addresses import Proxy, parse_url
+from bandera._subscriptions import Subscription
+from fakes import PATIENCE, TOKEN, event, flag
+
+
+def next_event(client, kind):
+    while (received := client.received.get(timeout=PATIENCE)).kind != kind:
+        pass
+    return received
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("BANDERA_WEB", ""),
+        ("BANDERA_WEB", "127.0.0.1:1"),
+        ("BANDERA_WEB", "https://ana:secret@127.0.0.1:1"),
+        ("BANDERA_WEB", "https://127.0.0.1:99999"),
+        ("BANDERA_ENVIRONMENT", "production"),
+        ("BANDERA_ENVIRONMENT", "../production"),
+        ("BANDERA_SDK_TOKEN", ""),
+        ("BANDERA_SDK_TOKEN", "secret\r\nHeader: 1"),
+        ("BANDERA_SDK_TOKEN_FILE", "missing"),
+        ("BANDERA_CA", "missing"),
+        ("BANDERA_CA", __file__),
+        ("BANDERA_FLAG_FILE", "missing"),
+        ("HTTPS_PROXY", "socks5://ana:secret@127.0.0.1:1"),
+    ],
+)
+def test_an_invalid_variable_is_named(secure_node, monkeypatch, name, value):
+    valid = {"BANDERA_WEB": secure_node.url, "BANDERA_ENVIRONMENT": "acme/production", "BANDERA_SDK_TOKEN": TOKEN}
+    for variable in (valid | {name: value}).items():
+        monkeypatch.setenv(*variable)
+    with pytest.raises(bandera.ConfigurationError, match=f"^{name}: ") as raised:
+        bandera.Client.from_environment()
+    assert "secret" not in str(raised.value)
+
+
+def test_a_rejected_token_ends_the_wait_and_is_shown_nowhere(node, connect, caplog):
+    caplog.set_level(logging.DEBUG)
+    node.token, tokens = "renewed", [TOKEN]
+    client = connect(node, token=lambda: tokens[-1])
+    with pytest.raises(bandera.UnauthorizedError, match="401") as raised:
+        client.wait_until_ready(PATIENCE)
+    assert client.details("menu").error_code == "PROVIDER_NOT_READY"
+    tokens.append("renewed")
+    assert [client.received.get(timeout=PATIENCE).kind for _ in range(2)] == ["error", "ready"]
+    assert TOKEN not in f"{raised.value} {caplog.text} {client!r} {vars(client)}"
+
+
+def test_a_timeout_names_the_cause(node, connect):
+    client = connect(node, token=lambda: 1 / 0)
+    next_event(client, "error")
+    with pytest.raises(TimeoutError, match="ZeroDivisionError"):
+        client.wait_until_ready(0)
+
+
+def test_an_unknown_authority_is_rejected(secure_node, connect):
+    with pytest.raises(bandera.ConfigurationError, match="not trusted"):
+        connect(secure_node).wait_until_ready(PATIENCE)
+
+
+def test_tunnels_through_a_proxy(secure_node, certificate, connect):
+    def copy(source, target):
+        with suppress(OSError):
+            while data := source.recv(65_536):
+                target.sendall(data)
+
+    with socket.create_server(("127.0.0.1", 0)) as proxy, socket.create_connection(secure_node.server_address) as upstream:
+        url = f"http://ana:p%40ss@127.0.0.1:{proxy.getsockname()[1]}"
+        client = connect(secure_node, ca_file=certificate, proxy=url, discover=False, usage=False)
+        with proxy.accept()[0] as downstream:
+            head = downstream.recv(65_536).decode()
+            assert head.startswith(f"CONNECT 127.0.0.1:{secure_node.server_port} ") and "Basic YW5hOnBAc3M=" in head
+            assert TOKEN not in head
+            downstream.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
+            for ends in (downstream, upstream), (upstream, downstream):
+                threading.Thread(target=copy, args=ends, daemon=True).start()
+            assert client.wait_until_ready(PATIENCE) == "live"
+            client.close()
+
+
+def test_exceptions_bypass_the_proxy():
+    proxy = Proxy.parse("proxy.example:3128", " .inner.example, a.example:8443")
+    urls = [
+        "https://x.inner.example",
+        "https://inner.example",
+        "https://a.example:8443",
+        "http://b.example",
+        "https://winner.example",
+    ]
+    assert [proxy.serves(parse_url(url)) for url in urls] == [False, False, False, False, True]
+
+
+def test_a_listener_that_raises_or_blocks_harms_nothing(node, connect):
+    client, release = connect(node), threading.Event()
+    client.add_listener(lambda event: 1 / 0)
+    client.add_listener(lambda event: release.wait())
+    client.wait_until_ready(PATIENCE)
+    for key in "ab":
+        client.wait_for_revision(node.put(flag(key)), PATIENCE)
+        assert next_event(client, "changed").flags == (key,)
+    release.set()
+
+
+def test_a_slow_listener_learns_that_it_missed_events():
+    subscription = Subscription(lambda: None)
+    for revision in range(2000):
+        subscription.put(bandera.Event(bandera.EventKind.CHANGED, revision, ("a",)))
+    assert [event.flags for event in iter(subscription.take, None)] == [(), *[("a",)] * 1024]
+
+
+def test_uses_the_time_of_the_cluster_and_warns_of_expiry(node, connect):
+    node.hello = {"time_ms": 1000, "expires_ms": 3 * 86_400_000}
+    node.put(flag("sale", end_date="1971-01-01"))
+    client = connect(node)
+    assert isinstance(next_event(client, "error").error, bandera.ExpiringError)
+    client.wait_until_ready(PATIENCE)
+    assert client.is_enabled("sale")
+
+
+def test_takes_the_flags_of_a_stale_node_until_it_recovers(node, connect):
+    node.hello = {"stale": True}
+    client = connect(node)
+    assert (client.wait_until_ready(PATIENCE), client.details("menu").reason) == ("stale", "STALE")
+    node.send(event("heartbeat", stale=False))
+    next_event(client, "ready")
+    assert client.details("menu").reason == "STATIC"
+
+
+def test_a_later_level_is_an_error_only_for_its_flag(node, connect):
+    node.put(flag("future", level=3, rules="new"))
+    client = connect(node)
+    assert isinstance(next_event(client, "error").error, bandera.UnsupportedLevelError)
+    assert (client.details("future").error_code, client.is_enabled("menu")) == ("GENERAL", True)
+
+
+def test_repeats_an_acknowledgement_that_reaches_another_node(node, connect):
+    node.statuses["acknowledgements"] = [421, 421]
+    connect(node)
+    node.wait(lambda: len(node.posts["acknowledgements"]) >= 3)
+    assert node.posts["acknowledgements"][:3] == [{"stream": "s", "revision": 1, "delay_ms": 0}] * 3
+
+
+def test_repeats_a_report_unchanged_and_drops_a_rejected_one(node, connect):
+    node.statuses["reports"] = [503, 401, 200, 400]
+    client = connect(node)
+    client.wait_until_ready(PATIENCE)
+    for _ in range(2):
+        client.is_enabled("menu")
+        assert client.flush(PATIENCE)
+    first, *repeated, rejected = node.posts["reports"]
+    assert repeated == [first, first] and rejected["id"] != first["id"]
+    assert isinstance(next_event(client, "error").error, bandera.UsageError) and client.dropped == 1
+
+
+def test_a_closed_client_keeps_its_flags_and_ends_its_threads(node, connect):
+    before = set(threading.enumerate())
+    with connect(node) as client:
+        client.wait_until_ready(PATIENCE)
+    for thread in set(threading.enumerate()) - before:
+        if thread.name.startswith("bandera") and thread.is_alive():
+            thread.join(PATIENCE)
+            assert not thread.is_alive()
+    assert (client.details("menu").reason, client.node) == ("STALE", None)
+    with pytest.raises(bandera.ClosedError):
+        client.wait_for_revision(9)
+
+
+def test_asyncio(node, connect):
+    async def collect(events):
+        return [event.kind async for event in events]
+
+    async def main():
+        async with connect(node) as client:
+            assert await client.wait_until_ready_async(PATIENCE) == "live"
+            with pytest.raises(bandera.TimedOutError):
+                await client.wait_for_revision_async(2, 0)
+            waiting, cancelled = (asyncio.create_task(client.wait_for_revision_async(each, None)) for each in (2, 3))
+            kinds = asyncio.create_task(collect(client.events()))
+            await asyncio.sleep(0)
+            cancelled.cancel()
+            node.put(flag("menu", enabled=False))
+            await waiting
+            assert not client.is_enabled("menu")
+            assert await client.flush_async(PATIENCE) and node.count() == 1
+        return await kinds
+
+    assert asyncio.run(main()) == ["ready", "changed"]

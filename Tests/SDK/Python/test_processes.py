@@ -1,0 +1,160 @@
+"""Forks and exits. Each test runs a program against a fake node with TLS."""
+
+import os
+import subprocess
+import sys
+import textwrap
+
+import pytest
+
+from fakes import PATIENCE, TOKEN, flag
+
+PRELUDE = f"""
+import multiprocessing, os, queue, sys, threading
+import bandera
+from bandera import _session
+
+PATIENCE = {PATIENCE}
+# A loaded machine must not lose the last report.
+_session._LAST_REPORT_TIMEOUT = PATIENCE
+flags = bandera.Client.from_environment(report_interval=3600)
+flags.wait_until_ready(PATIENCE)
+
+def join(child):
+    assert os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]) == 0
+"""
+
+
+@pytest.fixture
+def start(secure_node, certificate, tmp_path):
+    variables = {"BANDERA_WEB": secure_node.url, "BANDERA_CA": str(certificate), "BANDERA_SDK_TOKEN": TOKEN}
+    processes = []
+
+    def start(program):
+        path = tmp_path / "program.py"
+        path.write_text(PRELUDE + textwrap.dedent(program))
+        command = [sys.executable, "-W", "ignore::DeprecationWarning", path]
+        environment = os.environ | variables | {"BANDERA_ENVIRONMENT": "acme/production"}
+        processes.append(subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+        return processes[-1]
+
+    yield start
+    for process in processes:
+        process.kill()
+
+
+def finish(process):
+    output, errors = process.communicate(timeout=PATIENCE)
+    assert process.returncode == 0 and "Traceback" not in errors, errors
+    return output
+
+
+def test_the_last_report_is_sent_at_exit(secure_node, start):
+    finish(start('flags.is_enabled("menu")'))
+    assert secure_node.count() == 1
+
+
+def test_a_child_reconnects_by_itself_and_counts_only_its_own(secure_node, start):
+    process = start("""
+        events = queue.SimpleQueue()
+        flags.add_listener(lambda event: events.put(event) if event.kind == "changed" else None)
+        flags.is_enabled("menu")
+        flags.flush(PATIENCE)
+        flags.is_enabled("menu")
+        child = os.fork()
+        assert events.get(timeout=PATIENCE).flags == ("menu",)
+        assert not flags.is_enabled("menu")
+        if child:
+            join(child)
+            print("joined", flush=True)
+            flags.wait_for_revision(3, PATIENCE)
+    """)
+    secure_node.wait(lambda: len(secure_node.streams) >= 2)
+    secure_node.put(flag("menu", enabled=False))
+    assert process.stdout.readline() == "joined\n"
+    secure_node.put(flag("other"))
+    finish(process)
+    assert secure_node.count() == 4
+    assert len({report["id"].partition("-")[0] for report in secure_node.posts["reports"]}) == 2
+
+
+def test_a_child_leaves_the_connection_of_its_parent_alone(secure_node, start):
+    process = start("""
+        connection = flags._sessions.current()._connection
+        stream = connection._stream
+        inherited = stream._channel._transport.socket
+        if not (child := os.fork()):
+            assert inherited.fileno() == -1
+            sys.exit()
+        join(child)
+        print("joined", flush=True)
+        flags.wait_for_revision(2, PATIENCE)
+        assert connection._stream is stream
+    """)
+    assert process.stdout.readline() == "joined\n"
+    secure_node.put(flag("other"))
+    finish(process)
+
+
+def test_a_child_inherits_no_held_lock(secure_node, start):
+    program = """
+        session = flags._sessions.current()
+        held, forked = threading.Event(), threading.Event()
+
+        def hold():
+            with session._reporter._condition, session._connection._condition, session.store._lock, session.store.recorder._lock:
+                held.set()
+                forked.wait()
+
+        threading.Thread(target=hold).start()
+        held.wait()
+        if child := os.fork():
+            forked.set()
+            join(child)
+        else:
+            assert flags.wait_until_ready(PATIENCE) and flags.is_enabled("menu") and flags.flush(PATIENCE)
+    """
+    finish(start(program))
+    assert secure_node.count() == 1
+
+
+def test_a_fork_without_hooks_is_noticed_at_the_first_use(secure_node, start):
+    program = """
+        # uWSGI forks in C. Without a participant, the hooks of os.fork do as little.
+        bandera._process.unregister(flags._sessions)
+        flags.is_enabled("menu")
+        if child := os.fork():
+            join(child)
+        flags.is_enabled("menu")
+        assert flags.flush(PATIENCE)
+    """
+    finish(start(program))
+    assert secure_node.count() == 3
+
+
+@pytest.mark.parametrize("method", ["fork", "forkserver", "spawn"])
+def test_workers_of_multiprocessing_send_their_last_report(secure_node, start, method):
+    program = f"""
+        def work():
+            assert flags.is_enabled("menu")
+
+        if __name__ == "__main__":
+            work()
+            worker = multiprocessing.get_context("{method}").Process(target=work)
+            worker.start()
+            worker.join()
+            assert worker.exitcode == 0
+    """
+    finish(start(program))
+    assert secure_node.count() == 2
+
+
+def test_a_closed_client_stays_closed_in_a_child(secure_node, start):
+    program = """
+        flags.close()
+        if child := os.fork():
+            join(child)
+        else:
+            assert flags.details("menu").reason == "STALE" and flags.node is None
+    """
+    finish(start(program))

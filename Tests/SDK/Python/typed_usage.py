@@ -1,0 +1,25 @@
+"""The types that callers see. `check` runs mypy on this file."""
+
+from typing import Final, Literal
+
+from typing_extensions import assert_type
+
+import bandera
+
+MENU: Final[bandera.Flag[bool]] = bandera.Flag("menu", False)
+SEARCH: Final[bandera.Flag[Literal["words", "semantic"]]] = bandera.Flag("search", "words")
+RATIO: Final[bandera.Flag[float]] = bandera.Flag("ratio", 2.0)
+LIMITS: Final[bandera.Flag[bandera.JSON]] = bandera.Flag("limits", {"seats": 5, "regions": ["MX"], "note": None})
+
+
+def use(flags: bandera.Flags, user: dict[str, str]) -> None:
+    assert_type(flags.is_enabled(MENU, user), bool)
+    assert_type(flags.value(SEARCH, user), Literal["words", "semantic"])
+    assert_type(flags.value(RATIO), float)
+    assert_type(flags.value(LIMITS, user), bandera.JSON)
+    assert_type(flags.value("seats", user, default=5), int)
+    assert_type(flags.details("theme", default="light"), bandera.Details[str])
+    assert_type(flags.details("theme").value, bandera.JSON)
+    flags.track("click", user, flag=SEARCH)
+    flags.is_enabled(SEARCH)  # type: ignore[arg-type]
+    bandera.Client.from_environment(stale_after="long")  # type: ignore[arg-type]
