@@ -16,10 +16,10 @@ extension FlagStore {
             return self.exceptionWarnings(of: key, in: place, gates: [plan.group, plan.holdout])
                 + plan.guardrails.capWarnings
         case .updateFlag(let place, let key, let patch):
-            guard patch.rules?.isEmpty == false || patch.targets?.isEmpty == false,
-                self.flag(place, key)?.flag.phase != nil
-            else { return [] }
-            return [Self.unmeasured(key)]
+            guard let flag = self.flag(place, key)?.flag, flag.phase != nil else { return [] }
+            let hasExceptions = patch.rules?.isEmpty == false || patch.targets?.isEmpty == false
+            let weights = flag.release == nil ? [] : patch.weights ?? []
+            return (hasExceptions ? [Self.unmeasured(key)] : []) + weights.poolingWarnings(for: key)
         case .setOverride(let place, let key, _):
             return self.flag(place, key)?.flag.phase == nil ? [] : [Self.unmeasured(key)]
         default: return []

@@ -5,12 +5,11 @@ extension ReleasePlan {
     /// Warns of steps and settings that keep the guardrails from protecting a release of `flag`.
     package func guardrailWarnings(for flag: Flag) -> [Phrase] {
         guard !self.guardrails.isEmpty else { return [] }
-        let isPooled = flag.targeting.weights.count { $0.weight > 0 } > 1
         let previews = self.preview(from: flag, startingAt: Timestamp(milliseconds: 0))
         let comparisons = self.comparisonWarnings(previews.map(\.rollout))
         return (comparisons.isEmpty ? self.audienceWarnings(previews) : comparisons)
             + self.holdWarnings + self.guardrails.capWarnings
-            + (isPooled ? [.variationsPooled(flag.key)] : [])
+            + flag.targeting.weights.poolingWarnings(for: flag.key)
     }
 
     private var comparisons: [Int] {
@@ -71,5 +70,12 @@ extension [Guardrail] {
     /// Warns of caps that keep a guardrail from ever passing.
     var capWarnings: [Phrase] {
         self.indices.filter { self[$0].isDisabledByCap }.map { .guardrailDisabledByCap($0 + 1) }
+    }
+}
+
+extension [WeightedVariation] {
+    /// Warns that a guarded release measures several variations as one arm.
+    func poolingWarnings(for key: FlagKey) -> [Phrase] {
+        self.count { $0.weight > 0 } > 1 ? [.variationsPooled(key)] : []
     }
 }
