@@ -38,7 +38,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("BanderaReleases", "Flags"),
         library("BanderaUsage", "BanderaChecksum Flags"),
         library("FlagStore", "BanderaReleases BanderaUsage Flags HashTreeCollections"),
-        library("Experiments", "FlagStore Flags Markup Statistics"),
+        library("Experiments", "BanderaUsage FlagStore Flags Markup Statistics"),
         library("Drills", "BanderaValues Markup", embeds: "Page/page.css"),
         library("Spreadsheets", "Flags"),
     ],
@@ -286,7 +286,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "ServiceTests",
             """
             BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS BanderaUsage BanderaWire
-            Experiments FlagStore Flags Ledger PeerProtocol PropertyTestKit Raft Replica Service
+            Experiments FlagStore Flags Ledger Markup PeerProtocol PropertyTestKit Raft Replica
+            Service
             """
         ),
     ],

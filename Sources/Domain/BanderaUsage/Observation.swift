@@ -12,6 +12,8 @@ package struct Observation: Sendable {
     private let time: Timestamp
     /// As in `UnitRecord`.
     private var arms: UInt16 = 0
+    /// Whether the events also count as `ExperimentPhase.eligibleError`.
+    package var isEligibleError = false
 
     /// An outcome that happened at `time`; `nil` if the phase does not measure the event or the context.
     package init?(
@@ -77,12 +79,25 @@ package struct Observation: Sendable {
     func add(to record: inout UnitRecord) {
         record.arms |= self.arms
         record.add(self.total, to: self.kind)
+        if self.isEligibleError,
+            let event = self.phase.events.firstIndex(of: ExperimentPhase.eligibleError)
+        {
+            record.add(self.total, to: event)
+        }
         guard self.phase.isTimed else { return }
         record.timeline.expose(to: self.arms, at: self.time)
         guard self.isBypass || self.phase.timedEvents >> self.kind & 1 == 1 else { return }
         record.timeline.add(self.total, kind: self.kind, at: self.time)
         record.timeline.compact(to: ExperimentLimits.pendingTimesPerUnitMax)
     }
+}
+
+extension ExperimentPhase {
+    /// The event that repeats each error of a context that the flag would assign to an arm.
+    ///
+    /// If such a unit has no exposure, its key is wrong or its exposure was lost. The errors of other contexts
+    /// still count for exposed units, because an event may have fewer attributes than its evaluation.
+    package static let eligibleError = "$eligible_error"
 }
 
 extension UsageCounts {

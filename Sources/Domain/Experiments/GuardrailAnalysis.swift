@@ -6,15 +6,13 @@ internal import Statistics
 struct GuardrailAnalysis {
     /// The share of units that a cap may clip without further proof.
     private static let outlierShare = 0.01
-    /// The users outside an audience for each one inside, up to which their errors are expected.
-    private static let outsidersMax = 100
 
-    private let plan: ExperimentPlan
+    private let experiment: Experiment
+    private var plan: ExperimentPlan { self.experiment.plan }
     private let summary: PhaseSummary
     private let signals: Signals
     private let test: SequentialTest
-    private let decisions: [SteeringDecision]
-    private let ageMilliseconds: Int64
+    private let delay: ReportDelay
 
     /// Creates the analysis of a phase that has served users for `ageMilliseconds`.
     init(
@@ -23,15 +21,16 @@ struct GuardrailAnalysis {
         _ signals: Signals,
         ageMilliseconds: Int64
     ) {
-        self.plan = experiment.plan
-        (self.decisions, self.ageMilliseconds) = (experiment.decisions, ageMilliseconds)
+        self.experiment = experiment
+        self.delay = ReportDelay(ageMilliseconds: ageMilliseconds)
         self.summary = summary
         self.signals = signals
         // Bonferroni: the probability of a false alarm holds for the whole release.
+        let plan = experiment.plan
         let tests =
-            self.plan.guardrails.count * (self.plan.variations.count - 1)
+            plan.guardrails.count * (plan.variations.count - 1)
             * max(1, Int(experiment.releaseSteps))
-        self.test = SequentialTest(alpha: self.plan.significanceLevel / Double(max(1, tests)))
+        self.test = SequentialTest(alpha: plan.significanceLevel / Double(max(1, tests)))
     }
 
     func results() -> [GuardrailResult] {
@@ -91,15 +90,14 @@ struct GuardrailAnalysis {
         self.checkEvaluations(&result, statistics, arm: arm)
         guard result.status != .predicted else { return result }
         self.checkCap(&result, statistics, arm: arm)
-        MissingValues(metric, self.summary, arm: arm, test: self.test)?
-            .check(&result, after: self.decisions, ageMilliseconds: self.ageMilliseconds)
+        MissingValues(metric, self.summary, arm: arm, test: self.test, delay: self.delay)?
+            .check(&result, in: self.experiment)
         self.checkUnexposedUnits(&result, statistics, arm: arm)
         return result
     }
 
-    /// Doubts a pass that would fail if the errors or latencies of units without an exposure were the feature's.
+    /// A guardrail must also pass if the errors or latencies of eligible units without an exposure are the feature's.
     ///
-    /// They hold the step if they outnumber those of exposed units by more than users outside the groups explain.
     /// Other outcomes, such as purchases, need no evaluation of the flag.
     private func checkUnexposedUnits(
         _ result: inout GuardrailResult,
@@ -107,21 +105,20 @@ struct GuardrailAnalysis {
         arm: Int
     ) {
         let (guardrail, metric, sums) = (result.guardrail, statistics.metric, statistics.sums)
-        let unexposed = statistics.unexposedSums.units
+        let unexposed =
+            self.signals.measuresEverybody ? statistics.unexposedSums : statistics.eligibleSums
         guard result.status == .passed, BuiltInEvent.alwaysCounts(metric.event),
-            unexposed >= Comparison.eventUnitsMin
+            unexposed.units >= Comparison.eventUnitsMin
         else { return }
         var treatment = sums[arm]
-        treatment.add(statistics.unexposedSums)
+        treatment.add(unexposed)
         let all = ArmPair(control: sums[0], treatment: treatment)
         let second =
             guardrail.threshold.map { self.compare(guardrail, metric, all, { _ in all }, with: $0) }
             ?? self.compareWithControl(guardrail, metric, all, { _ in all })
         guard second.status != .passed else { return }
         let exposed = sums.reduce(0) { $0 + $1.nonzeroUnits }
-        result.note(.unexposedUnits, found: Double(unexposed), expected: Double(exposed))
-        let ratio = self.signals.measuresEverybody ? 1 : Self.outsidersMax
-        if unexposed > ratio * (exposed + 1) { result.status = .undecided }
+        result.hold(.unexposedUnits, found: Double(unexposed.units), expected: Double(exposed))
     }
 
     /// If the feature's number of evaluations flatters a rate, it must also pass with that of the control group.
@@ -337,7 +334,7 @@ extension GuardrailResult {
     /// Whether it holds a step only because its interval is too wide.
     var lacksUnits: Bool {
         [.unknown, .undecided].contains(self.status) && self.guardrail.metric != nil
-            && [nil, .unequalEvaluations].contains(self.doubt) && !self.lacksData
+            && [nil, .unequalEvaluations, .valuesUnderWay].contains(self.doubt) && !self.lacksData
             && !self.permitsProgress
     }
 

@@ -10,12 +10,14 @@ enum GuardrailDoubt: String {
     case fewerValues = "units report fewer values than in the control group"
     case unansweredEvaluations = "there are fewer values per evaluation than in the control group"
     case unansweredEvaluationsAlone = "there are fewer values per evaluation than expected"
+    case valuesUnderWay = "values are missing, and may be under way"
     case unequalEvaluations = "the evaluations per unit differ from those of the control group"
     case unexposedUnits = "units without an exposure report events of the flag"
     case unevenEvaluations = "a difference in evaluations per unit may hide requests that hang"
     case overlap = "units that got several variations may be harmed"
     case cap = "the cap may hide harm"
     case busyUnits = "a few busy units exceed the maximum"
+    case errorsAfterEnd = "the errors exceed the limit after the end of the release"
 }
 
 extension GuardrailResult {

@@ -7,7 +7,7 @@ internal import Statistics
 /// It shows a sudden failure that hours of good events would dilute in the totals.
 struct MetricWindow {
     /// High, because a long release has many windows.
-    private static let criticalValue = 4.0
+    static let criticalValue = 4.0
 
     let metric: FlagMetric
     let start: MetricSums

@@ -4,47 +4,48 @@ internal import Statistics
 
 /// Detects that the feature lacks values of a mean, which says nothing about requests that hang.
 struct MissingValues {
-    /// The time after which values that are merely late would have arrived.
-    private static let delayMilliseconds: Int64 = 30_000
     /// The fraction of the control group's share of units with a value at which practically none has one.
     private static let noneShare = 0.01
     /// The `irregularity` below which units read the flag a fixed number of times for each value.
     private static let irregularityMax = 0.05
-    /// The most that the control group's irregularity adds to that, since values are under way in both groups.
+    /// The most that the control group's irregularity adds to that, unless more values can be under way.
     private static let allowanceMax = 0.1
 
     private let metric: FlagMetric
     private let summary: PhaseSummary
     private let arm: Int
     private let test: SequentialTest
+    private let delay: ReportDelay
     private let control: MetricSums
     private let treatment: MetricSums
 
     /// `nil` unless the metric is a mean, and the arm has enough units.
-    init?(_ metric: FlagMetric, _ summary: PhaseSummary, arm: Int, test: SequentialTest) {
+    init?(
+        _ metric: FlagMetric,
+        _ summary: PhaseSummary,
+        arm: Int,
+        test: SequentialTest,
+        delay: ReportDelay
+    ) {
         let sums = summary.sums(of: metric)
         guard metric.aggregation == .mean, sums[arm].units >= Comparison.unitsMin else {
             return nil
         }
         (self.metric, self.summary, self.arm, self.test) = (metric, summary, arm, test)
-        (self.control, self.treatment) = (sums[0], sums[arm])
+        (self.delay, self.control, self.treatment) = (delay, sums[0], sums[arm])
     }
 
     /// Holds or breaches the guardrail if values are missing.
-    func check(
-        _ result: inout GuardrailResult,
-        after decisions: [SteeringDecision],
-        ageMilliseconds: Int64
-    ) {
+    func check(_ result: inout GuardrailResult, in experiment: Experiment) {
         guard self.control.units >= Comparison.unitsMin else {
-            return self.checkWithoutControl(&result, after: decisions)
+            return self.checkWithoutControl(&result, in: experiment)
         }
         if self.hasFewerUnitsWithValue {
             let (found, expected) = (self.treatment.reporting.value, self.control.reporting.value)
             result.hold(.missingValues, units: self.treatment.units - self.treatment.unitsWithY)
             // Nobody buys any more, or every request hangs.
             if found <= Self.noneShare * expected,
-                !self.metric.lowerIsBetter || ageMilliseconds >= Self.delayMilliseconds
+                !self.metric.lowerIsBetter || !self.delay.explains(found, of: expected)
             {
                 result.status = .breached
             }
@@ -66,30 +67,46 @@ struct MissingValues {
     }
 
     /// Compares a cost with the control group of an earlier step, or else with one value per evaluation.
-    private func checkWithoutControl(
-        _ result: inout GuardrailResult,
-        after decisions: [SteeringDecision]
-    ) {
+    private func checkWithoutControl(_ result: inout GuardrailResult, in experiment: Experiment) {
         guard result.guardrail.threshold != nil, let rates = self.reportingRates else { return }
         var found = self.treatment.reporting
         let all = Sample(count: found.count, proportion: 1)
-        let earlier = self.earlierShare(of: result.guardrail, in: decisions)
-        let expected = earlier ?? all
+        let earlier = self.earlierShare(of: result.guardrail, in: experiment)
+        let expected = earlier?.share ?? all
         found.variance = max(found.variance, expected.variance)
+        let doubt: GuardrailDoubt
         if self.test.shows(found, below: expected) {
-            result.hold(.missingValuesAlone, found: found.value, expected: expected.value)
-            result.blockingUnits = UInt64(self.treatment.units - self.treatment.unitsWithY)
+            doubt = .missingValuesAlone
         } else if result.status == .passed, earlier == nil, let rate = rates.treatment,
             self.test.shows(rate, below: all), self.isIrregular
         {
-            result.hold(.unansweredEvaluationsAlone, found: rate.value, expected: 1)
+            (doubt, found) = (.unansweredEvaluationsAlone, rate)
+        } else {
+            return
+        }
+        let isUnderWay = self.delay.explains(
+            found.value,
+            of: expected.value,
+            baseline: earlier?.delay
+        )
+        result.hold(
+            isUnderWay ? .valuesUnderWay : doubt,
+            found: found.value,
+            expected: expected.value
+        )
+        if result.doubt == .missingValuesAlone {
+            result.blockingUnits = UInt64(self.treatment.units - self.treatment.unitsWithY)
         }
     }
 
     /// The share of units with a value in the last control group, allowing for fewer evaluations in this step.
-    private func earlierShare(of guardrail: Guardrail, in decisions: [SteeringDecision]) -> Sample?
-    {
-        for decision in decisions.reversed() where decision.cause == .passed {
+    private func earlierShare(
+        of guardrail: Guardrail,
+        in experiment: Experiment
+    ) -> (share: Sample, delay: ReportDelay)? {
+        let passes = experiment.decisions.filter { $0.cause == .passed }
+        for (decision, start) in zip(passes, [experiment.startedAt] + passes.map(\.time)).reversed()
+        {
             let quality = decision.quality
             guard let units = quality.arms.first?.units, units >= Comparison.unitsMin,
                 let evidence = decision.evidence.first(where: { $0.guardrail == guardrail })
@@ -97,7 +114,10 @@ struct MissingValues {
             let before = 1 + Double(quality.repeatedExposures) / Double(quality.units)
             let now = self.reports?.sums[self.arm].denominators.value ?? 1
             let share = min(1, Double(evidence.controlUnits) / Double(units))
-            return Sample(count: Double(units), proportion: share).thinned(to: min(1, now / before))
+            return (
+                Sample(count: Double(units), proportion: share).thinned(to: min(1, now / before)),
+                ReportDelay(ageMilliseconds: decision.time.milliseconds(since: start))
+            )
         }
         return nil
     }
@@ -127,7 +147,7 @@ struct MissingValues {
     }
 
     private var isIrregular: Bool {
-        let allowance = min(self.irregularity(of: 0) ?? 0, Self.allowanceMax)
+        let allowance = min(self.irregularity(of: 0) ?? 0, max(Self.allowanceMax, self.delay.share))
         return self.irregularity(of: self.arm) ?? 1 > Self.irregularityMax + allowance
     }
 

@@ -27,7 +27,7 @@ package struct Signals: Sendable {
     package var readings: [String: Reading]
     /// The queries that have had no complete result for longer than a passing fault lasts.
     package var failingQueries: Set<String> = []
-    /// Whether every evaluation of the flag is an exposure, so that no user is outside the groups.
+    /// Whether every evaluation of the flag is an exposure, so that all units are eligible for an arm.
     package var measuresEverybody = false
 
     package init(windowStart: PhaseSummary? = nil, readings: [String: Reading] = [:]) {

@@ -10,10 +10,6 @@ package struct Steering: Sendable {
     private static let stallMilliseconds: Int64 = 60 * 60_000
     /// The time after which a step without a control group raises an alert, if its guardrail never passed.
     private static let unwatchedMilliseconds: Int64 = 5_000
-    /// The time after which reports that are under way cannot explain evaluations without a value, or the reverse.
-    private static let reportingMilliseconds: Int64 = 60_000
-    /// The time after which the events of a step outweigh those that were under way when it began.
-    private static let settlingMilliseconds: Int64 = 30_000
 
     private let experiment: Experiment
     private let data: PhaseData
@@ -51,12 +47,7 @@ package struct Steering: Sendable {
     /// - Parameter isStepDue: whether the release runs and its step waits only for the guardrails.
     package func command(isStepDue: Bool = false) -> SteeringCommand? {
         let experiment = self.experiment
-        var command = SteeringCommand(
-            environment: experiment.environment,
-            flag: experiment.flag,
-            experiment: experiment.id,
-            basedOn: experiment.revision
-        )
+        var command = SteeringCommand(about: experiment)
         guard experiment.isRunning else {
             guard experiment.result == nil else { return nil }
             command.result = experiment.analyzed(self.data, signals: self.signals, now: self.now)
@@ -108,6 +99,9 @@ package struct Steering: Sendable {
 
     private var quality: DataQuality { DataQuality(self.experiment, self.data, now: self.now) }
 
+    /// Whether the reports that were under way when the phase began have arrived.
+    private var isSettled: Bool { self.ageMilliseconds >= FlagStore.transitMilliseconds }
+
     private var isCheckpointDue: Bool {
         if let bandit = self.experiment.plan.bandit {
             return self.experiment.splitStartedAt.advanced(by: Int64(bandit.periodSeconds) * 1_000)
@@ -154,8 +148,7 @@ package struct Steering: Sendable {
         }
         let blind = results.filter { self.isBlind($0, isStepDue: isStepDue) }
         let isLate =
-            isStepDue && self.ageMilliseconds >= Self.settlingMilliseconds
-            && self.experiment.hasManyLateEvents(self.data)
+            isStepDue && self.isSettled && self.experiment.hasManyLateEvents(self.data)
             && !earlier.contains(where: \.reportsLateEvents)
         guard !blind.isEmpty || isLate else { return nil }
         var decision = self.decision(.predictedBreach, .warn, evidence: blind)
@@ -185,10 +178,9 @@ package struct Steering: Sendable {
             let isStalled = isStepDue && self.ageMilliseconds >= Self.stallMilliseconds
             let isDoubted =
                 switch result.doubt {
-                case nil, .unequalEvaluations: false
-                case .missingValuesAlone, .unansweredEvaluations, .unansweredEvaluationsAlone,
-                    .unexposedUnits:
-                    self.ageMilliseconds >= Self.reportingMilliseconds
+                case nil, .unequalEvaluations, .valuesUnderWay: false
+                case .unansweredEvaluations: self.isSettled
+                case .unexposedUnits: isOverdue || !self.delayExplainsUnexposedUnits(result)
                 default: true
                 }
             return self.data.unitCount >= ExperimentLimits.unitsMax
@@ -196,6 +188,13 @@ package struct Steering: Sendable {
                 || result.lacksData && isOverdue || isDoubted && (isOverdue || isStepDue)
         case .passed, .predicted, .breached: return false
         }
+    }
+
+    /// An error without a time counts when it arrives, so its exposure can be in the previous step.
+    private func delayExplainsUnexposedUnits(_ result: GuardrailResult) -> Bool {
+        let (unexposed, exposed) = result.doubtedFigures
+        return ReportDelay(ageMilliseconds: self.ageMilliseconds)
+            .explains(exposed, of: exposed + unexposed)
     }
 
     private func decision(
@@ -210,6 +209,18 @@ package struct Steering: Sendable {
             action: action,
             evidence: evidence,
             quality: self.quality
+        )
+    }
+}
+
+extension SteeringCommand {
+    /// A command without contents that is valid until the experiment changes.
+    init(about experiment: Experiment) {
+        self.init(
+            environment: experiment.environment,
+            flag: experiment.flag,
+            experiment: experiment.id,
+            basedOn: experiment.revision
         )
     }
 }

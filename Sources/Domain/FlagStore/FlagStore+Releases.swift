@@ -35,7 +35,7 @@ extension FlagStore {
             )
             experiment?.releaseSteps = UInt32(plan.steps.count)
         }
-        let time = self.time
+        let (time, phase) = (self.time, experiment?.currentPhase(at: self.cluster.format))
         let comparesBytes = self.equality.comparesBytes
         let row = try self.change(key, in: environment, stamp, reason: stamp.reason) {
             (previous) throws(Refusal) in
@@ -45,7 +45,7 @@ extension FlagStore {
             var flag = previous
             started.effect.apply(to: &flag, comparesBytes: comparesBytes)
             flag.release = started.release.id
-            flag.phase = experiment?.currentPhase
+            flag.phase = phase
             return (flag, .releaseStart)
         }
         guard let row else { return [] }

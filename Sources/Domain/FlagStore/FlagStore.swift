@@ -162,5 +162,5 @@ package struct FlagStore: Sendable {
 
 extension Flag {
     /// Whether contexts are asked for at all.
-    var isServing: Bool { self.status == .active && self.enabled && !self.isArchived }
+    package var isServing: Bool { self.status == .active && self.enabled && !self.isArchived }
 }

@@ -7,7 +7,7 @@ import Testing
 
 /// Evaluations that no report follows: requests that hang, and extra reads of the flag.
 struct HangingRequestsTests {
-    private static let minute = Timestamp(milliseconds: 60_000)
+    private static let later = Timestamp(milliseconds: 120_000)
     private var random = SplitMix64(seed: 1)
 
     private mutating func happens(_ chance: Double) -> Bool {
@@ -41,7 +41,7 @@ struct HangingRequestsTests {
 
     private func expectHold(_ step: ObservedPhase, saying text: String) throws {
         var step = step
-        step.now = Self.minute
+        step.now = Self.later
         let decision = try #require(step.command(isStepDue: true)?.decision)
         step.experiment.decisions.append(decision)
         #expect(decision.action == .warn && step.command(isStepDue: true) == nil)
@@ -94,11 +94,54 @@ struct HangingRequestsTests {
         #expect(step.sentence.contains("greater harm is ruled out") == (reads == 2))
     }
 
-    @Test mutating func valuesUnderWayHoldNoFeatureThatReadsMoreOften() throws {
+    @Test(arguments: [(0.9, 3_600), (0.67, 60)])
+    mutating func valuesUnderWayHoldNoFeatureThatReadsMoreOften(share: Double, seconds: Int) throws
+    {
         var step = try ObservedPhase(guarding: "latency max=300ms")
-        self.serve(&step, arm: 0, reporting: 0.9)
-        self.serve(&step, arm: 1, reads: 3, reporting: 0.9)
+        step.now = Timestamp(milliseconds: Int64(seconds) * 1_000)
+        self.serve(&step, arm: 0, reporting: share)
+        self.serve(&step, arm: 1, reads: 3, reporting: share)
         #expect(step.status == .passed)
+    }
+
+    /// The first alert of a due step at 100 % whose values arrive late, or its pass.
+    private mutating func firstDecision(delay: Int, hangs: Double) throws -> SteeringDecision? {
+        var step = try ObservedPhase(guarding: "latency max=300ms", percent: 100)
+        let perSecond = 10
+        var arrivals: [Int: [UInt64]] = [:]
+        for second in 1...400 {
+            for unit in (0..<perSecond).map({ UInt64(second * perSecond + $0) }) {
+                step.add(arm: 1, 0, of: 1, first: Int(unit))
+                let wait = Double(delay) * (0.5 + Double(self.random.next(in: 0...100)) / 100)
+                if !self.happens(hangs) { arrivals[second + Int(wait), default: []].append(unit) }
+            }
+            for unit in arrivals[second] ?? [] {
+                let record = UnitRecord(totals: [EventTotal(), EventTotal(count: 1, sum: 100_000)])
+                step.data.add(Observations.Row(unit: unit, record: record))
+            }
+            step.now = Timestamp(milliseconds: Int64(second) * 1_000)
+            guard second >= 60, second.isMultiple(of: 5) else { continue }
+            if let decision = step.command(isStepDue: true)?.decision { return decision }
+        }
+        return nil
+    }
+
+    @Test(arguments: [4, 8, 20]) mutating func lateReportsAreToldFromHangs(delay: Int) throws {
+        let harmless = try self.firstDecision(delay: delay, hangs: 0)
+        let hanging = try self.firstDecision(delay: delay, hangs: 0.25)
+        #expect(harmless?.cause == .passed && hanging?.isBlind == true)
+    }
+
+    @Test(arguments: [(3_600, 1.0, false), (60, 0.7, true)])
+    mutating func aDelayIsAllowedForOnlyOnce(seconds: Int, share: Double, warns: Bool) throws {
+        var first = try ObservedPhase(guarding: "latency max=300ms")
+        first.now = Timestamp(milliseconds: Int64(seconds) * 1_000)
+        for arm in 0...1 { self.serve(&first, arm: arm, reporting: share) }
+        var last = try ObservedPhase(guarding: "latency max=300ms", percent: 100)
+        last.experiment.decisions = [try #require(first.command(isStepDue: true)?.decision)]
+        (last.experiment.phaseStartedAt, last.now) = (first.now, first.now.advanced(by: 60_000))
+        self.serve(&last, arm: 1, reporting: 0.55)
+        #expect(last.status == .undecided && (last.command(isStepDue: true) != nil) == warns)
     }
 
     @Test mutating func equalGroupsAreRarelyHeld() throws {
@@ -136,7 +179,7 @@ struct HangingRequestsTests {
         #expect(step.command() == nil, "the values may be under way")
         step.experiment.result = step.result
         #expect(ExperimentWording(.english).headline(step.experiment).contains("may hide harm"))
-        (step.experiment.result, step.now) = (nil, Self.minute)
+        (step.experiment.result, step.now) = (nil, Self.later)
         #expect(step.command()?.decision?.action == .rollback)
     }
 

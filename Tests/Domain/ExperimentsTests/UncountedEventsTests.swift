@@ -9,9 +9,15 @@ struct UncountedEventsTests {
     private let wording = ExperimentWording(.english)
 
     /// A step with 4,000 units and `errors` in each arm, and further units that have only the event.
-    private func step(_ text: String, errors: Int = 0, unexposed: Int) throws -> ObservedPhase {
+    private func step(
+        _ text: String,
+        errors: Int = 0,
+        unexposed: Int,
+        areEligible: Bool = false
+    ) throws -> ObservedPhase {
         var step = try ObservedPhase(guarding: text).with([errors, errors], of: 4_000)
-        let record = UnitRecord(totals: [EventTotal(), EventTotal(count: 1)])
+        var record = UnitRecord(totals: [EventTotal(), EventTotal(count: 1)])
+        if areEligible { record.add(EventTotal(count: 1), to: 2) }
         for _ in 0..<unexposed {
             step.data.add(Observations.Row(unit: UInt64(step.data.unitCount), record: record))
         }
@@ -32,16 +38,30 @@ struct UncountedEventsTests {
 
     @Test(arguments: ["error_rate max=2%", "error_rate margin=1pp", "error_rate"], [false, true])
     func errorsUnderAnotherKeyHoldAStep(text: String, measuresEverybody: Bool) throws {
-        var step = try self.step(text, unexposed: 2_000)
+        var step = try self.step(text, unexposed: 2_000, areEligible: !measuresEverybody)
         step.signals.measuresEverybody = measuresEverybody
         #expect(try self.obstacles(of: step).contains("2,000 units without an exposure"))
     }
 
-    @Test func usersOutsideTheAudienceExplainErrors() throws {
-        var step = try self.step("error_rate max=2%", errors: 20, unexposed: 400)
-        #expect(step.status == .passed && step.sentence.contains("without an exposure"))
+    @Test(arguments: [0, 20]) func usersOutsideTheAudienceSayNothing(errors: Int) throws {
+        var step = try self.step("error_rate max=2%", errors: errors, unexposed: 9_000)
+        #expect(step.status == .passed && step.result.guardrails[0].problem.isEmpty)
         step.signals.measuresEverybody = true
         #expect(step.status == .undecided)
+    }
+
+    @Test func aMinorityOfErrorsUnderAnotherKeyWarnsOnceDelayCannotExplainIt() throws {
+        var step = try self.step(
+            "error_rate margin=2pp",
+            errors: 140,
+            unexposed: 120,
+            areEligible: true
+        )
+        step.now = Timestamp(milliseconds: 60_000)
+        #expect(step.status == .undecided && step.command(isStepDue: true) == nil)
+        step.now = Timestamp(milliseconds: 120_000)
+        #expect(step.command(isStepDue: true)?.decision?.isBlind == true)
+        #expect(step.sentence.contains("120 units without an exposure"))
     }
 
     @Test(arguments: [("error_rate max=2%", 0, 15), ("conversion margin=5pp", 400, 20_000)])

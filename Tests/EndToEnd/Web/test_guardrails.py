@@ -151,6 +151,20 @@ def test_errors_under_another_key_hold_a_step(cluster):
     assert waited.returncode == 7 and "90 units without an exposure" in waited.stderr
 
 
+def test_errors_after_the_completion_raise_an_alert(cluster):
+    flag = Flag(cluster)
+    flag.release(ERRORS | {"threshold": 0.1}, hold_ms=0)
+    flag.serve()
+    eventually(lambda: flag.http.get(flag.path).json()["rollout_percentage"] == 100 and flag.units() == 0)
+    flag.serve(arms=["on"])
+    cluster.json(f"release wait {flag.key} -e {flag.place}")
+    errors = [{"name": "error", "flag": flag.key, "variant": "on"}]
+    send(flag.sdk, flag.environment, ({"context": {"targetingKey": new_name()}, "events": errors} for _ in range(300)))
+    (alert,) = eventually(flag.alerts)
+    cluster.json(re.search("'bandera (.*?)'", alert["message"])[1])
+    assert flag.http.get(flag.path).json()["status"] == "rolled_back"
+
+
 def test_a_bandit_moves_traffic_to_what_converts(cluster):
     flag = Flag(cluster)
     answer = flag.start(goal={"event": "conversion"}, bandit={"period_seconds": 1, "floor": 0.1}, window_seconds=1)

@@ -42,6 +42,18 @@ extension Flag {
         return (evaluation.variation, self.recorder.drain().first?.rows.first)
     }
 
+    @Test(arguments: ["PRO", "FREE"]) func onlyErrorsInsideTheAudienceAreEligible(plan: String) {
+        let rules = self.rules {
+            ($0.release, $0.audience) = (Revision(7), Audience(plans: ["PRO"]))
+            $0.phase?.events = ["evaluation", "error", ExperimentPhase.eligibleError]
+        }
+        let user = EvaluationContext(targetingKey: "ana", plan: plan)
+        let error = UsageCounts(.error, EventTotal(count: 1))
+        self.recorder.track(error, "search", user, now: self.now, in: rules)
+        let totals = self.recorder.drain().first?.rows.first?.record.totals
+        #expect(totals?.map(\.count) == (plan == "PRO" ? [0, 1, 1] : [0, 1]))
+    }
+
     @Test func anExperimentMeasuresItsShareAndAReleaseEverybody() throws {
         let share = try RolloutPercentage(percent: 30)
         let experiment = self.rules { $0.rollout = share }

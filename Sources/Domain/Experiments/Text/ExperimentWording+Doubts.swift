@@ -36,6 +36,11 @@ extension ExperimentWording {
                     "There are only \(found) values per evaluation, and no control group shows that this is usual. Requests may hang.",
                     "Solo hay \(found) valores por evaluación, y ningún grupo de control muestra que sea lo habitual. Puede haber solicitudes colgadas."
                 )
+            case .valuesUnderWay:
+                self.say(
+                    "It waits for values that may still be under way.",
+                    "Espera valores que aún pueden estar en camino."
+                )
             case .unequalEvaluations:
                 self.say(
                     "A unit has \(found) evaluations, against \(expected) in the control group. That flatters the rate, so these figures assume \(expected) in both groups.",
@@ -56,21 +61,40 @@ extension ExperimentWording {
                     "The maximum is far exceeded, but by too few busy units to prove that the feature is the cause. Check them now, and roll the flag back if it is.",
                     "El máximo se supera por mucho, pero en muy pocas unidades de gran actividad para probar que la causa es la funcionalidad. Revísalas ahora y, si lo es, haz rollback del flag."
                 )
-            case .overlap where result.status == .breached:
-                self.say(
-                    "These figures include units that also got another variation, such as by a fallback.",
-                    "Estas cifras incluyen unidades que también recibieron otra variación, por ejemplo como respaldo."
-                )
-            case .overlap:
-                self.say(
-                    "It does not pass with the units that also got another variation, such as by a fallback.",
-                    "No se cumple con las unidades que también recibieron otra variación, por ejemplo como respaldo."
-                )
+            case .overlap: self.overlapExplanation(result)
             case .cap: self.capExplanation(result.guardrail)
+            case .errorsAfterEnd: self.errorsAfterEnd(result)
             }
         guard result.blockingUnits > 0 else { return text }
         return text + self.say(" This concerns ", " Esto afecta a ")
             + self.units(result.blockingUnits) + "."
+    }
+
+    private func overlapExplanation(_ result: GuardrailResult) -> String {
+        guard result.status == .breached else {
+            return self.say(
+                "It does not pass with the units that also got another variation, such as by a fallback.",
+                "No se cumple con las unidades que también recibieron otra variación, por ejemplo como respaldo."
+            )
+        }
+        return self.say(
+            "These figures include units that also got another variation, such as by a fallback.",
+            "Estas cifras incluyen unidades que también recibieron otra variación, por ejemplo como respaldo."
+        )
+    }
+
+    private func errorsAfterEnd(_ result: GuardrailResult) -> String {
+        let (figures, metric) = (result.doubtedFigures, result.guardrail.metric)
+        let counts = [figures.found, figures.expected].map { self.count(UInt64(exactly: $0) ?? 0) }
+        let rate = self.value(result.value, of: metric)
+        let control = result.controlValue.map {
+            self.say(", against ", ", frente a ") + self.value($0, of: metric)
+                + self.say(" without it", " sin ella")
+        }
+        return self.say(
+            "Since the last minute of the release, the feature has \(counts[0]) errors in \(counts[1]) evaluations: \(rate)",
+            "Desde el último minuto del lanzamiento, la funcionalidad tiene \(counts[0]) errores en \(counts[1]) evaluaciones: \(rate)"
+        ) + (control ?? "") + "."
     }
 
     private func capExplanation(_ guardrail: Guardrail) -> String {
@@ -117,7 +141,7 @@ extension ExperimentWording {
                 "If these users do not have the feature, skip the step.",
                 "Si estos usuarios no tienen la funcionalidad, salta el paso."
             )
-        case .overlap, .cap, .busyUnits, .unevenEvaluations: nil
+        case .overlap, .cap, .busyUnits, .unevenEvaluations, .valuesUnderWay, .errorsAfterEnd: nil
         }
     }
 }

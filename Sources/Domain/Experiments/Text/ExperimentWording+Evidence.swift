@@ -14,6 +14,7 @@ extension ExperimentWording {
         if result.unreported, result.units > 0 {
             return self.untracked(metric)
         }
+        if result.doubt == .errorsAfterEnd { return self.explanation(.errorsAfterEnd, result) }
         let figures = [
             self.measurement(result, metric, isRelease: isRelease), self.cap(metric),
             self.control(result, metric), self.bounds(result, metric),

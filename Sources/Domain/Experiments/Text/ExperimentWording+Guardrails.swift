@@ -159,6 +159,16 @@ extension ExperimentWording {
                 )
             )
         }
+        if decision.reportsErrorsAfterEnd {
+            let command =
+                "bandera flag emergency-rollback \(experiment.flag) -e \(experiment.environment)"
+            lead.append(
+                self.say(
+                    "The release has ended, and its users keep the feature. To turn it off, run '\(command)'.",
+                    "El lanzamiento terminó y sus usuarios conservan la funcionalidad. Para apagarla, ejecuta '\(command)'."
+                )
+            )
+        }
         if experiment.isRelease, decision.reportsStall { lead.append(self.stall) }
         return (lead + evidence).joined(separator: " ")
     }
@@ -196,6 +206,9 @@ extension ExperimentWording {
 extension SteeringDecision {
     /// Whether it warns of late events, which concern no single guardrail.
     var reportsLateEvents: Bool { self.cause == .predictedBreach && self.evidence.isEmpty }
+
+    /// Whether it warns of errors after the end of a release.
+    var reportsErrorsAfterEnd: Bool { self.evidence.contains { $0.doubt == .errorsAfterEnd } }
 
     /// Whether it warns that a guardrail lacks units.
     var reportsStall: Bool { self.isBlind && self.evidence.contains(where: \.lacksUnits) }

@@ -97,6 +97,11 @@ extension ExperimentWording {
     /// `nil` where a release has the headline of an experiment.
     private func headline(ofRelease experiment: Experiment, _ result: ExperimentResult) -> String? {
         switch result.recommendation {
+        case _ where experiment.decisions.contains(where: \.reportsErrorsAfterEnd):
+            self.say(
+                "Errors exceeded a guardrail after the release had ended.",
+                "Los errores superaron un guardrail tras el final del lanzamiento."
+            )
         case .noExposures where experiment.isRunning:
             self.say(
                 "This step waits for its first exposures.",
@@ -136,6 +141,9 @@ extension ExperimentWording {
         guard let result = experiment.result else { return "" }
         func describe(_ guardrail: GuardrailResult) -> String {
             self.sentence(guardrail, isRelease: experiment.isRelease)
+        }
+        if let decision = experiment.decisions.last(where: \.reportsErrorsAfterEnd) {
+            return decision.evidence.map(describe).joined(separator: " ")
         }
         switch result.recommendation {
         case .noExposures: return self.missingExposures(experiment.plan, result.quality)

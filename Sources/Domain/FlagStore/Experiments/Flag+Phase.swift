@@ -1,3 +1,4 @@
+internal import BanderaUsage
 package import Flags
 
 extension Flag {
@@ -62,12 +63,12 @@ extension Flag {
 }
 
 extension Experiment {
-    /// What SDKs are told about it.
-    var currentPhase: ExperimentPhase {
+    /// Its description for SDKs, at a format level.
+    func currentPhase(at format: UInt32) -> ExperimentPhase {
         ExperimentPhase(
             id: self.phase,
             experiment: self.id,
-            events: self.plan.events,
+            events: format < FormatLevel.events ? self.plan.events : self.plan.reportedEvents,
             windowSeconds: self.plan.windowSeconds
         )
     }
@@ -87,6 +88,17 @@ extension Experiment {
             ),
             WeightedVariation(variation: flag.onVariation, weight: inside),
         ]
+    }
+}
+
+extension ExperimentPlan {
+    /// The events of the metrics, and then the eligible errors if a guardrail counts errors.
+    var reportedEvents: [String] {
+        let events = self.events
+        guard events.count < ExperimentLimits.eventsMax,
+            self.guardrails.contains(where: { $0.metric?.event == BuiltInEvent.error.rawValue })
+        else { return events }
+        return events + [ExperimentPhase.eligibleError]
     }
 }
 

@@ -50,7 +50,7 @@ extension FlagStore {
         // A new salt, so that the groups of earlier experiments do not carry over.
         flag.salt = "experiment-\(experiment.id)"
         (flag.targeting.hashing, flag.targeting.weightsHashing) = (Hashing(), Hashing())
-        flag.phase = experiment.currentPhase
+        flag.phase = experiment.currentPhase(at: self.cluster.format)
         try Refusal.checking { () throws(FlagsError) in
             _ = try flag.definition.validatedInAnyStatus()
         }

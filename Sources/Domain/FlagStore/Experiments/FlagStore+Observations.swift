@@ -2,8 +2,8 @@ package import Flags
 internal import HashTreeCollections
 
 extension FlagStore {
-    /// The time for which an event of a release's previous step is merely under way.
-    package static let transitMilliseconds: Int64 = 15_000
+    /// The time for which a report is merely under way, such as from a service that sends batches.
+    package static let transitMilliseconds: Int64 = 60_000
 
     /// The experiments and guarded releases of an environment, newest first.
     package func experiments(in environment: EnvironmentID) -> [StoredExperiment] {
@@ -40,9 +40,17 @@ extension FlagStore {
                 self.limits.unitsPerOrganizationMax - used[organization, default: 0]
             )
             let counted = self.withoutTransit(report, of: stored.experiment)
-            effects.append(
-                .experiment(stored.add(counted, now: self.time, unitsMax: before + room))
+            // Nodes of earlier releases drop rows with eligible errors.
+            let eventsMax =
+                self.cluster.format < FormatLevel.events
+                ? stored.experiment.plan.events.count : .max
+            let effect = stored.add(
+                counted,
+                now: self.time,
+                unitsMax: before + room,
+                eventsMax: eventsMax
             )
+            effects.append(.experiment(effect))
             used[organization, default: 0] += stored.data.unitCount - before
             total += stored.data.unitCount - before
             self.tenants[organization]?.experiments.set(stored, for: stored.experiment.id)
@@ -91,7 +99,8 @@ extension StoredExperiment {
     package mutating func add(
         _ report: Observations,
         now: Timestamp,
-        unitsMax: Int = .max
+        unitsMax: Int = .max,
+        eventsMax: Int = .max
     ) -> ExperimentEffect {
         let isLate = !self.experiment.isRunning || report.phase != self.experiment.phase
         var rows: [Observations.Row] = []
@@ -102,6 +111,8 @@ extension StoredExperiment {
                 ?? UnitRecord(arms: row.record.arms, totals: row.record.totals)
             if isLate {
                 self.data.lateEvents &+= row.record.eventCount
+            } else if row.record.totals.count > eventsMax {
+                self.data.droppedEvents &+= row.record.eventCount
             } else if let record = self.data.add(row, hasRoom: self.data.unitCount < unitsMax) {
                 rows.append(Observations.Row(unit: row.unit, record: record))
             }

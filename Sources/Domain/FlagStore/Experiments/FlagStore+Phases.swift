@@ -58,6 +58,10 @@ extension FlagStore {
     mutating func store(_ stored: StoredExperiment) -> Revision? {
         let (id, organization) = (stored.experiment.id, stored.experiment.environment.organization)
         let isOpen = stored.experiment.result == nil
+        // A restored store orders the finished ones by their last change, which can be a later warning.
+        if self.experiment(id, of: organization)?.experiment.result != nil {
+            self.tenants[organization]?.experiments.reopen(id)
+        }
         self.tenants[organization]?.experiments.set(stored, for: id)
         self.openExperimentHomes[id] = isOpen ? organization : nil
         return isOpen

@@ -24,8 +24,8 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         guard
             var stored = self.experiment(command.experiment, of: command.environment.organization),
-            stored.experiment.revision == command.basedOn, stored.experiment.result == nil,
-            stored.experiment.isRunning == (command.result == nil)
+            stored.experiment.revision == command.basedOn,
+            self.permits(command, for: stored.experiment)
         else {
             throw Refusal(code: .stale, message: .experimentChanged(command.experiment))
         }
@@ -55,6 +55,16 @@ extension FlagStore {
             )
         }
         return effects + self.keep(stored, stamp)
+    }
+
+    /// A running experiment takes decisions, a stopped one its result, and a finished release only warnings.
+    private func permits(_ command: SteeringCommand, for experiment: Experiment) -> Bool {
+        guard experiment.result != nil else {
+            return experiment.isRunning == (command.result == nil)
+        }
+        return self.cluster.format >= FormatLevel.events && experiment.isRelease
+            && command.result == nil && command.decision?.cause == .breach
+            && command.decision?.action == .warn
     }
 
     private mutating func carryOut(

@@ -9,6 +9,8 @@ package struct MetricSummary: Hashable, Sendable {
     package private(set) var clippedUnits: [Int]
     /// The sums of the units that have a value and no exposure.
     package private(set) var unexposedSums = MetricSums()
+    /// The part of these that is known to be eligible for an arm.
+    package private(set) var eligibleSums = MetricSums()
     private let reader: MetricReader
 
     init(_ metric: FlagMetric, events: [String], arms: Int, isGuarded: Bool) {
@@ -33,9 +35,11 @@ package struct MetricSummary: Hashable, Sendable {
     }
 
     /// Adds a unit without an exposure `sign` times; -1 removes it.
-    mutating func addUnexposed(_ record: UnitRecord, sign: Int) {
+    mutating func addUnexposed(_ record: UnitRecord, isEligible: Bool, sign: Int) {
         let value = self.reader.value(of: record)
-        if value.x != 0 { self.unexposedSums.add(value, sign: sign) }
+        guard value.x != 0 else { return }
+        self.unexposedSums.add(value, sign: sign)
+        if isEligible { self.eligibleSums.add(value, sign: sign) }
     }
 
     /// Adds other units of the same metric.

@@ -19,7 +19,7 @@ package struct PhaseData: Hashable, Sendable {
     package init(_ plan: ExperimentPlan) {
         self.summary = PhaseSummary(plan)
         self.attribution = Attribution(plan)
-        self.eventCount = plan.events.count
+        self.eventCount = plan.reportedEvents.count
     }
 
     /// Creates a phase without the records of its units, for simulations.

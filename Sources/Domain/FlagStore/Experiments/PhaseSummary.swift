@@ -16,6 +16,8 @@ package struct PhaseSummary: Hashable, Sendable {
     private var metrics: [MetricSummary]
     /// The same of the units in several arms, which count here in each of their treatment arms.
     private var overlaps: [MetricSummary]
+    /// The position of `ExperimentPhase.eligibleError` in the records.
+    private let eligibleError: Int
 
     /// Creates the summary of no units.
     package init(_ plan: ExperimentPlan) {
@@ -29,6 +31,7 @@ package struct PhaseSummary: Hashable, Sendable {
             MetricSummary($0, events: events, arms: arms, isGuarded: guarded.contains($0))
         }
         self.overlaps = self.metrics
+        self.eligibleError = events.count
     }
 
     /// The statistics of a metric of the plan, or of one that is derived from a guardrail's.
@@ -58,8 +61,9 @@ package struct PhaseSummary: Hashable, Sendable {
             }
         } else if record.arms == 0 {
             self.unexposedUnits += sign
+            let isEligible = record[self.eligibleError].count > 0
             for index in self.metrics.indices {
-                self.metrics[index].addUnexposed(record, sign: sign)
+                self.metrics[index].addUnexposed(record, isEligible: isEligible, sign: sign)
             }
         } else {
             self.multipleExposures += sign

@@ -34,6 +34,9 @@ struct RecentItems<Item: Sendable>: Sendable {
     /// Adds or replaces.
     mutating func set(_ item: Item, for id: Revision) { self.items[id] = item }
 
+    /// Undoes `end` for this id.
+    mutating func reopen(_ id: Revision) { self.ended.removeAll { $0 == id } }
+
     /// Notes that what is there by this id is over, later than all others that are.
     ///
     /// Gives the id of what had to go for it; `nil` when there was room.

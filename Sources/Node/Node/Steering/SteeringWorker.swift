@@ -23,6 +23,7 @@ actor SteeringWorker {
     private let client: NIOLoopBound<ClientLoop>
     private let node: ClientLoop.Surroundings
     private var attempts: [Attempt: ContinuousClock.Instant] = [:]
+    private var completions = CompletionWatch()
     private var isAnalyzing = false
     /// The result of a slow analysis, for the next check.
     private var analyzed: SteeringCommand?
@@ -45,10 +46,15 @@ actor SteeringWorker {
             }
             guard let (store, isLeader) = try? await state.get() else { return }
             let (open, analyzed) = (store.openExperiments, self.analyzed.take())
-            self.node.signals.observe(open, now: self.node.time.now)
+            let now = self.node.time.now
+            self.node.signals.observe(open, now: now)
+            self.completions.observe(open, in: store, now: now)
             guard isLeader else { continue }
             self.attempts = self.attempts.filter { .now < $0.value + SteeringLimits.retryDelay }
             for stored in open { self.steer(stored, in: store, analyzed: analyzed) }
+            for (command, experiment) in self.completions.commands(in: store, now: now) {
+                self.propose(command, about: experiment, in: store)
+            }
         }
     }
 
@@ -64,7 +70,7 @@ actor SteeringWorker {
             flagStart: start,
             now: now
         )
-        var attempt = Attempt(basedOn: experiment.revision, experiment: experiment.id)
+        let attempt = Attempt(basedOn: experiment.revision, experiment: experiment.id)
         var command: SteeringCommand?
         if !steering.readsAllUnits {
             command = steering.command(isStepDue: store.isStepDue(of: experiment, now: now))
@@ -73,8 +79,20 @@ actor SteeringWorker {
         } else if self.attempts[attempt] == nil {
             self.analyze(steering)
         }
-        attempt.action = command?.decision?.action
-        guard let command, self.attempts[attempt] == nil else { return }
+        if let command { self.propose(command, about: experiment, in: store) }
+    }
+
+    private func propose(
+        _ command: SteeringCommand,
+        about experiment: Experiment,
+        in store: FlagStore
+    ) {
+        let attempt = Attempt(
+            basedOn: experiment.revision,
+            experiment: experiment.id,
+            action: command.decision?.action
+        )
+        guard self.attempts[attempt] == nil else { return }
         self.attempts[attempt] = .now
         let locale = store.organization(experiment.environment.organization)?.branding.locale ?? ""
         let wording = ExperimentWording(Language(tag: locale) ?? .english)

@@ -47,10 +47,13 @@ package final class ObservationRecorder: Sendable {
     ) {
         guard let phase = rules.phases[key] else { return }
         for (name, total) in counts.eventTotals {
-            self.add(
-                Observation(name, total, at: now(), of: context, in: phase),
-                in: rules.environment
-            )
+            let time = now()
+            var observation = Observation(name, total, at: time, of: context, in: phase)
+            if name == BuiltInEvent.error.rawValue {
+                let arm = rules[key]?.assign(context, now: time, in: rules).arm
+                observation?.isEligibleError = arm != nil
+            }
+            self.add(observation, in: rules.environment)
         }
     }
 

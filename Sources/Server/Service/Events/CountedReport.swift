@@ -124,3 +124,14 @@ extension UsageKey {
         )
     }
 }
+
+extension UnitEvent {
+    /// Whether it is an error whose unit should have an exposure, given the assignment of its context.
+    func isEligibleError(_ evaluation: Evaluation, _ arm: Int?) -> Bool {
+        guard self.name == BuiltInEvent.error.rawValue else { return false }
+        // A user who had the feature is in the audience, whichever attributes the event omits.
+        return arm != nil
+            || evaluation.reason == .default && !self.variant.isEmpty
+                && self.variant != evaluation.variation
+    }
+}

@@ -367,6 +367,7 @@ extension EventIntake {
             }
             if event.isExposure { observation.expose(to: arm) }
         }
+        observation.isEligibleError = event.isEligibleError(assignment.evaluation, assignment.arm)
         return observation
     }
 

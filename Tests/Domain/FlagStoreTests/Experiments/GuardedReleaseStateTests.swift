@@ -69,6 +69,43 @@ import Testing
         #expect(warnings.contains("can never pass") && warnings.contains("checkout together"))
     }
 
+    @Test func weightsThatAreSetDuringAReleaseAreReported() {
+        var patch = FlagPatch()
+        patch.weights = ["off", "on"].map {
+            WeightedVariation(variation: $0, weight: WeightedVariation.total / 2)
+        }
+        let command = Command.updateFlag(Log.production, Log.checkout, patch)
+        for (log, isGuarded) in [(self.started(), true), (Log.withCheckout(), false)] {
+            let warnings = log.store.warnings(about: command).map(\.english).joined()
+            #expect(warnings.contains("checkout together") == isGuarded)
+        }
+    }
+
+    @Test(arguments: [false, true]) func theThirdFormatLevelAddsEligibleErrorsAndLaterWarnings(
+        isThird: Bool
+    ) {
+        var log = isThird ? Log.withCheckout() : Log.withCheckoutAtSecondLevel()
+        log.apply(Self.start)
+        #expect(log.flag("checkout")?.phase?.events.contains("$eligible_error") == isThird)
+        log.observe([.outcome(1, event: 2)])
+        #expect(log.stored?.data.droppedEvents == (isThird ? 0 : 1))
+        for _ in 0..<3 { log.apply(log.steering(.passed)) }
+        log.apply(log.steering())
+        #expect(log.apply(log.steering(.breach, .rollback)).refusal == .stale)
+        #expect(log.apply(log.steering(.breach, .warn)).alerts.count == (isThird ? 1 : 0))
+    }
+
+    @Test func aLaterWarningDoesNotCountAReleaseTwice() {
+        var limits = FlagStoreLimits()
+        limits.endedExperimentsMax = 1
+        var log = Log.withCheckout(limits: limits)
+        log.apply(Self.start)
+        for _ in 0..<3 { log.apply(log.steering(.passed)) }
+        log.apply(log.steering())
+        log.apply(log.steering(.breach, .warn))
+        #expect(log.stored?.experiment.decisions.count == 4)
+    }
+
     @Test func stepsThatDefeatAGuardrailAreReported() {
         func warnings(_ steps: [ReleaseStep], threshold: Double? = nil) -> String {
             let plan = ReleasePlan(

@@ -49,11 +49,28 @@ struct EventIntakeTests {
         cluster.startRelease()
         var events = [UnitEvent(exposureTo: "menu"), UnitEvent("error", EventTotal(count: 1))]
         for index in events.indices {
-            (events[index].flag, events[index].time) = ("menu", cluster.now.advanced(by: -6_000))
+            (events[index].flag, events[index].time) = ("menu", cluster.now.advanced(by: -30_000))
         }
         try cluster.send(cluster.report(of: "ana", events: events))
         cluster.settle()
         #expect(cluster.uncounted(.late) == 2 && cluster.data?.lateEvents == 1)
+    }
+
+    @Test func onlyErrorsOfContextsThatWouldBeRandomizedAreEligible() throws {
+        var cluster = EventCluster { $0.audience = Audience(plans: ["PRO"]) }
+        cluster.startRelease()
+        let cases = [("PRO", ""), ("FREE", ""), ("FREE", "off"), ("", ""), ("", "on")]
+        var report = cluster.report(of: "ana")
+        report.units = cases.enumerated().map { index, user in
+            UnitActivity(
+                context: EvaluationContext(targetingKey: "user-\(index)", plan: user.0),
+                events: [UnitEvent("error", EventTotal(count: 1), flag: "menu", variant: user.1)]
+            )
+        }
+        try cluster.send(report)
+        cluster.settle()
+        let statistics = try #require(cluster.data?.summary.statistics(of: .errorRate))
+        #expect(statistics.unexposedSums.units == 5 && statistics.eligibleSums.units == 2)
     }
 
     @Test func droppedAndLateEventsAreCountedByCause() throws {
@@ -62,7 +79,7 @@ struct EventIntakeTests {
         let order = UnitEvent("order", EventTotal(count: 1))
         var report = cluster.report(of: "ana", events: [order, order])
         var old = order
-        old.time = Timestamp(milliseconds: cluster.now.milliseconds - 60_000)
+        old.time = Timestamp(milliseconds: cluster.now.milliseconds - 120_000)
         let events = [
             old, order, UnitEvent(exposureTo: "typo"), UnitEvent("other", EventTotal(count: 1)),
             UnitEvent(exposureTo: "menu", variant: "typo"),
