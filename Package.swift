@@ -199,9 +199,9 @@ let layers: KeyValuePairs<String, [Target]> = [
         program(
             "bandera-fuzz",
             """
-            Backups BanderaChecksum BanderaClientProtocol BanderaWire Experiments FlagStore Flags
-            Gateway Ledger Linearizability MCP Panel PeerProtocol Raft RaftStorage Replica
-            Simulation
+            Backups BanderaChecksum BanderaClientProtocol BanderaPatterns BanderaWire Experiments
+            FlagStore Flags Gateway Ledger Linearizability MCP Panel PeerProtocol Raft RaftStorage
+            Replica Simulation
             """
         ),
     ],
@@ -217,7 +217,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
     ],
     "Base": [
         tests("BanderaChecksumTests", "BanderaChecksum"),
-        tests("BanderaPatternsTests", "BanderaPatterns"),
+        tests("BanderaPatternsTests", "BanderaPatterns PropertyTestKit"),
         tests("BanderaValuesTests", "BanderaValues PropertyTestKit"),
         tests("StatisticsTests", "Raft Statistics"),
         tests("TimeZonesTests", "BanderaValues TimeZones"),

@@ -30,6 +30,12 @@ FORMS = {
         "\t{{{}}},",
         "}",
     ),
+    "folding.swift": (
+        "//",
+        f"/// {ROWS}.\nlet caseFoldingRows: [CaseFoldingRow] = [",
+        "    CaseFoldingRow({}),",
+        "]",
+    ),
 }
 
 

@@ -10,7 +10,15 @@ package enum PatternLimits {
     package static let parenthesesDepthMax: UInt32 = 64
     /// UTF-8 bytes of a text that is matched: a longer one is given up at once.
     package static let subjectBytesMax = 8_192
-    /// How often one match may call into itself: bounds its time.
+    /// The instructions of a program.
+    package static let instructionsMax = 2_048
+    /// The ranges in all classes of a program.
+    package static let rangesMax = 4_096
+    /// The instructions and ranges that compiling one pattern may produce, kept or not.
+    package static let workMax = 16_384
+    /// The same for all patterns of one `PatternCompiler`.
+    package static let totalWorkMax = 65_536
+    /// How often one backtracking match may call into itself: bounds its time.
     package static let matchStepsMax: UInt32 = 20_000
     /// How deep one match may go back on what it tried: bounds its memory.
     package static let matchDepthMax: UInt32 = 10_000

@@ -10,6 +10,8 @@ extension FlagsLimits {
     public static let patternsMax = 256
     /// The maximum size of an attribute for a substring search, in UTF-8 bytes.
     public static let searchedBytesMax = 8_192
+    /// The product of a text's bytes and a program's instructions that costs one step.
+    static let matchWorkPerStep = 4_096
     /// Steps of an evaluation that a regular expression costs when it gives up at its limits.
     static let limitedMatchSteps = 1_000
     /// The maximum size of a version, in UTF-8 bytes.

@@ -74,20 +74,19 @@ struct PatternTests {
         #expect(try self.outcome("a$", text + "a") == .limited)
     }
 
-    @Test("A catastrophic expression is given up in bounded time")
+    @Test("An expression on which backtracking gives up has an answer, unless it is not portable")
     func catastrophes() throws {
-        let text = String(repeating: "a", count: PatternLimits.subjectBytesMax - 1) + "!"
+        let text = String(repeating: "a", count: 2_000) + "!"
         for source in [
             "^(a+)+$", "^(a|aa)+$", "^(([a-z])+.)+[A-Z]([a-z])+$", "(.*)(.*)(.*)(.*)[xy]z?$",
-            "(?:a?){100}a{100}[bc]", "((a*)*)*[bc]", "(a|a)*[bc]", "(\\w+\\s?)*[?;]$",
-            "(?R)?ab!",
+            "(?:a?){30}a{30}[bc]", "((a*)*)*[bc]", "(a|a)*[bc]", "(\\w+\\s?)*[?;]$",
         ] {
-            let pattern = try Pattern(source)
-            var outcome = Pattern.Outcome.matched
-            let time = ContinuousClock().measure { outcome = pattern.match(text) }
-            #expect(outcome == .limited, "\(source)")
-            #expect(time < .milliseconds(250), "\(source) took \(time)")
+            #expect(try self.outcome(source, text) == .unmatched, "\(source)")
+            #expect(try self.outcome("(?=a)" + source, text) == .limited, "\(source)")
         }
+        #expect(try self.outcome("(?R)?ab!", text) == .limited)
+        let partners = #"^([a-z]+\.?)+@acme\.com$|@partner\.com$"#
+        #expect(try self.outcome(partners, "maximilianhernandez@partner.com") == .matched)
     }
 
     @Test("Threads share a pattern, and each has its own place to work")

@@ -7,9 +7,11 @@ extension CompiledClause {
         on text: borrowing String,
         _ effort: inout Effort
     ) -> Verdict {
+        let bytes = text.utf8.count
         var verdict = Verdict.undecided
         for index in patterns.indices {
-            guard effort.spend() else { return .unknown }
+            let steps = 1 + patterns[index].work(forBytes: bytes) / FlagsLimits.matchWorkPerStep
+            guard effort.spend(steps) else { return .unknown }
             switch patterns[index].match(text) {
             case .matched: return .holds
             case .unmatched: verdict.join(.fails)

@@ -70,7 +70,7 @@ public struct ClauseOperator: Hashable, Sendable, CustomStringConvertible {
     public static let endsWith = ClauseOperator("ends_with")
     /// A string contains a value.
     public static let contains = ClauseOperator("contains")
-    /// A string matches a regular expression (PCRE2, with match limits).
+    /// A string matches a regular expression in the syntax of PCRE2.
     public static let matches = ClauseOperator("matches")
     /// A number equals a value.
     public static let numberEqual = ClauseOperator("number_equal")

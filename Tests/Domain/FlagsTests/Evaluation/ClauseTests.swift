@@ -101,16 +101,17 @@ struct ClauseTests {
     @Test("An expression that gives up is undecided, and does not hide one that matches")
     func patterns() {
         let text: Value = .string(String(repeating: "a", count: 4_000) + "!")
-        #expect(!self.holds(text, .matches, ["^(a|aa)+$"]))
-        #expect(!self.holds(text, .matches, ["^(a|aa)+$"], isNegated: true))
-        #expect(self.holds(text, .matches, ["^(a|aa)+$", "(", "!$"]))
+        #expect(self.holds(text, .matches, ["^(a|aa)+$"], isNegated: true))
+        #expect(!self.holds(text, .matches, ["^(?=a)(a|aa)+$"]))
+        #expect(!self.holds(text, .matches, ["^(?=a)(a|aa)+$"], isNegated: true))
+        #expect(self.holds(text, .matches, ["^(?=a)(a|aa)+$", "(", "!$"]))
         #expect(self.holds("ANA@ACME.COM", .matches, ["@acme\\.com$"], ignoresCase: true))
     }
 
     @Test("Many expressions that give up end an evaluation in bounded time")
     func manyPatterns() {
         let text: Value = .string(String(repeating: "a", count: 8_000) + "!")
-        let values = (0..<1_000).map { Value.string("^(a|aa|b{\($0)})+$") }
+        let values = (0..<1_000).map { Value.string("^(?=a)(a|aa|b{\($0)})+$") }
         let time = ContinuousClock().measure {
             #expect(!self.holds(.array([text, text]), .matches, values + ["!$"]))
         }

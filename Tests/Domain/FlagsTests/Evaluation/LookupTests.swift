@@ -74,7 +74,7 @@ struct LookupTests {
         let newer = Clause(attribute: "", ClauseOperator("newer_than_this"), [.string("x")])
         #expect(isNowhere([newer]))
         #expect(isNowhere([Clause(attribute: "", .segment, [.string("gone")])]))
-        let costly = Clause(attribute: "company", .matches, [.string("^(a|aa)+$")])
+        let costly = Clause(attribute: "company", .matches, [.string("^(?=a)(a|aa)+$")])
         let context = EvaluationContext(
             targetingKey: "ana",
             company: String(repeating: "a", count: 60) + "b"
