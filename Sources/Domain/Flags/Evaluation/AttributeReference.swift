@@ -76,8 +76,10 @@ struct AttributeReference: ~Copyable, Sendable {
     private func value(within attribute: Value?) -> Value? {
         var found = attribute
         for index in self.members.indices {
-            guard case .object(let fields) = found else { return nil }
-            found = fields.value(named: self.members[index])
+            guard case .object(let fields) = found,
+                let position = fields.position(of: self.members[index])
+            else { return nil }
+            found = fields[position].value
         }
         if case .null = found { return nil }
         return found
@@ -85,7 +87,9 @@ struct AttributeReference: ~Copyable, Sendable {
 
     private static func root(named name: String) -> Root {
         switch name {
-        case "", Flag.targetingKeyName: .targetingKey
+        case "": .targetingKey
+        // The Kelvin sign is equivalent to K.
+        case Flag.targetingKeyName where name.isSame(as: Flag.targetingKeyName): .targetingKey
         case "company": .company
         case "plan": .plan
         case "role": .role
@@ -117,19 +121,21 @@ struct AttributeReference: ~Copyable, Sendable {
 extension [Value.Field] {
     /// The value of the field named `name`, the fields being sorted by name.
     package func value(named name: String) -> Value? {
-        self.position(of: name).map { self[$0].value }
+        self.search(name).map { self[$0].value }
     }
 
-    /// Where the field named `name` is, the fields being sorted by name.
+    /// The position of the field whose name has the bytes of `name`, the fields being sorted by name.
     @inline(always) func position(of name: String) -> Int? {
         let fields = self.span
         if fields.count <= FlagsLimits.membershipScanMax {
-            // Most contexts have a few attributes, and spell their names as the rules do.
             for index in fields.indices where fields[index].name.isSame(as: name) { return index }
+            return nil
         }
-        return self.search(name)
+        guard let index = self.search(name), fields[index].name.isSame(as: name) else { return nil }
+        return index
     }
 
+    /// The position of the field whose name is canonically equivalent to `name`.
     private func search(_ name: String) -> Int? {
         var low = 0
         var high = self.count

@@ -1,3 +1,5 @@
+internal import BanderaPatterns
+
 /// Reads texts in lower case, character by character, without making a copy.
 ///
 /// Unicode's simple lower-casing: one scalar becomes one scalar, whatever the language.
@@ -37,7 +39,6 @@ enum CaseFolding {
             scalar = scalar << 6 | UInt32(bytes[index + offset] & 0x3F)
         }
         index += count
-        guard let unicode = Unicode.Scalar(scalar) else { return scalar }
-        return unicode.properties.lowercaseMapping.unicodeScalars.first?.value ?? scalar
+        return LetterCase.lowercase(scalar)
     }
 }

@@ -102,6 +102,17 @@ extension Value {
         return number.isFinite ? number : nil
     }
 
+    /// The text of a string, a Boolean or a finite number, as the SDK specification spells it.
+    var scalarText: String? {
+        switch self {
+        // JSON keeps the sign of -0.
+        case .number(0): "0"
+        case .number(let number): number.isFinite ? self.description : nil
+        case .string, .bool: self.description
+        case .null, .array, .object: nil
+        }
+    }
+
     /// The moment that it names: RFC 3339 text, or milliseconds since 1970.
     var moment: Timestamp? {
         switch self {

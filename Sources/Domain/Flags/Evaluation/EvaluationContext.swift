@@ -135,7 +135,7 @@ extension EvaluationContext {
     /// The text of a field; `nil` when `name` is none.
     private func field(named name: String) -> String? {
         switch name {
-        case Flag.targetingKeyName: self.targetingKey
+        case Flag.targetingKeyName where name.isSame(as: Flag.targetingKeyName): self.targetingKey
         case "company": self.company
         case "plan": self.plan
         case "role": self.role
@@ -150,11 +150,12 @@ extension EvaluationContext {
         let text: String
         switch value {
         case .null: text = ""
-        case .string, .bool, .number: text = value.description
+        case .string, .bool, .number: text = value.scalarText ?? ""
         case .array, .object: return false
         }
         switch name {
-        case Flag.targetingKeyName: self.targetingKey = text
+        case Flag.targetingKeyName where name.isSame(as: Flag.targetingKeyName):
+            self.targetingKey = text
         case "company": self.company = text
         case "plan": self.plan = text
         case "role": self.role = text

@@ -29,11 +29,10 @@ enum Leniency: Sendable {
     /// Converts one value, or returns it if it has no conversion.
     func converted(_ value: Value) -> Value {
         switch (self, value) {
-        case (.text, .bool): .string(value.description)
-        case (.text, .number(let number)) where number.isFinite: .string(value.description)
+        case (.text, .bool), (.text, .number): value.scalarText.map { .string($0) } ?? value
         case (.number, .string(let text)): Self.number(text).map { .number($0) } ?? value
         case (.version, .string(let text)): Self.version(text)
-        case (.version, .number(let number)) where number.isFinite: Self.version(value.description)
+        case (.version, .number): value.scalarText.map { Self.version($0) } ?? value
         default: value
         }
     }
