@@ -17,7 +17,7 @@ extension FlagStore {
         self.audienceWarnings(about: command) + self.measurementWarnings(about: command)
             + self.gateWarnings(about: command) + self.typeWarnings(about: command)
             + self.inversionWarnings(about: command) + self.protectionWarnings(about: command)
-            + self.pauseWarnings(about: command)
+            + self.pauseWarnings(about: command) + command.patternWarnings.prefix(Self.warningsMax)
     }
 
     /// What a change names that its organization does not have, so that it reaches nobody.

@@ -29,11 +29,12 @@ extension Flag {
 }
 
 extension Change {
-    /// At least as many bytes as it takes on the wire.
+    /// At least as many bytes as it takes on the wire, with the programs that event streams add.
     var packedBytesMax: Int {
         switch self.item {
-        case .flag(let flag): flag.packedBytesMax + Self.headBytesMax
-        case .segment(let segment): segment.packedBytesMax + Self.headBytesMax
+        case .flag(let flag): flag.packedBytesMax + flag.definition.programBytes + Self.headBytesMax
+        case .segment(let segment):
+            segment.packedBytesMax + segment.definition.programBytes + Self.headBytesMax
         case .segmentRemoved(let key): key.packedBytesMax + Self.headBytesMax
         }
     }

@@ -154,11 +154,11 @@ struct SharedSnapshot<Frame> {
         case segment(Segment)
         case flag(Flag)
 
-        /// About how many bytes it takes on the wire.
+        /// About how many bytes it takes on the wire, with the programs that event streams add.
         var packedBytesMax: Int {
             switch self {
-            case .segment(let segment): segment.packedBytesMax
-            case .flag(let flag): flag.packedBytesMax
+            case .segment(let segment): segment.packedBytesMax + segment.definition.programBytes
+            case .flag(let flag): flag.packedBytesMax + flag.definition.programBytes
             }
         }
     }

@@ -16,10 +16,17 @@ extension JSONWriter {
     ///
     /// Fields added after the first release are omitted when empty, so that existing hashes stay
     /// the same. So is the evaluation level 1.
-    public mutating func flag(_ flag: Flag) {
+    public mutating func flag(_ flag: Flag) { self.flag(flag, withPrograms: false) }
+
+    /// Writes a flag, for SDKs with the programs of its regular expressions.
+    package mutating func flag(_ flag: Flag, withPrograms: Bool) {
         self.beginObject()
         for field in Flag.Field.inOrder {
-            flag.write(field, to: &self, isSparse: Flag.Field.later.contains(field))
+            if withPrograms, field == .rules, flag.targeting.rules.hasPatterns {
+                self.member("rules", flag.value(of: .rules).rulesWithPrograms)
+            } else {
+                flag.write(field, to: &self, isSparse: Flag.Field.later.contains(field))
+            }
         }
         let level = flag.level
         if level > EvaluationLevel.first { self.member("level", level) }

@@ -100,8 +100,12 @@ extension Clause: Documented {
         ])
     }
 
-    /// Creates a clause from its document, preserving an unknown operator.
+    /// Creates a clause from its document, preserving an unknown operator and ignoring `programs`.
     public init(document: Value) throws(FlagsError) {
+        var document = document
+        if case .object(let fields) = document, fields.contains(where: { $0.name == "programs" }) {
+            document = .object(fields.filter { $0.name != "programs" })
+        }
         let reader = try DocumentReader(document, "a clause", Self.names)
         self.init(
             attribute: try reader.text("attribute", default: ""),

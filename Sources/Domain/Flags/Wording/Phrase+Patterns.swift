@@ -28,3 +28,35 @@ extension Phrase {
         es: "hay un carácter desconocido después de \\"
     )
 }
+
+/// Regular expressions that only nodes and the Swift SDK can match.
+extension Phrase {
+    static let unportablePattern = Phrase(
+        en: "the Node, Python and Go SDKs return an error for the regular expression \"{0}\": {1}",
+        es: "los SDK de Node, Python y Go devuelven un error con la expresión regular «{0}»: {1}"
+    )
+    static let hasLookAround = Phrase(
+        en: "it has the look-around {0}",
+        es: "contiene la aserción de búsqueda {0}"
+    )
+    static let hasBackReference = Phrase(
+        en: "it has the back-reference {0}",
+        es: "contiene la referencia inversa {0}"
+    )
+    static let hasPossessive = Phrase(
+        en: "it has the possessive quantifier or atomic group {0}",
+        es: "contiene el cuantificador posesivo o grupo atómico {0}"
+    )
+    static let hasUnportableSyntax = Phrase(
+        en: "it has the unsupported construct {0}",
+        es: "contiene la construcción no admitida {0}"
+    )
+    static let programTooLarge = Phrase(
+        en: "it is too large; use smaller counts and fewer Unicode categories",
+        es: "es demasiado grande; usa menos repeticiones y menos categorías de Unicode"
+    )
+    static let programsTooLarge = Phrase(
+        en: "the regular expressions before it are too large together",
+        es: "las expresiones regulares anteriores son demasiado grandes en conjunto"
+    )
+}

@@ -23,7 +23,10 @@ package struct FlagsSnapshot: JSONAnswer {
 }
 
 extension Change: JSONAnswer {
-    package func write(to json: inout JSONWriter) {
+    package func write(to json: inout JSONWriter) { self.write(to: &json, withPrograms: false) }
+
+    /// Writes the change, for SDKs with the programs of its regular expressions.
+    package func write(to json: inout JSONWriter, withPrograms: Bool) {
         json.beginObject()
         json.member("event", self.event)
         json.member("revision", self.revision.rawValue)
@@ -32,8 +35,9 @@ extension Change: JSONAnswer {
         switch self.item {
         case .flag(let flag):
             json.name("flag")
-            json.flag(flag)
-        case .segment(let segment): json.member("segment", segment.document)
+            json.flag(flag, withPrograms: withPrograms)
+        case .segment(let segment):
+            json.member("segment", withPrograms ? segment.document.withPrograms : segment.document)
         case .segmentRemoved: json.member("segment", Value.null)
         }
         json.endObject()

@@ -43,6 +43,13 @@ enum ExportDocument {
         )
     }
 
+    /// The document with the programs of the regular expressions in its flags and segments.
+    static func withPrograms(_ document: Value) -> Value {
+        ["flags", "segments"].reduce(document) { document, name in
+            document.updating(name) { $0.mappingElements(\.withPrograms) }
+        }
+    }
+
     /// The document as YAML for people and as JSON for programs.
     static func document(_ value: Value) -> Document {
         var yaml = YAMLText.text(value)

@@ -35,8 +35,8 @@ extension WatchMessage {
                 json.member("environment", environment.description)
                 json.member("first", part.isFirst)
                 json.member("last", part.isLast)
-                json.member("flags", part.flags)
-                json.member("segments", part.segments.map(\.document))
+                json.members("flags", part.flags) { $1.flag($0, withPrograms: true) }
+                json.member("segments", part.segments.map(\.document.withPrograms))
                 json.endObject()
             }
         case .changes(let changes):
@@ -46,7 +46,7 @@ extension WatchMessage {
                     name: change.event,
                     to: &bytes
                 ) {
-                    change.write(to: &$0)
+                    change.write(to: &$0, withPrograms: true)
                 }
             }
         case .bookmark(let revision):

@@ -22,6 +22,12 @@ struct ExportCommand: AsyncParsableCommand {
     )
     var all = false
 
+    @ArgumentParser.Flag(
+        help:
+            "Add the compiled regular expressions that the Node, Python and Go SDKs need. Prints JSON."
+    )
+    var compiled = false
+
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
@@ -55,9 +61,10 @@ struct ExportCommand: AsyncParsableCommand {
             let cluster = try? await session.client.status().cluster
             let revision = state.revision ?? .zero
             let origin = cluster.map { ExportOrigin(cluster: $0, revision: revision) }
-            let document = ExportDocument.value(state, environment: environment, from: origin)
+            var document = ExportDocument.value(state, environment: environment, from: origin)
+            if self.compiled { document = ExportDocument.withPrograms(document) }
             // YAML is the default also when the output is not a terminal: people edit the file.
-            let isJSON = session.settings.output == .json
+            let isJSON = session.settings.output == .json || self.compiled
             // Without the member `stale`, which `apply` would refuse.
             StandardStreams.output(
                 ExportDocument.document(document).rendered(isJSON ? .json : .table)
