@@ -75,7 +75,8 @@ extension FlagDefinition {
         }
     }
 
-    private func completed() -> FlagDefinition {
+    /// The definition with the defaults of its empty members.
+    package func completed() -> FlagDefinition {
         var complete = self
         if complete.variations.isEmpty {
             complete.variations = [
