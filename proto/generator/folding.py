@@ -14,7 +14,7 @@ ROWS = "Rows of first, last, step and delta"
 FORMS = {
     "folding.js": (
         "//",
-        f"/** {ROWS}. */\nexport const CASE_FOLDING = [",
+        f"/** {ROWS}. */\nexports.CASE_FOLDING = [",
         "  [{}],",
         "];",
     ),

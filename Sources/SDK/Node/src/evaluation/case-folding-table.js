@@ -2,7 +2,7 @@
 // Simple lowercase mappings of the Unicode Character Database 17.0, (c) Unicode, Inc., Unicode License v3.
 
 /** Rows of first, last, step and delta. */
-export const CASE_FOLDING = [
+exports.CASE_FOLDING = [
   [65, 90, 1, 32],
   [192, 214, 1, 32],
   [216, 222, 1, 32],

@@ -1,0 +1,49 @@
+"use strict";
+
+const { backoff } = require("./backoff");
+const { Distance } = require("./distance");
+
+/** An address of a node, and the client's experience with it. */
+class Candidate {
+  /** @type {number | undefined} */
+  id;
+  /** @type {string | undefined} */
+  region;
+  /** The cluster's opinion: `healthy`, `lagging` or `unreachable`. */
+  health = "healthy";
+  /** The round trip from the home region, as the nodes measured it. */
+  estimate = Infinity;
+  distance = new Distance();
+  /** Failures in a row. */
+  failures = 0;
+  notBefore = -Infinity;
+  /** @type {number | undefined} Since when every probe has succeeded. A node that never failed needs no probation. */
+  healthySince = -Infinity;
+  lastProbe = -Infinity;
+  /** Stretches the pause before the next probe, so that clients do not come in crowds. */
+  jitter = 1;
+
+  /** @param {string} url @param {boolean} isConfigured */
+  constructor(url, isConfigured) {
+    this.url = url;
+    this.isConfigured = isConfigured;
+  }
+
+  /** @param {number} now @param {() => number} random */
+  failed(now, random) {
+    this.suspect();
+    this.notBefore = now + backoff(++this.failures, random);
+  }
+
+  suspect() {
+    this.healthySince = undefined;
+    this.distance.failed();
+  }
+
+  /** @param {number} now @param {number} duration */
+  isStable(now, duration) {
+    return this.healthySince !== undefined && now - this.healthySince >= duration && this.notBefore <= now;
+  }
+}
+
+module.exports = { Candidate };

@@ -1,0 +1,69 @@
+"use strict";
+
+const { OPERATORS } = require("./operators");
+const { compileReference } = require("./reference");
+const { normalize } = require("./values");
+const { FAILS, HOLDS, UNDECIDED, UNKNOWN, anyOf } = require("./verdict");
+
+/** @typedef {import("../../types").Clause} Clause */
+/** @typedef {(evaluation: import("./evaluation").Evaluation, depth: number) => number} Test Gives a verdict. */
+
+const SEGMENT_DEPTH_MAX = 8;
+
+/**
+ * Compiles a clause to a test that holds if the clause is met.
+ *
+ * @param {Clause} clause
+ * @returns {Test}
+ */
+function compileClause(clause) {
+  const test = compileComparison(clause) ?? (() => UNKNOWN);
+  if (!clause.negate) return test;
+  return (evaluation, depth) => {
+    const verdict = test(evaluation, depth);
+    return verdict === HOLDS ? FAILS : verdict === FAILS ? HOLDS : verdict;
+  };
+}
+
+/** @type {(clause: Clause) => Test | undefined} */
+function compileComparison(clause) {
+  if (clause.operator === "segment") return compileMembership(segmentsOf(clause));
+  const read = compileReference(clause.attribute);
+  if (clause.operator === "exists") return (evaluation) => (read(evaluation) === undefined ? FAILS : HOLDS);
+  const compare = OPERATORS.get(clause.operator)?.(clause);
+  return compare && ((evaluation) => {
+    const value = read(evaluation);
+    if (value === undefined) return UNDECIDED;
+    if (!Array.isArray(value)) return compare(value, evaluation);
+    return anyOf(value, (element) => compare(normalize(element), evaluation));
+  });
+}
+
+/** @type {(keys: string[]) => Test | undefined} */
+function compileMembership(keys) {
+  if (keys.length === 0) return undefined;
+  return (evaluation, depth) => {
+    if (depth >= SEGMENT_DEPTH_MAX) return UNKNOWN;
+    return anyOf(keys, (key) => {
+      const segment = evaluation.pay(1) && evaluation.ruleset.segments.get(key);
+      return segment ? segment.test(evaluation, depth + 1) : UNKNOWN;
+    });
+  };
+}
+
+/** @param {Clause} clause */
+function segmentsOf({ operator, values }) {
+  if (operator !== "segment") return [];
+  return /** @type {string[]} */ ((values ?? []).filter((key) => typeof key === "string"));
+}
+
+/**
+ * Returns the keys of the segments that rules name.
+ *
+ * @param {{ clauses?: Clause[] }[] | undefined} rules
+ */
+function segmentsOfRules(rules) {
+  return (rules ?? []).flatMap((rule) => (rule.clauses ?? []).flatMap(segmentsOf));
+}
+
+module.exports = { compileClause, segmentsOfRules };

@@ -1,0 +1,106 @@
+"use strict";
+
+const { FAILURES, Outcome } = require("./outcome");
+const { isObject, member, normalize, toText } = require("./values");
+
+/** @typedef {import("./flag").Flag} Flag */
+/** @typedef {import("./ruleset").Ruleset} Ruleset */
+/** @typedef {Record<string, unknown>} Attributes */
+
+const STEPS_MAX = 10_000;
+/** @type {Attributes} */
+const EMPTY = Object.freeze({});
+
+/** The state of one evaluation. It never copies the context, and reads only what the flag names. */
+class Evaluation {
+  /** @type {Flag | undefined} The flag, if it exists. */
+  flag;
+  /** Whether the flag's rollout or weights decided. */
+  reachedRollout = false;
+  /** @type {string | undefined} */ targetingKey;
+  /** @type {string | undefined} */ company;
+  /** @type {string | undefined} */ plan;
+  /** @type {string | undefined} */ role;
+  /** @type {string | undefined} */ region;
+
+  #steps = STEPS_MAX;
+  /** @type {number | undefined} */
+  #time;
+  #clock;
+  #defaults;
+
+  /**
+   * @param {Ruleset} ruleset
+   * @param {{ now(): number }} clock
+   * @param {object | null} [context]
+   * @param {Attributes} [defaults] The values of names that the context lacks.
+   */
+  constructor(ruleset, clock, context, defaults) {
+    this.ruleset = ruleset;
+    this.context = /** @type {Attributes} */ (context ?? EMPTY);
+    this.#clock = clock;
+    this.#defaults = defaults;
+  }
+
+  /** The cluster's time, which is the same throughout the evaluation. */
+  get time() {
+    return (this.#time ??= this.#clock.now());
+  }
+
+  /**
+   * Evaluates a flag. Never throws.
+   *
+   * @param {string} key
+   * @returns {Outcome}
+   */
+  run(key) {
+    this.flag = this.ruleset.flags.get(key);
+    if (this.flag === undefined) return FAILURES.notFound;
+    try {
+      this.readFields();
+      return this.flag.decide(this, 0);
+    } catch (thrown) {
+      return thrown instanceof Outcome ? thrown : FAILURES.unreadableContext;
+    }
+  }
+
+  /** Reads the five fields. Throws if the context is invalid. */
+  readFields() {
+    const { context } = this;
+    if (!isObject(context)) throw FAILURES.unreadableContext;
+    this.targetingKey = this.#field("targetingKey", context.targetingKey);
+    this.company = this.#field("company", context.company);
+    this.plan = this.#field("plan", context.plan);
+    this.role = this.#field("role", context.role);
+    this.region = this.#field("region", context.region);
+  }
+
+  /** @param {string} name */
+  attribute(name) {
+    return normalize(member(this.context, name) ?? (this.#defaults && member(this.#defaults, name)));
+  }
+
+  /**
+   * Takes steps from the budget, and returns whether there were enough.
+   *
+   * @param {number} steps
+   */
+  pay(steps) {
+    const isAffordable = steps <= this.#steps;
+    this.#steps = isAffordable ? this.#steps - steps : 0;
+    return isAffordable;
+  }
+
+  /** @param {string} name @param {unknown} value */
+  #field(name, value) {
+    const own = value !== undefined && Object.hasOwn(this.context, name) ? toField(value) : undefined;
+    return own ?? (this.#defaults && toField(member(this.#defaults, name)));
+  }
+}
+
+/** @param {unknown} value */
+function toField(value) {
+  return toText(normalize(value)) || undefined;
+}
+
+module.exports = { Evaluation };

@@ -1,0 +1,123 @@
+"use strict";
+
+const { randomUUID } = require("node:crypto");
+const { open, rename, rm, stat, writeFile } = require("node:fs/promises");
+const { resolve } = require("node:path");
+const { BanderaError, messageOf } = require("../errors");
+const { after } = require("../timers");
+const { HEAD_BYTES, decode, encode, findOtherOwner } = require("./cache-format");
+const { readBounded } = require("./read");
+
+const SAVE_DELAY = 1000;
+
+/** The last-known-good file. Several processes can share it: each writes a draft of its own, and renames that. */
+class CacheFile {
+  #path;
+  #environment;
+  #store;
+  /** @type {NodeJS.Timeout | undefined} Set while the store has changes that no write has begun with. */
+  #timer;
+  #writing = Promise.resolve();
+
+  /**
+   * @param {string} path
+   * @param {string} environment
+   * @param {import("../store").Store} store
+   */
+  constructor(path, environment, store) {
+    this.#path = resolve(path);
+    this.#environment = environment;
+    this.#store = store;
+  }
+
+  get isOutdated() {
+    return this.#timer !== undefined;
+  }
+
+  /** Publishes the file's flags, if it has valid ones. It blocks, so that the first evaluation has them. */
+  load() {
+    try {
+      const bytes = readBounded(this.#path);
+      this.#checkOwner(bytes);
+      const ruleset = decode(bytes);
+      if (!ruleset) {
+        this.#store.notifier.fail(this.#error("it is damaged, and will be replaced"));
+        return;
+      }
+      this.#store.replace(ruleset);
+      this.#store.setState("cached");
+    } catch (error) {
+      if (!isMissing(error)) this.#complain(error);
+    }
+  }
+
+  saveSoon() {
+    this.#timer ??= after(SAVE_DELAY, () => this.save());
+  }
+
+  /** Writes the changes that are waiting. Never rejects. */
+  save() {
+    if (this.#timer) {
+      clearTimeout(this.#timer);
+      this.#timer = undefined;
+      this.#writing = this.#writing.then(() => this.#write()).catch((error) => this.#complain(error));
+    }
+    return this.#writing;
+  }
+
+  async #write() {
+    const head = await readHead(this.#path);
+    if (head) this.#checkOwner(head);
+    const draft = `${this.#path}.${randomUUID()}.tmp`;
+    try {
+      const file = await open(draft, "wx", 0o600);
+      try {
+        await writeFile(file, encode(this.#store.ruleset, this.#environment));
+        await file.sync();
+      } finally {
+        await file.close();
+      }
+      await rename(draft, this.#path);
+    } finally {
+      await rm(draft, { force: true });
+    }
+    this.#store.notifier.end("cache file");
+  }
+
+  /** @param {Buffer} bytes */
+  #checkOwner(bytes) {
+    const reason = findOtherOwner(bytes, this.#environment);
+    if (reason) throw new Error(`${reason}; choose another path`);
+  }
+
+  /** @param {unknown} error */
+  #complain(error) {
+    this.#store.notifier.begin("cache file", () => this.#error(messageOf(error)));
+  }
+
+  /** @param {string} reason */
+  #error(reason) {
+    return new BanderaError("badFile", `cannot use the last-known-good file ${this.#path}: ${reason}`);
+  }
+}
+
+/** @param {string} path */
+async function readHead(path) {
+  try {
+    if (!(await stat(path)).isFile()) throw new Error("it is not a regular file");
+    const file = await open(path, "r");
+    const buffer = Buffer.alloc(HEAD_BYTES);
+    const { bytesRead } = await file.read(buffer, 0, HEAD_BYTES, 0).finally(() => file.close());
+    return buffer.subarray(0, bytesRead);
+  } catch (error) {
+    if (isMissing(error)) return undefined;
+    throw error;
+  }
+}
+
+/** @param {any} error */
+function isMissing(error) {
+  return error?.code === "ENOENT";
+}
+
+module.exports = { CacheFile };

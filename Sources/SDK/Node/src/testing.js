@@ -1,0 +1,135 @@
+"use strict";
+
+const { BanderaError, messageOf } = require("./errors");
+const { FIELDS } = require("./evaluation/reference");
+const { flagChange, segmentChange } = require("./evaluation/ruleset");
+const { Variations } = require("./evaluation/variations");
+const { checkFlag, checkSegment, constantFlag } = require("./files/definitions");
+const { readFlagFile } = require("./files/flag-file");
+const { Flags, keyOf } = require("./flags");
+const { Notifier } = require("./notifier");
+const { checkOptions, checked } = require("./settings");
+const { Store } = require("./store");
+
+/** @typedef {import("../types").FlagKey} FlagKey */
+/** @typedef {import("../types").JSONValue} JSONValue */
+/** @typedef {import("./evaluation/ruleset").Change} Change */
+
+/** `types/testing.d.ts` documents this class. */
+class InMemoryFlags extends Flags {
+  /** @type {import("../types/testing").RecordedEvaluation[]} */
+  evaluations = [];
+  /** @type {import("../types/testing").RecordedEvent[]} */
+  events = [];
+  /** @type {Date | undefined} */
+  time;
+  #store;
+
+  /** @param {Pick<import("../types").Options, "flagFile" | "environment" | "defaultContext">} options */
+  constructor(options = {}) {
+    checkOptions(options);
+    const { flagFile, environment, defaultContext } = options;
+    const store = new Store(new Notifier(console), { now: () => this.time?.getTime() ?? Date.now() });
+    /** @type {import("./flags").Recorder} */
+    const recorder = {
+      evaluated: (flagKey, { context }, { value, variant, reason, errorCode }) => {
+        this.evaluations.push(withoutUndefined({ flagKey, context, value, variant, reason, errorCode }));
+      },
+      tracked: ({ name, flagKey, variant, value }, { context }) => {
+        this.events.push(withoutUndefined({ event: name, context, flagKey, variant, value }));
+      },
+    };
+    super(store, recorder, defaultContext);
+    this.#store = store;
+    if (flagFile) store.replace(checked("flagFile", () => readFlagFile(flagFile, environment)));
+    store.setState("live");
+  }
+
+  /** @param {FlagKey} flag @param {JSONValue} value @param {import("../types/testing").Audience} [audience] */
+  set(flag, value, audience) {
+    const key = keyOf(flag);
+    if (!audience) return this.define(constantFlag(key, value));
+    const previous = this.#store.ruleset.flags.get(key)?.definition ?? constantFlag(key, valueOfOthers(flag, value));
+    return this.define(withFirstRule(previous, value, audience));
+  }
+
+  /** @param {import("../types").FlagDefinition} flag */
+  define(flag) {
+    return this.#apply(() => flagChange(checkFlag(copy(flag))));
+  }
+
+  /** @param {import("../types").SegmentDefinition} segment */
+  defineSegment(segment) {
+    return this.#apply(() => segmentChange(checkSegment(copy(segment))));
+  }
+
+  /** @param {FlagKey} flag */
+  remove(flag) {
+    return this.#apply(() => ({ kind: "flag", key: keyOf(flag) }));
+  }
+
+  /** @param {import("../types").State} state */
+  setState(state) {
+    this.#store.setState(state);
+    return this;
+  }
+
+  clearRecords() {
+    this.evaluations.length = 0;
+    this.events.length = 0;
+  }
+
+  async flush() {}
+
+  async close() {
+    this.#store.close();
+  }
+
+  /** @param {() => Change} makeChange */
+  #apply(makeChange) {
+    try {
+      this.#store.apply([makeChange()], this.revision + 1);
+    } catch (error) {
+      throw new BanderaError("invalidConfiguration", `the definition is invalid: ${messageOf(error)}`);
+    }
+    return this;
+  }
+}
+
+/** @param {FlagKey} flag @param {JSONValue} value */
+function valueOfOthers(flag, value) {
+  if (typeof flag !== "string") return /** @type {JSONValue} */ (flag.default);
+  if (typeof value === "boolean") return false;
+  throw new BanderaError("invalidConfiguration", `set a value of '${flag}' for everybody first`);
+}
+
+/**
+ * @param {import("../types").FlagDefinition} flag
+ * @param {JSONValue} value
+ * @param {import("../types/testing").Audience} audience
+ */
+function withFirstRule(flag, value, audience) {
+  const { list, on, off } = new Variations(flag);
+  const variation = `value-${list.length + 1}`;
+  const clauses = Object.entries(audience).map(([attribute, values]) =>
+    ({ attribute, operator: "in", values: [values].flat(), lenient: FIELDS.has(attribute) }));
+  return {
+    ...flag,
+    variations: [...list, { name: variation, value }],
+    on_variation: on,
+    off_variation: off,
+    rules: [{ clauses, serve: { variation } }, ...(flag.rules ?? [])],
+  };
+}
+
+/** @type {<T>(value: T) => T} The ruleset freezes its values, so it must not share them with the test. */
+function copy(value) {
+  return JSON.parse(JSON.stringify(value));
+}
+
+/** @type {<T extends object>(object: T) => T} Lets a test compare a record with a short literal. */
+function withoutUndefined(object) {
+  return /** @type {any} */ (Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined)));
+}
+
+module.exports = { InMemoryFlags };

@@ -1,0 +1,137 @@
+"use strict";
+
+const { BanderaError } = require("../errors");
+const { exceeds } = require("../evaluation/values");
+const { STRING_BYTES_MAX, UsageCounts } = require("./counts");
+const { BUILT_IN_EVENTS, toThousandths } = require("./events");
+const { Observations } = require("./observations");
+
+/** @typedef {import("../evaluation/evaluation").Evaluation} Evaluation */
+/** @typedef {import("../evaluation/outcome").Outcome} Outcome */
+/** @typedef {import("../evaluation/phase").Phase} Phase */
+/** @typedef {import("../flags").TrackedEvent} TrackedEvent */
+/** @typedef {{ start?: number, dropped: number, usage: UsageCounts, observations: Observations }} Batch */
+
+/** An error of a user who takes part in the phase. */
+const ELIGIBLE_ERROR = "$eligible_error";
+
+/** Turns evaluations and events into the batch of the next report. Performs no I/O. */
+class UsageRecorder {
+  /** The number of events that were dropped since the start. */
+  dropped = 0;
+  batch = newBatch();
+  #notifier;
+  #hasOverflowed = false;
+
+  /** @param {import("../notifier").Notifier} notifier */
+  constructor(notifier) {
+    this.#notifier = notifier;
+  }
+
+  get isEmpty() {
+    return this.batch.start === undefined && this.batch.dropped === 0;
+  }
+
+  /** Returns the batch, and begins a new one. */
+  take() {
+    const { batch } = this;
+    this.batch = newBatch();
+    if (!this.#hasOverflowed) this.#notifier.end("overflow");
+    this.#hasOverflowed = false;
+    return batch;
+  }
+
+  /** @param {string} _key @param {Evaluation} evaluation @param {Outcome} outcome */
+  evaluated(_key, evaluation, outcome) {
+    const { flag } = evaluation;
+    if (flag === undefined || outcome.errorCode === "INVALID_CONTEXT") return;
+    const counts = this.#countsOf(flag.key, outcome.variant, evaluation);
+    if (counts !== undefined) counts.evaluations++;
+    const exposure = flag.phase?.exposureOf(evaluation, outcome);
+    if (flag.phase && exposure) this.#observe(flag.phase, exposure, evaluation);
+  }
+
+  /** @param {TrackedEvent} event @param {Evaluation} evaluation */
+  tracked({ name, value, variant, outcome }, evaluation) {
+    const builtIn = BUILT_IN_EVENTS.get(name);
+    const sum = toThousandths(builtIn, value);
+    if (sum === undefined || (variant !== undefined && typeof variant !== "string")) {
+      this.#drop();
+      const message = `dropping '${String(name)}' events whose value or variant is invalid`;
+      this.#notifier.begin("invalid event", () => new BanderaError("invalidEvent", message));
+      return;
+    }
+    if (!builtIn || !outcome) return this.#trackedCustom(name, sum, evaluation);
+
+    const { flag } = evaluation;
+    if (flag === undefined || outcome.errorCode === "INVALID_CONTEXT") return;
+    const counts = this.#countsOf(flag.key, variant, evaluation);
+    if (counts) counts[builtIn.count] = (counts[builtIn.count] ?? 0) + 1;
+    if (counts && builtIn.sum) counts[builtIn.sum] = (counts[builtIn.sum] ?? 0) + sum;
+    if (!flag.phase) return;
+    this.#observeOutcome(flag.phase, name, sum, evaluation);
+    if (name === "error" && flag.phase.exposureOf(evaluation, outcome)?.arm !== undefined) {
+      this.#observeOutcome(flag.phase, ELIGIBLE_ERROR, 0, evaluation);
+    }
+  }
+
+  /** @param {string} name @param {number} sum @param {Evaluation} evaluation */
+  #trackedCustom(name, sum, evaluation) {
+    // A phase lists these names too, but only the client records them.
+    if (name === "evaluation" || name === ELIGIBLE_ERROR) return;
+    try {
+      evaluation.readFields();
+    } catch {
+      return this.#drop();
+    }
+    for (const phase of evaluation.ruleset.phases.values()) this.#observeOutcome(phase, name, sum, evaluation);
+  }
+
+  /** @param {string} flag @param {string | undefined} variant @param {Evaluation} evaluation */
+  #countsOf(flag, variant, evaluation) {
+    const { batch } = this;
+    batch.start ??= evaluation.time;
+    const usage = batch.usage.of(flag, variant);
+    const counts = usage && batch.usage.countsOf(usage, evaluation);
+    const key = evaluation.targetingKey;
+    if (!usage || !counts || (key !== undefined && !batch.usage.addUser(usage, key))) this.#overflow();
+    return counts;
+  }
+
+  /** @param {Phase} phase @param {string} event @param {number} sum @param {Evaluation} evaluation */
+  #observeOutcome(phase, event, sum, evaluation) {
+    const unit = phase.events.has(event) ? phase.unitOf(evaluation) : undefined;
+    if (unit !== undefined) this.#observe(phase, { unit, event }, evaluation, sum);
+  }
+
+  /** @param {Phase} phase @param {import("./observations").Kind} kind @param {Evaluation} evaluation */
+  #observe(phase, kind, { time }, sum = 0) {
+    const { batch } = this;
+    batch.start ??= time;
+    const isTooLong = exceeds(kind.unit, STRING_BYTES_MAX);
+    // A bypass is no event: it only qualifies the exposures of its unit.
+    if ((!isTooLong && batch.observations.add(phase, kind, time, sum)) || kind.bypass !== undefined) return;
+    batch.observations.drop(phase);
+    if (isTooLong) this.#drop();
+    else this.#overflow();
+  }
+
+  #drop() {
+    this.dropped++;
+    this.batch.dropped++;
+  }
+
+  #overflow() {
+    this.#drop();
+    if (this.#hasOverflowed) return;
+    this.#hasOverflowed = true;
+    this.#notifier.begin("overflow", () => new BanderaError("overloaded", "the usage buffer is full: dropping events"));
+  }
+}
+
+/** @returns {Batch} */
+function newBatch() {
+  return { start: undefined, dropped: 0, usage: new UsageCounts(), observations: new Observations() };
+}
+
+module.exports = { UsageRecorder };

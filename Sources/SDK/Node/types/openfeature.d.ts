@@ -1,0 +1,47 @@
+import type { Context, Flags } from "./index.js";
+
+/** OpenFeature's `ResolutionDetails`. Its error codes are an enum of that package, which only `any` can stand for. */
+export interface Resolution<T> {
+  value: T;
+  variant?: string;
+  reason: string;
+  errorCode?: any;
+  errorMessage?: string;
+  flagMetadata: Record<string, string | number>;
+}
+
+/** OpenFeature's `ProviderEventEmitter`. */
+export interface ProviderEvents {
+  emit(type: string, details?: object): void;
+  addHandler(type: string, handler: (details?: any) => unknown): void;
+  removeHandler(type: string, handler: (details?: any) => unknown): void;
+  removeAllHandlers(type?: string): void;
+  getHandlers(type: string): ((details?: any) => unknown)[];
+  setLogger(logger: unknown): this;
+}
+
+/** A provider for `@openfeature/server-sdk`. */
+export class BanderaProvider {
+  /**
+   * @param client The provider does not close it.
+   * @param options `timeout` is that of `waitUntilReady`.
+   */
+  constructor(client: Flags, options?: { timeout?: number });
+
+  readonly metadata: { readonly name: string };
+  readonly runsOn: "server";
+  readonly events: ProviderEvents;
+
+  /** Waits for the client's flags, and rejects if there are none. The provider recovers when they arrive. */
+  initialize(): Promise<void>;
+  /** Stops the events, and sends the client's counts. */
+  onClose(): Promise<void>;
+
+  resolveBooleanEvaluation(key: string, defaultValue: boolean, context?: Context): Promise<Resolution<boolean>>;
+  resolveStringEvaluation(key: string, defaultValue: string, context?: Context): Promise<Resolution<string>>;
+  resolveNumberEvaluation(key: string, defaultValue: number, context?: Context): Promise<Resolution<number>>;
+  resolveObjectEvaluation<T>(key: string, defaultValue: T, context?: Context): Promise<Resolution<T>>;
+
+  /** Tracks an event. `details` has the options of the client's `track`: `flag`, `value` and `variant`. */
+  track(event: string, context?: Context, details?: Record<string, unknown>): void;
+}

@@ -1,0 +1,110 @@
+"use strict";
+
+const assert = require("node:assert/strict");
+const { test } = require("node:test");
+const { flag, seeded } = require("./support/fixtures");
+const { load } = require("./support/sdk");
+
+const { Ruleset } = load("./evaluation/ruleset");
+const { Flags } = load("./flags");
+const { Notifier } = load("./notifier");
+const { Store } = load("./store");
+const { UsageCounts } = load("./usage/counts");
+const { Observations } = load("./usage/observations");
+const { UsageRecorder } = load("./usage/recorder");
+const { toReports } = load("./usage/reports");
+
+const ANA = { targetingKey: "ana", plan: "PREMIUM" };
+
+function measured(key, phase, members) {
+  const weights = [{ variation: "on", weight: 50 }, { variation: "off", weight: 50 }];
+  return flag(key, { weights, phase: { id: 3, experiment: 2, ...phase }, ...members });
+}
+
+/** Returns flags whose clock advances with each reading, and a function that takes their reports. */
+function recording(...definitions) {
+  let time = 0;
+  const store = new Store(new Notifier({ warn() {} }), { now: () => ++time });
+  store.replace(Ruleset.from({ flags: definitions }));
+  store.setState("live");
+  const recorder = new UsageRecorder(store.notifier);
+  const bodies = () => [...toReports(recorder.take())].map(({ body }) => body);
+  return { flags: new Flags(store, recorder), recorder, bodies, report: () => JSON.parse(bodies()[0]) };
+}
+
+test("events add up by variant and fields, without unknown flags and invalid values", () => {
+  const { flags, report } = recording(flag("a"), flag("half", { rollout_percentage: 50 }));
+  for (const key of ["a", "a", "unknown"]) flags.isEnabled(key, ANA);
+  flags.isEnabled("half");
+  for (const value of [1.5, 2, -1, NaN, undefined]) flags.track("latency", ANA, { flag: "a", value });
+  flags.track("feedback", ANA, { flag: "a", value: 6 });
+  flags.track("error", {}, { flag: "a", variant: "off" });
+  flags.track("click", ANA);
+  const { usage, users, dropped, start } = report();
+  assert.deepEqual(usage, [
+    { flag: "a", variant: "on", plan: "PREMIUM", counts: { evaluations: 2, latencies: 2, latency_microseconds: 3500 } },
+    { flag: "half", counts: { evaluations: 1 } },
+    { flag: "a", variant: "off", counts: { evaluations: 0, errors: 1 } },
+  ]);
+  assert.deepEqual([users, dropped, start], [[{ flag: "a", variant: "on", keys: ["ana"] }], 4, 1]);
+});
+
+test("outcomes keep their own times only in a phase with a window", () => {
+  const events = ["evaluation", "order"];
+  const { flags, report } = recording(measured("a", { events }), measured("b", { events, window_seconds: 60 }));
+  for (const value of [-0.0005, 2]) {
+    flags.isEnabled("b", ANA);
+    flags.track("order", ANA, { value });
+  }
+  for (const name of ["evaluation", "unmeasured"]) flags.track(name, ANA);
+  assert.deepEqual(report().observations.map(({ flag, event, time, count, sum }) => [flag, event, time, count, sum]), [
+    ["b", undefined, 1, 2, undefined],
+    ["a", "order", 2, 2, 1999],
+    ["b", "order", 2, 1, -1],
+    ["b", "order", 4, 1, 2000],
+  ]);
+});
+
+test("an error is also an eligible one if its user would be exposed", () => {
+  const events = ["error", "$eligible_error"];
+  const { flags, report } = recording(measured("a", { events }, { release: 2, target_plans: ["PREMIUM"] }));
+  for (const context of [ANA, { targetingKey: "luis" }]) flags.track("error", context, { flag: "a" });
+  const rows = report().observations.map(({ unit, event }) => `${unit} ${event}`);
+  assert.deepEqual(rows, ["ana error", "ana $eligible_error", "luis error"]);
+});
+
+test("a sum that would lose digits goes on in another row", () => {
+  const { flags, report } = recording(measured("a", { events: ["order"] }));
+  for (let count = 0; count < 10; count++) flags.track("order", ANA, { value: 1e12 });
+  assert.deepEqual(report().observations.map(({ sum }) => sum), [9e15, 1e15]);
+});
+
+test("a full buffer keeps the totals and the outcomes of its units, and tells each phase its loss", () => {
+  const { flags, recorder, report } = recording(measured("a", { events: ["order"] }));
+  recorder.batch.usage = new UsageCounts({ namedRows: 5, rows: 10, keys: 1000 });
+  recorder.batch.observations = new Observations(10);
+  for (let number = 0; number < 100; number++) flags.isEnabled("a", { targetingKey: number, company: number });
+  for (const targetingKey of [0, 99]) flags.track("order", { targetingKey });
+  const { usage, observations: [loss, ...rows], dropped } = report();
+  assert.equal(usage.reduce((sum, { counts }) => sum + counts.evaluations, 0), 100);
+  assert.deepEqual(usage.slice(5).map(({ company }) => company), ["(others)", "(others)"]);
+  assert.deepEqual([loss, dropped], [{ flag: "a", phase: 3, dropped: 93 }, 93]);
+  assert.equal(rows.map(({ unit }) => unit).join(""), "012345670");
+});
+
+test("reports stay within the limits, and together have everything", () => {
+  for (const [users, lengthMax] of [[600, 1000], [12_000, 1]]) {
+    const random = seeded(users);
+    const { flags, bodies } = recording(measured("a", {}));
+    for (let number = 0; number < users; number++) {
+      flags.isEnabled("a", { targetingKey: number + "\u0001".repeat(random() * lengthMax) });
+    }
+    const texts = bodies();
+    const reports = texts.map((text) => JSON.parse(text));
+    assert.ok(texts.length > 1 && texts.every((text) => Buffer.byteLength(text) <= 2 ** 20));
+    assert.ok(reports.every((one) => one.usage.length + one.users.length + one.observations.length <= 10_000));
+    assert.equal(new Set(reports.map(({ id }) => id)).size, reports.length);
+    assert.equal(reports.flatMap((one) => one.observations).length, users);
+    assert.equal(reports.flatMap((one) => one.users).flatMap(({ keys }) => keys).length, users);
+  }
+});
