@@ -34,7 +34,7 @@ def test_package_installs_from_git_and_is_reproducible(tmp_path):
     install(tmp_path, "git")
     imports = "for (const name of ['', '/gate', '/openfeature']) await import(`@bandera/sdk${name}`)"
     run(tmp_path, "node", "--input-type=module", "-e", imports)
-    [archive] = tmp_path.glob("sdk/*.tgz")
+    [archive] = tmp_path.glob("sdk/bandera-sdk-*.tgz")
     before = archive.read_bytes()
     run(tmp_path, ROOT / "cluster/npm-package", "sdk")
     assert archive.read_bytes() == before
