@@ -1,0 +1,150 @@
+package bandera
+
+import (
+	"context"
+	"log"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"bandera.example/sdk/internal/evaluation"
+	"bandera.example/sdk/internal/files"
+	"bandera.example/sdk/internal/transport"
+)
+
+const lastReportTimeout = time.Second
+
+// A Client evaluates the flags of one environment. It is safe for concurrent use; create one for
+// the whole program.
+type Client struct {
+	// An evaluation reads only these, and takes no lock for them.
+	view     atomic.Pointer[view]
+	workers  sync.Pool
+	defaults EvaluationContext
+	reporter *reporter // Nil if nothing is counted.
+	records  *records  // Nil outside of tests.
+	clock    clock
+
+	nodes  *transport.Client // Nil without a cluster.
+	keeper *keeper           // Nil without a last-known-good file.
+
+	ctx     context.Context // Ends the tasks.
+	cancel  context.CancelFunc
+	tasks   sync.WaitGroup
+	closing sync.Once
+
+	mutex    sync.Mutex // Orders changes of view, and protects the members below.
+	store    evaluation.Store
+	notifier notifier
+	log      *log.Logger
+}
+
+// New returns a client that connects in the background, and keeps trying. It fails only for an
+// invalid configuration, with [ErrInvalidConfig].
+func New(config Config) (*Client, error) {
+	c := newClient(config)
+	start := c.connect
+	if config.FlagFile != "" {
+		start = c.watchFile
+	}
+	if err := start(config); err != nil {
+		c.cancel()
+		return nil, err
+	}
+	return c, nil
+}
+
+// FromEnvironment returns a client with the settings of [ConfigFromEnvironment].
+func FromEnvironment() (*Client, error) { return New(ConfigFromEnvironment()) }
+
+func newClient(config Config) *Client {
+	c := &Client{defaults: config.DefaultContext.clone(), notifier: notifier{state: StateNotReady}, log: config.ErrorLog}
+	if c.log == nil {
+		c.log = log.Default()
+	}
+	c.ctx, c.cancel = context.WithCancel(context.Background())
+	c.workers.New = func() any { return c.newWorker() }
+	c.view.Store(&view{state: StateNotReady, superseded: make(chan struct{})})
+	return c
+}
+
+func (c *Client) connect(config Config) (err error) {
+	if err = config.validate(); err != nil {
+		return err
+	}
+	if c.nodes, err = config.transport(); err != nil {
+		return err
+	}
+	c.update(func(v *view) { v.urls = config.URLs })
+	if config.CacheFile != "" {
+		c.keeper = newKeeper(c, files.Cache{Path: config.CacheFile, Environment: config.Environment})
+		c.spawn(c.keeper.run)
+	}
+	if !config.DisableUsage {
+		c.reporter = newReporter(c)
+		c.spawn(c.reporter.runCollector)
+		c.spawn(c.reporter.runSender)
+	}
+	c.spawn(newWatcher(c, config).run)
+	return nil
+}
+
+// Close sends the last report, saves the last-known-good file, and ends all goroutines and
+// subscriptions. It waits for the cluster for at most a second, and returns an error if counts were
+// lost. Afterwards, evaluations use the last flags, with [ReasonStale].
+func (c *Client) Close() (err error) {
+	c.closing.Do(func() {
+		ctx, cancel := context.WithTimeout(c.ctx, lastReportTimeout)
+		defer cancel()
+		err = c.Flush(ctx)
+		c.cancel()
+		c.tasks.Wait()
+		if c.keeper != nil {
+			c.keeper.save()
+		}
+		if c.nodes != nil {
+			c.nodes.Close()
+		}
+		c.mutex.Lock()
+		c.notifier.close()
+		c.mutex.Unlock()
+		c.update(func(v *view) {
+			v.isClosed, v.node = true, Node{}
+			v.setState(StateStale)
+		})
+	})
+	return err
+}
+
+// spawn starts a task that Close waits for. It must return when c.ctx ends.
+func (c *Client) spawn(task func()) {
+	c.tasks.Add(1)
+	go func() {
+		defer c.tasks.Done()
+		task()
+	}()
+}
+
+// sleep reports whether the duration has passed before ctx ended.
+func sleep(ctx context.Context, duration time.Duration) bool {
+	timer := time.NewTimer(duration)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// A signal wakes one goroutine. Signals that it has not taken yet count as one.
+type signal chan struct{}
+
+func newSignal() signal { return make(signal, 1) }
+
+func (s signal) raise() {
+	select {
+	case s <- struct{}{}:
+	default:
+	}
+}

@@ -1,0 +1,3 @@
+module bandera.example/sdk
+
+go 1.19

@@ -1,0 +1,197 @@
+package evaluation
+
+import (
+	"encoding"
+	"encoding/json"
+	"math"
+	"reflect"
+	"strconv"
+	"time"
+	"unicode/utf8"
+)
+
+// indirectionsMax ends a cycle of pointers.
+const indirectionsMax = 8
+
+var (
+	timeType          = reflect.TypeOf(time.Time{})
+	jsonNumberType    = reflect.TypeOf(json.Number(""))
+	objectType        = reflect.TypeOf(map[string]any(nil))
+	textMarshalerType = reflect.TypeOf((*encoding.TextMarshaler)(nil)).Elem()
+)
+
+// convert returns the value of an attribute. It does not look into lists and objects, so their
+// size and their cycles cost nothing.
+func (e *Evaluator) convert(native any) value {
+	switch typed := native.(type) {
+	case nil:
+		return value{}
+	case string:
+		return e.convertString(typed)
+	case bool:
+		return booleanValue(typed)
+	case int:
+		return e.convertInteger(int64(typed))
+	case float64:
+		return numberValue(typed)
+	case []any, []string:
+		return value{kind: kindList, list: native}
+	}
+	v := e.convertReflected(reflect.ValueOf(native))
+	if v.kind == kindList {
+		v.list = native
+	}
+	return v
+}
+
+// convertReflected leaves the member list of its result unset.
+func (e *Evaluator) convertReflected(v reflect.Value) value {
+	switch v = indirect(v); {
+	case !v.IsValid():
+		return value{}
+	case v.Kind() == reflect.Bool:
+		return booleanValue(v.Bool())
+	case v.CanInt():
+		return e.convertInteger(v.Int())
+	case v.CanUint() && v.Uint() < exactMax:
+		return numberValue(float64(v.Uint()))
+	case v.CanUint():
+		return stringValue(borrow(strconv.AppendUint(e.digits[:0], v.Uint(), 10)))
+	case v.Kind() == reflect.Float32 && isFinite(v.Float()):
+		// float32(0.1) means 0.1, as in JSON, and not 0.10000000149011612.
+		number, _ := parseDecimal(borrow(strconv.AppendFloat(e.digits[:0], v.Float(), 'e', -1, 32)))
+		return numberValue(number)
+	case v.CanFloat():
+		return numberValue(v.Float())
+	case v.Type() == jsonNumberType:
+		return convertJSONNumber(v.String())
+	case v.Kind() == reflect.String:
+		return e.convertString(v.String())
+	case v.Type() == timeType && v.CanAddr(): // Interface would copy it to the heap.
+		return numberValue(float64(v.Addr().Interface().(*time.Time).UnixMilli()))
+	case v.Type() == timeType:
+		return numberValue(float64(v.Interface().(time.Time).UnixMilli()))
+	case v.Type().Implements(textMarshalerType):
+		return e.convertMarshaler(v.Interface().(encoding.TextMarshaler))
+	case v.Kind() == reflect.Slice || v.Kind() == reflect.Array:
+		return value{kind: kindList}
+	default:
+		return value{kind: kindObject}
+	}
+}
+
+func (e *Evaluator) convertString(text string) value {
+	if !utf8.ValidString(text) {
+		e.abort(invalidUnicode)
+		return value{}
+	}
+	return stringValue(text)
+}
+
+func (e *Evaluator) convertInteger(integer int64) value {
+	if -exactMax < integer && integer < exactMax {
+		return numberValue(float64(integer))
+	}
+	return stringValue(e.digitsOf(integer))
+}
+
+func convertJSONNumber(text string) value {
+	if isLongInteger(text) {
+		return stringValue(text)
+	}
+	number, ok := parseDecimal(text)
+	if !ok && !math.IsInf(number, 0) {
+		return value{}
+	}
+	return numberValue(number)
+}
+
+// convertMarshaler returns the text of a value such as a UUID or an IP address. The value is
+// missing if its method fails or panics.
+func (e *Evaluator) convertMarshaler(marshaler encoding.TextMarshaler) (v value) {
+	defer func() { _ = recover() }()
+	if text, err := marshaler.MarshalText(); err == nil {
+		v = e.convertString(string(text))
+	}
+	return v
+}
+
+// convertMember returns the value of an object's member. The cases avoid the allocations of
+// reflection for common maps.
+func (e *Evaluator) convertMember(object any, key string) value {
+	switch object := object.(type) {
+	case map[string]string:
+		if text, ok := object[key]; ok {
+			return e.convertString(text)
+		}
+	case map[string]bool:
+		if b, ok := object[key]; ok {
+			return booleanValue(b)
+		}
+	case map[string]int:
+		if integer, ok := object[key]; ok {
+			return e.convertInteger(int64(integer))
+		}
+	case map[string]float64:
+		if number, ok := object[key]; ok {
+			return numberValue(number)
+		}
+	default:
+		return e.convert(member(object, key))
+	}
+	return value{}
+}
+
+// member returns the element of a map with string keys, or nil.
+func member(object any, key string) any {
+	if object, ok := object.(map[string]any); ok {
+		return object[key]
+	}
+	v := indirect(reflect.ValueOf(object))
+	if v.Kind() != reflect.Map || v.Type().Key().Kind() != reflect.String {
+		return nil
+	}
+	if v.CanConvert(objectType) {
+		return v.Convert(objectType).Interface().(map[string]any)[key]
+	}
+	if element := v.MapIndex(reflect.ValueOf(key).Convert(v.Type().Key())); element.IsValid() {
+		return element.Interface()
+	}
+	return nil
+}
+
+// indirect follows pointers and interfaces. Its result is invalid if they lead nowhere.
+func indirect(v reflect.Value) reflect.Value {
+	for i := 0; i < indirectionsMax; i++ {
+		if v.Kind() != reflect.Pointer && v.Kind() != reflect.Interface {
+			return v
+		}
+		v = v.Elem()
+	}
+	return reflect.Value{}
+}
+
+// anyElement returns the verdict "any of" for the elements of a list.
+func (e *Evaluator) anyElement(list any, m matcher) verdict {
+	elements := indirect(reflect.ValueOf(list))
+	count := elements.Len()
+	if count == 0 {
+		return fails
+	}
+	texts, _ := list.([]string)
+	natives, _ := list.([]any)
+	result := undecided
+	for i := 0; i < count && result != holds; i++ {
+		var element value
+		switch {
+		case texts != nil:
+			element = e.convertString(texts[i])
+		case natives != nil:
+			element = e.convert(natives[i])
+		default:
+			element = e.convertReflected(elements.Index(i))
+		}
+		result = result.or(m.match(e, element))
+	}
+	return result
+}

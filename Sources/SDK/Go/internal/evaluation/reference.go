@@ -1,0 +1,119 @@
+package evaluation
+
+import (
+	"strings"
+	"unicode/utf8"
+)
+
+// A field is one of the five built-in strings of a context.
+type field uint8
+
+const (
+	noField field = iota
+	targetingKey
+	company
+	plan
+	role
+	region
+)
+
+var fieldsByName = map[string]field{
+	"targetingKey": targetingKey, "company": company, "plan": plan, "role": role, "region": region,
+}
+
+// A reference names a field, or an attribute and a path into it. The zero value is always missing.
+type reference struct {
+	field     field
+	attribute string
+	path      []string
+}
+
+var pointerEscapes = strings.NewReplacer("~1", "/", "~0", "~")
+
+func parseReference(text string) reference {
+	if text == "" {
+		return reference{field: targetingKey}
+	}
+	var path []string
+	if text[0] == '/' {
+		if strings.Count(text, "~") != strings.Count(text, "~0")+strings.Count(text, "~1") {
+			return reference{}
+		}
+		steps := strings.Split(text[1:], "/")
+		for i, step := range steps {
+			steps[i] = pointerEscapes.Replace(step)
+		}
+		text, path = steps[0], steps[1:]
+	}
+	switch field := fieldsByName[text]; {
+	case field == noField:
+		return reference{attribute: text, path: path}
+	case len(path) == 0:
+		return reference{field: field}
+	default:
+		return reference{}
+	}
+}
+
+// field returns a field of the context, or "" if it is missing.
+func (e *Evaluator) field(f field) string {
+	var text string
+	switch f {
+	case targetingKey:
+		text = e.Context.TargetingKey
+	case company:
+		text = e.Context.Company
+	case plan:
+		text = e.Context.Plan
+	case role:
+		text = e.Context.Role
+	case region:
+		text = e.Context.Region
+	}
+	if !utf8.ValidString(text) {
+		e.abort(invalidUnicode)
+		return ""
+	}
+	return text
+}
+
+func (e *Evaluator) lookUp(r *reference) value {
+	if r.attribute == "" {
+		if text := e.field(r.field); text != "" {
+			return stringValue(text)
+		}
+		return value{}
+	}
+	native, ok := e.Context.Attributes[r.attribute]
+	if !ok {
+		native = e.Defaults[r.attribute]
+	}
+	if len(r.path) == 0 {
+		return e.convert(native)
+	}
+	last := len(r.path) - 1
+	for _, step := range r.path[:last] {
+		native = member(native, step)
+	}
+	return e.convertMember(native, r.path[last])
+}
+
+// ContextOf returns the context that a JSON object describes. It keeps the map as the attributes.
+func ContextOf(object map[string]any) Context {
+	text := func(name string) string {
+		switch native := object[name].(type) {
+		case nil:
+			return ""
+		case string:
+			return native
+		default:
+			e := new(Evaluator)
+			text, _ := e.textOf(e.convert(native))
+			if e.failure != nil {
+				return "\xff" // An evaluation that reads the field must still fail.
+			}
+			return strings.Clone(text)
+		}
+	}
+	return Context{text("targetingKey"), text("company"), text("plan"), text("role"), text("region"), object}
+}

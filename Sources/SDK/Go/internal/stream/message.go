@@ -1,0 +1,120 @@
+package stream
+
+import (
+	"encoding/json"
+	"errors"
+	"strings"
+	"unicode/utf8"
+
+	"bandera.example/sdk/internal/evaluation"
+)
+
+const idBytesMax = 1_024
+
+// A Kind is a group of events that are handled alike.
+type Kind uint8
+
+// The kinds of messages.
+const (
+	Unknown Kind = iota
+	Hello
+	Heartbeat
+	Snapshot
+	Change
+	Bookmark
+	Resync
+)
+
+var kinds = map[string]Kind{
+	"hello":           Hello,
+	"heartbeat":       Heartbeat,
+	"snapshot":        Snapshot,
+	"change":          Change,
+	"archive":         Change,
+	"segment":         Change,
+	"segment_removed": Change,
+	"bookmark":        Bookmark,
+	"resync":          Resync,
+}
+
+// Status is the content of a hello. A heartbeat has only Time and IsStale.
+type Status struct {
+	Stream  string `json:"stream"`
+	Node    uint64 `json:"node"`
+	Region  string `json:"region"`
+	Time    int64  `json:"time_ms"`
+	IsStale bool   `json:"stale"`
+	Expiry  int64  `json:"expires_ms"`
+}
+
+// A Message is an event whose flags and segments are compiled.
+type Message struct {
+	Kind   Kind
+	Status Status
+
+	id                        string
+	size                      int
+	environment               string
+	update                    evaluation.Update
+	isFirst, isLast, isUrgent bool
+}
+
+type changeDocument struct {
+	Revision    *uint64           `json:"revision"`
+	Environment string            `json:"environment"`
+	First       bool              `json:"first"`
+	Last        bool              `json:"last"`
+	Flags       []json.RawMessage `json:"flags"`
+	Segments    []json.RawMessage `json:"segments"`
+	Key         string            `json:"key"`
+	Flag        json.RawMessage   `json:"flag"`
+	Segment     json.RawMessage   `json:"segment"`
+	Urgent      bool              `json:"urgent"`
+}
+
+// Decode returns the message of an event.
+func Decode(event Event) (Message, error) {
+	m := Message{Kind: kinds[event.Name], id: event.ID, size: len(event.Data)}
+	var err error
+	switch {
+	case m.Kind == Unknown || m.Kind == Resync:
+	case !utf8.Valid(event.Data):
+		err = errors.New("it is not UTF-8")
+	case len(event.ID) > idBytesMax || strings.IndexFunc(event.ID, func(r rune) bool { return r < ' ' || r > '~' }) >= 0:
+		err = errors.New("its ID does not fit into a header")
+	case m.Kind == Hello || m.Kind == Heartbeat:
+		err = json.Unmarshal(event.Data, &m.Status)
+	default:
+		err = m.decodeChange(event)
+	}
+	if err != nil {
+		return Message{}, malformed("%s: %v", event.Name, err)
+	}
+	return m, nil
+}
+
+func (m *Message) decodeChange(event Event) error {
+	var d changeDocument
+	err := json.Unmarshal(event.Data, &d)
+	if err != nil {
+		return err
+	}
+	if d.Revision == nil {
+		return errors.New("it has no revision")
+	}
+	switch event.Name {
+	case "snapshot":
+		m.update, err = evaluation.ParseUpdate(d.Flags, d.Segments)
+	case "change":
+		m.update, err = evaluation.ParseUpdate([]json.RawMessage{d.Flag}, nil)
+	case "segment":
+		m.update, err = evaluation.ParseUpdate(nil, []json.RawMessage{d.Segment})
+	case "archive":
+		m.update.SetFlag(d.Key, nil)
+	case "segment_removed":
+		m.update.SetSegment(d.Key, nil)
+	}
+	m.update.Revision = *d.Revision
+	m.environment, m.isFirst, m.isLast, m.isUrgent = d.Environment, d.First, d.Last, d.Urgent
+	return err
+}

@@ -1,0 +1,155 @@
+// Package transport makes the HTTP requests of the SDK specification.
+package transport
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptrace"
+	"net/url"
+	"strconv"
+	"time"
+
+	"bandera.example/sdk/internal/connection"
+	"bandera.example/sdk/internal/evaluation"
+)
+
+const (
+	connectTimeout = 3 * time.Second
+	callTimeout    = 5 * time.Second
+	answerBytesMax = 1 << 20
+)
+
+// Options configure a client.
+type Options struct {
+	// SDK is the language and the version, such as go/0.3.0.
+	SDK         string
+	Environment string
+	Token       func(context.Context) (string, error)
+	// Authorities replaces the system's, unless it is nil.
+	Authorities *x509.CertPool
+}
+
+// A Client calls the nodes of one environment. It is safe for concurrent use.
+type Client struct {
+	sdk    string
+	path   string
+	tokens tokens
+
+	// Transports follow no redirects. Acknowledgements have their own, whose connection stays with
+	// the right node behind a load balancer.
+	streams, calls, acknowledgements *http.Transport
+}
+
+// NewClient returns a client without connections.
+func NewClient(options Options) *Client {
+	calls := &http.Transport{
+		Proxy:               secureProxy,
+		DialContext:         (&net.Dialer{Timeout: connectTimeout}).DialContext,
+		TLSClientConfig:     &tls.Config{RootCAs: options.Authorities, MinVersion: tls.VersionTLS12},
+		TLSHandshakeTimeout: connectTimeout,
+		IdleConnTimeout:     time.Minute,
+		DisableCompression:  true,
+	}
+	streams := calls.Clone()
+	streams.DisableKeepAlives = true
+	return &Client{
+		sdk:              options.SDK,
+		path:             "/api/v1/environments/" + options.Environment,
+		tokens:           tokens{source: options.Token},
+		streams:          streams,
+		calls:            calls,
+		acknowledgements: calls.Clone(),
+	}
+}
+
+// secureProxy ignores HTTP_PROXY: a proxy must not see the token.
+func secureProxy(request *http.Request) (*url.URL, error) {
+	if request.URL.Scheme != "https" {
+		return nil, nil
+	}
+	return http.ProxyFromEnvironment(request)
+}
+
+// Close closes the connections. All requests must have ended.
+func (c *Client) Close() {
+	c.streams.CloseIdleConnections()
+	c.calls.CloseIdleConnections()
+	c.acknowledgements.CloseIdleConnections()
+}
+
+// Topology returns a node's view of the cluster, and the round trip without the handshakes.
+func (c *Client) Topology(ctx context.Context, node string) (connection.Topology, time.Duration, error) {
+	var topology connection.Topology
+	var start time.Time
+	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { start = time.Now() }}
+	answer, err := c.call(httptrace.WithClientTrace(ctx, trace), node+"/api/v1/cluster/topology", nil)
+	if err != nil {
+		return topology, 0, err
+	}
+	roundTrip := time.Since(start)
+	err = json.Unmarshal(answer, &topology)
+	return topology, roundTrip, err
+}
+
+// Report sends a report.
+func (c *Client) Report(ctx context.Context, node string, report []byte) error {
+	_, err := c.call(ctx, node+c.path+"/reports", report)
+	return err
+}
+
+func (c *Client) call(ctx context.Context, url string, body []byte) ([]byte, error) {
+	token, err := c.tokens.current(ctx)
+	if err != nil {
+		return nil, err
+	}
+	answer, err := c.exchange(ctx, c.calls, url, token, body)
+	if StatusOf(err) == http.StatusUnauthorized {
+		c.tokens.forget()
+	}
+	return answer, err
+}
+
+// exchange posts body, or gets url if body is nil.
+func (c *Client) exchange(ctx context.Context, via *http.Transport, url, token string, body []byte) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	request, err := c.newRequest(ctx, url, token, body)
+	if err != nil {
+		return nil, err
+	}
+	response, err := via.RoundTrip(request)
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close()
+	if response.StatusCode/100 != 2 {
+		return nil, newStatusError(response, response.Body, token)
+	}
+	return io.ReadAll(io.LimitReader(response.Body, answerBytesMax))
+}
+
+func (c *Client) newRequest(ctx context.Context, url, token string, body []byte) (*http.Request, error) {
+	method := http.MethodGet
+	if body != nil {
+		method = http.MethodPost
+	}
+	request, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	request.Header.Set("Authorization", "Bearer "+token)
+	request.Header.Set("Bandera-SDK", c.sdk)
+	request.Header.Set("Bandera-Level", strconv.Itoa(evaluation.Level))
+	if body != nil {
+		request.Header.Set("Content-Type", "application/json")
+		// All posts can be repeated. This lets net/http do so if an idle connection was closed.
+		request.Header["Idempotency-Key"] = nil
+	}
+	return request, nil
+}

@@ -1,0 +1,183 @@
+package bandera
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"bandera.example/sdk/internal/evaluation"
+	"bandera.example/sdk/internal/usage"
+)
+
+// The names of the built-in events, which need a flag.
+const (
+	// EventView means that the feature was shown.
+	EventView = "view"
+	// EventClick means that the feature was used.
+	EventClick = "click"
+	// EventError means that the feature has failed.
+	EventError = "error"
+	// EventConversion means that the feature has led to a conversion.
+	EventConversion = "conversion"
+	// EventLatency has a duration in milliseconds as its value.
+	EventLatency = "latency"
+	// EventFeedback has a score from 0 to 5 as its value.
+	EventFeedback = "feedback"
+)
+
+const (
+	// eligibleError is an error of a user for whom the flag's rollout decides.
+	eligibleError = "$eligible_error"
+	// Phases list the event of exposures under this name, which Track must not add to.
+	evaluationEvent = "evaluation"
+
+	eventValueMax          = 1e12
+	latencyMillisecondsMax = 30 * 86_400_000
+	feedbackMax            = 5
+)
+
+// An Event is something that a user has done or experienced.
+type Event struct {
+	// Name is that of a built-in event, such as [EventClick], or of a metric, such as "order_value".
+	Name string
+	// Flag is the key of the flag that a built-in event belongs to.
+	Flag string
+	// Variant is the variation that the user had. If it is empty, the flag is evaluated again.
+	Variant string
+	// Value is rounded to thousandths, and must be within ±10¹².
+	Value float64
+}
+
+// Latency returns the event of a feature that took some time.
+func Latency(flag string, duration time.Duration) Event {
+	return Event{Name: EventLatency, Flag: flag, Value: float64(duration) / float64(time.Millisecond)}
+}
+
+// EventOf returns the event of a tracking call in OpenFeature, whose attributes flag and variant
+// set these members.
+func EventOf(name string, value float64, attributes map[string]any) Event {
+	flag, _ := attributes["flag"].(string)
+	variant, _ := attributes["variant"].(string)
+	return Event{name, flag, variant, value}
+}
+
+// Track counts an event, and never waits. A built-in event counts for its flag, and for the flag's
+// experiment or guardrails. Another event counts for all experiments and guardrails that measure it.
+//
+// An event of an unknown flag is ignored. One with an invalid value, or a built-in event without a
+// flag, counts in [Status.Dropped].
+func (c *Client) Track(event Event, user EvaluationContext) {
+	if c.records != nil {
+		c.records.addEvent(user, event)
+	}
+	ruleset := c.view.Load().ruleset
+	if c.reporter == nil || ruleset == nil || event.Name == evaluationEvent || event.Name == eligibleError {
+		return
+	}
+	w := c.worker(&user)
+	defer c.workers.Put(w)
+	switch {
+	case !event.isValid():
+		w.usage.Lock().Drop()
+		w.usage.Unlock()
+	case event.isBuiltIn():
+		w.trackBuiltIn(event, ruleset)
+	default:
+		for _, flag := range ruleset.Measured() {
+			w.trackOutcome(flag, event.Name, event.thousandths(), w.Clock)
+		}
+	}
+}
+
+// Flush reports all counts now, and waits until a node has accepted them. If none does, it returns
+// an error, and the client keeps trying.
+func (c *Client) Flush(ctx context.Context) error {
+	if c.reporter == nil {
+		return nil
+	}
+	return c.reporter.flush(ctx)
+}
+
+func (e *Event) isBuiltIn() bool {
+	switch e.Name {
+	case EventView, EventClick, EventError, EventConversion, EventLatency, EventFeedback:
+		return true
+	default:
+		return false
+	}
+}
+
+func (e *Event) isValid() bool {
+	switch {
+	case e.isBuiltIn() && e.Flag == "":
+		return false
+	case e.Name == EventLatency:
+		return 0 <= e.Value && e.Value < latencyMillisecondsMax
+	case e.Name == EventFeedback:
+		return 0 <= e.Value && e.Value <= feedbackMax
+	default:
+		return math.Abs(e.Value) <= eventValueMax
+	}
+}
+
+func (e *Event) thousandths() int64 {
+	if e.isBuiltIn() && e.Name != EventLatency && e.Name != EventFeedback {
+		return 0
+	}
+	return int64(math.Round(e.Value * 1_000))
+}
+
+func (e *Event) addTo(counts *usage.Counts) {
+	switch e.Name {
+	case EventView:
+		counts.Views++
+	case EventClick:
+		counts.Clicks++
+	case EventError:
+		counts.Errors++
+	case EventConversion:
+		counts.Conversions++
+	case EventLatency:
+		counts.Latencies++
+		counts.LatencyMicroseconds += uint64(e.thousandths())
+	case EventFeedback:
+		counts.Feedbacks++
+		counts.FeedbackThousandths += uint64(e.thousandths())
+	}
+}
+
+func (w *worker) trackBuiltIn(event Event, ruleset *evaluation.Ruleset) {
+	result := w.Evaluate(ruleset, event.Flag)
+	if result.Flag == nil {
+		return
+	}
+	use := w.use(result)
+	if event.Variant != "" {
+		use.Variant = event.Variant
+	}
+	event.addTo(w.usage.Lock().Count(&use))
+	w.usage.Unlock()
+
+	w.trackOutcome(result.Flag, event.Name, event.thousandths(), w.Now)
+	if event.Name == EventError {
+		if exposure, ok := w.Exposure(result); ok && exposure.Bypass == "" {
+			w.trackOutcome(result.Flag, eligibleError, 0, w.Now)
+		}
+	}
+}
+
+func (w *worker) trackOutcome(flag *evaluation.Flag, name string, thousandths int64, now func() int64) {
+	phase := flag.Phase
+	if phase == nil || !phase.Measures(name) {
+		return
+	}
+	if unit, ok := w.Unit(flag); ok {
+		w.observe(phase, usage.Observation{
+			Unit:        unit,
+			Event:       name,
+			Thousandths: thousandths,
+			Time:        now(),
+			KeepsTime:   phase.HasWindow,
+		})
+	}
+}

@@ -1,0 +1,275 @@
+package bandera
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"bandera.example/sdk/internal/connection"
+	"bandera.example/sdk/internal/stream"
+	"bandera.example/sdk/internal/transport"
+)
+
+const (
+	expiryNotice   = 14 * 24 * time.Hour
+	expiryInterval = 24 * time.Hour
+)
+
+var (
+	errCutOff   = errors.New("the node is cut off from the cluster")
+	errTooLarge = fmt.Errorf("%w: the environment has more than %d flags and segments", stream.ErrMalformed, stream.DefinitionsMax)
+)
+
+// A watcher carries out a connection plan, and gives the client the changes of the current stream.
+// One goroutine owns its members; the goroutines of requests send it functions to run.
+type watcher struct {
+	client      *Client
+	environment string
+	staleAfter  time.Duration
+	plan        *connection.Plan
+	inbox       chan func()
+
+	current   *session // Carries the client's flags, or is nil.
+	snapshots uint64
+	trouble   trouble
+	staleAt   time.Time // Zero while the client is in sync or already stale.
+
+	warnedExpiry int64
+	warnedAt     time.Time
+}
+
+func newWatcher(c *Client, config Config) *watcher {
+	settings := connection.Settings{
+		URLs:          config.URLs,
+		Region:        config.Region,
+		Discovers:     !config.DisableDiscovery,
+		HomeStableFor: config.HomeStableFor,
+	}
+	return &watcher{
+		client:      c,
+		environment: config.Environment,
+		staleAfter:  config.StaleAfter,
+		plan:        connection.NewPlan(settings, newRandom()),
+		inbox:       make(chan func()),
+	}
+}
+
+func (w *watcher) run() {
+	for ctx := w.client.ctx; ctx.Err() == nil; {
+		now := time.Now()
+		w.checkStaleness(now)
+		action := w.plan.Next(now)
+		switch {
+		case action.Dial != "":
+			w.dial(action.Dial)
+		case action.Probe != "":
+			w.probe(action.Probe)
+		default:
+			until := action.Until
+			if until.IsZero() || !w.staleAt.IsZero() && w.staleAt.Before(until) {
+				until = w.staleAt
+			}
+			if input, ok := waitFor(ctx, w.inbox, until, !until.IsZero()); ok {
+				input()
+			}
+		}
+	}
+}
+
+// post has the watcher's goroutine run input, unless ctx ends first.
+func (w *watcher) post(ctx context.Context, input func()) {
+	select {
+	case w.inbox <- func() {
+		if ctx.Err() == nil {
+			input()
+		}
+	}:
+	case <-ctx.Done():
+	}
+}
+
+func (w *watcher) dial(url string) {
+	s := &session{url: url, eventID: w.client.view.Load().eventID, snapshots: w.snapshots, added: newSignal()}
+	s.ctx, s.cancel = context.WithCancel(w.client.ctx)
+	w.client.spawn(func() {
+		err := s.read(w.client, func(message stream.Message) {
+			w.post(s.ctx, func() {
+				if err := w.receive(s, message); err != nil {
+					w.end(s, err)
+				}
+			})
+		})
+		w.post(s.ctx, func() { w.end(s, err) })
+	})
+}
+
+func (w *watcher) probe(url string) {
+	ctx := w.client.ctx
+	w.client.spawn(func() {
+		topology, roundTrip, err := w.client.nodes.Topology(ctx, url)
+		w.post(ctx, func() {
+			if err != nil {
+				w.plan.ProbeFailed(url)
+				return
+			}
+			w.plan.Probed(url, topology, roundTrip, time.Now())
+			w.client.update(func(v *view) { v.urls = w.plan.URLs() })
+		})
+	})
+}
+
+// receive handles a message. An error ends the session.
+func (w *watcher) receive(s *session, message stream.Message) error {
+	if s != w.current {
+		if message.Status.IsStale && w.client.view.Load().ruleset != nil {
+			return errCutOff
+		}
+		if !w.adopt(s, message.Status) {
+			s.cancel()
+			return nil
+		}
+	}
+	if message.Kind == stream.Hello || message.Kind == stream.Heartbeat {
+		w.hear(s, message)
+		return nil
+	}
+	commit, err := s.receiver.Receive(message)
+	if commit != nil {
+		return w.commit(s, commit)
+	}
+	return err
+}
+
+// adopt reports whether a session that has just answered replaces the current one.
+func (w *watcher) adopt(s *session, hello stream.Status) bool {
+	if s.snapshots != w.snapshots {
+		// The stream continues another ruleset than the client now has.
+		w.plan.Abandoned(s.url)
+		return false
+	}
+	if !w.plan.Connected(s.url, hello.Node, hello.Region, time.Now()) {
+		return false
+	}
+	if w.current != nil {
+		w.current.cancel()
+	}
+	var floor uint64
+	if v := w.client.view.Load(); v.eventID != s.eventID {
+		floor = v.revision()
+	}
+	w.current, s.receiver = s, stream.NewReceiver(w.environment, s.eventID != "", floor)
+	w.client.update(func(v *view) { v.node, v.urls = Node{s.url, hello.Node, hello.Region}, w.plan.URLs() })
+	return true
+}
+
+// hear handles a hello or a heartbeat.
+func (w *watcher) hear(s *session, message stream.Message) {
+	if message.Kind == stream.Hello {
+		s.expiry = message.Status.Expiry
+	}
+	s.isCutOff = message.Status.IsStale
+	w.plan.SetCutOff(s.isCutOff)
+	if !s.isCutOff {
+		w.client.clock.correct(message.Status.Time)
+	}
+	w.checkExpiry(s.expiry)
+	if w.isInSync() {
+		w.endTrouble(true)
+		if w.client.view.Load().state != StateLive {
+			w.client.update(func(v *view) { v.setState(StateLive) })
+		}
+	}
+}
+
+func (w *watcher) commit(s *session, commit *stream.Commit) error {
+	v := w.client.view.Load()
+	state := StateLive
+	switch {
+	case v.ruleset != nil && v.ruleset.Size() > stream.DefinitionsMax && !commit.IsSnapshot:
+		return errTooLarge
+	case !s.isCutOff:
+		w.endTrouble(commit.ID != v.eventID)
+	case v.ruleset == nil:
+		state = StateStale
+	case commit.IsSnapshot:
+		return errCutOff
+	default:
+		state = v.state
+	}
+	if commit.IsSnapshot {
+		w.snapshots++
+	}
+	w.client.publish(commit.Update, commit.ID, state)
+	if commit.IsUrgent || commit.Size() > 0 {
+		s.acknowledge(commit.Revision, commit.IsUrgent)
+	}
+	return nil
+}
+
+// end closes a session that has failed, or that its node has ended.
+func (w *watcher) end(s *session, cause error) {
+	s.cancel()
+	w.plan.Failed(s.url, transport.RetryAfter(cause), time.Now())
+	wasCurrent, urls := s == w.current, w.plan.URLs()
+	if wasCurrent {
+		w.current = nil
+	}
+	// Nodes and proxies end streams routinely, and a failed move costs nothing.
+	if isRoutine := wasCurrent && cause == io.EOF || w.isInSync(); !isRoutine {
+		if problem := w.trouble.add(s.url, nodeError(s.url, cause), urls); problem != nil {
+			w.client.tell(Failed, problem)
+		}
+	}
+	w.client.update(func(v *view) {
+		v.urls, v.causes, v.refusal = urls, w.trouble.causes(), w.trouble.refusal(urls)
+		if wasCurrent {
+			v.node = Node{}
+		}
+	})
+}
+
+func (w *watcher) isInSync() bool {
+	return w.current != nil && w.current.receiver.HasCommitted() && !w.current.isCutOff
+}
+
+// endTrouble forgets the failures before a stream that works. A resumed stream can run into the same
+// malformed event again, so that problem ends only if the stream has got further.
+func (w *watcher) endTrouble(hasProgressed bool) {
+	if w.trouble.failures != nil {
+		w.trouble = trouble{}
+		w.client.update(func(v *view) { v.causes, v.refusal = "", nil })
+		w.client.resolve(ErrUnavailable, ErrUnauthorized, ErrRefused)
+	}
+	if hasProgressed {
+		w.client.resolve(ErrProtocol)
+	}
+}
+
+func (w *watcher) checkStaleness(now time.Time) {
+	switch state := w.client.view.Load().state; {
+	case w.isInSync() || state == StateNotReady || state == StateStale:
+		w.staleAt = time.Time{}
+	case w.staleAt.IsZero():
+		w.staleAt = now.Add(w.staleAfter)
+	case !now.Before(w.staleAt):
+		w.staleAt = time.Time{}
+		w.client.update(func(v *view) { v.setState(StateStale) })
+		w.client.log.Printf("bandera: the flags are stale: no up-to-date node for %v", w.staleAfter)
+	}
+}
+
+// checkExpiry warns once a day of a token that expires soon.
+func (w *watcher) checkExpiry(expiry int64) {
+	isSoon := expiry != 0 && expiry-w.client.clock.now() <= expiryNotice.Milliseconds()
+	if isSoon && expiry == w.warnedExpiry && time.Since(w.warnedAt) < expiryInterval {
+		return
+	}
+	w.client.resolve(ErrExpiring)
+	if isSoon {
+		w.warnedExpiry, w.warnedAt = expiry, time.Now()
+		message := "the token expires at " + time.UnixMilli(expiry).UTC().Format(time.RFC3339)
+		w.client.tell(Warning, newError(ErrExpiring, message, nil))
+	}
+}

@@ -1,0 +1,95 @@
+package bandera
+
+import (
+	"bandera.example/sdk/internal/evaluation"
+	"bandera.example/sdk/internal/usage"
+)
+
+// A worker has the memory that evaluating and counting need. A pool keeps one for each processor.
+type worker struct {
+	evaluation.Evaluator
+	usage usage.Handle
+}
+
+func (c *Client) newWorker() *worker {
+	w := &worker{Evaluator: evaluation.Evaluator{Defaults: c.defaults.Attributes, Clock: c.clock.now}}
+	if c.reporter != nil {
+		w.usage = c.reporter.recorder.NewHandle()
+	}
+	return w
+}
+
+// worker returns a worker for a user, which the caller puts back into c.workers.
+func (c *Client) worker(user *EvaluationContext) *worker {
+	w := c.workers.Get().(*worker)
+	w.Context = evaluation.Context(*user)
+	fill(&w.Context.TargetingKey, c.defaults.TargetingKey)
+	fill(&w.Context.Company, c.defaults.Company)
+	fill(&w.Context.Plan, c.defaults.Plan)
+	fill(&w.Context.Role, c.defaults.Role)
+	fill(&w.Context.Region, c.defaults.Region)
+	return w
+}
+
+func fill(field *string, fallback string) {
+	if *field == "" {
+		*field = fallback
+	}
+}
+
+// evaluate evaluates and counts a flag, and also returns the view that it has used.
+func (c *Client) evaluate(key string, user *EvaluationContext) (evaluation.Result, *view) {
+	v := c.view.Load()
+	result := evaluation.Result{Failure: evaluation.NotReady}
+	if v.ruleset != nil {
+		w := c.worker(user)
+		if result = w.Evaluate(v.ruleset, key); result.Flag != nil && c.reporter != nil {
+			w.countEvaluation(result)
+		}
+		c.workers.Put(w)
+	}
+	if c.records != nil {
+		c.records.addEvaluation(*user, newDetails[any](key, result, v, nil, asAny))
+	}
+	return result, v
+}
+
+func (w *worker) countEvaluation(result evaluation.Result) {
+	use := w.use(result)
+	w.usage.Lock().Count(&use).Evaluations++
+	w.usage.Unlock()
+
+	if phase := result.Flag.Phase; phase != nil {
+		if exposure, ok := w.Exposure(result); ok {
+			w.observe(phase, usage.Observation{
+				Unit:      exposure.Unit,
+				Arm:       exposure.Arm,
+				Bypass:    exposure.Bypass,
+				Time:      w.Now(),
+				KeepsTime: exposure.Bypass != "",
+			})
+		}
+	}
+}
+
+func (w *worker) use(result evaluation.Result) usage.Use {
+	user := &w.Context
+	use := usage.Use{
+		Flag:         result.Flag.Key,
+		Company:      user.Company,
+		Plan:         user.Plan,
+		Role:         user.Role,
+		Region:       user.Region,
+		TargetingKey: user.TargetingKey,
+	}
+	if result.Variation != nil {
+		use.Variant = result.Variation.Name
+	}
+	return use
+}
+
+func (w *worker) observe(phase *evaluation.Phase, observation usage.Observation) {
+	observation.Phase = usage.Phase{Flag: phase.Flag, ID: phase.ID}
+	w.usage.Lock().Observe(&observation)
+	w.usage.Unlock()
+}

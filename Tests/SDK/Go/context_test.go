@@ -1,0 +1,135 @@
+package tests
+
+import (
+	"context"
+	"encoding/json"
+	"math"
+	"net"
+	"net/netip"
+	"strconv"
+	"testing"
+	"time"
+
+	bandera "bandera.example/sdk"
+)
+
+type (
+	tier     string
+	seats    uint16
+	toggle   bool
+	settings map[string]any
+	panicky  struct{}
+)
+
+func (panicky) MarshalText() ([]byte, error) { panic("a bug in the application") }
+
+func pointer[T any](value T) *T { return &value }
+
+// meets reports whether an attribute x meets a clause.
+func meets(clause string, x any) bool {
+	flags := bandera.NewInMemory()
+	flags.Define(`{"flags": [` + flag("f", rule(clause)) + `]}`)
+	return flags.IsEnabled("f", user{Attributes: object{"x": x}})
+}
+
+func is(attribute, operator, values string) string {
+	return `{"attribute": "` + attribute + `", "operator": "` + operator + `", "values": [` + values + `]}`
+}
+
+var newYear = time.Date(2026, 1, 1, 0, 0, 0, 0, time.FixedZone("MX", -6*3600))
+
+// nativeAttributes has values of x that meet a clause, and need no allocation.
+var nativeAttributes = map[string][]any{
+	is("x", "in", `42`): {
+		42, int8(42), int16(42), int32(42), int64(42), uint(42), uint8(42), uint32(42), uint64(42), float32(42), 42.0,
+		seats(42), json.Number("42"), json.Number("4.2e1"), pointer(42), pointer(pointer(seats(42))),
+		[]int{1, 42}, [2]seats{1, 42}, []any{"a", nil, 42}, []*int{nil, pointer(42)}, &[]float64{42},
+	},
+	is("x", "in", `0.1`):                    {0.1, float32(0.1)},
+	is("x", "in", `true`):                   {true, toggle(true), []bool{false, true}},
+	is("x", "in", `"gold"`):                 {"gold", tier("gold"), pointer("gold"), []string{"a", "gold"}, []tier{"gold"}},
+	is("x", "in", `"-9007199254740993"`):    {-9007199254740993, json.Number("-9007199254740993"), []int64{-9007199254740993}},
+	is("x", "in", `"18446744073709551615"`): {uint64(math.MaxUint64)},
+	is("x", "number_greater", `1e18`):       {int64(math.MaxInt64)},
+	is("x", "in", `1767247200000`):          {newYear, &newYear, []time.Time{newYear}, []any{newYear}},
+	is("x", "after", `"2026-01-01"`):        {newYear, "2026-01-01T00:00:00.001Z"},
+	is("/x/a", "in", `"b", 1, true`): {
+		object{"a": "b"}, settings{"a": tier("b")},
+		map[string]string{"a": "b"}, map[string]int{"a": 1}, map[string]float64{"a": 1}, map[string]bool{"a": true},
+	},
+	is("/x/a/b", "in", `1`): {object{"a": settings{"b": []int{1}}}},
+}
+
+func TestNativeAttributes(t *testing.T) {
+	others := map[string][]any{
+		is("x", "cidr", `"10.0.0.0/8"`): {net.IPv4(10, 1, 2, 3), netip.MustParseAddr("10.1.2.3"), []net.IP{net.IPv4(10, 0, 0, 1)}},
+		is("/x/a/b", "in", `1`):         {map[tier]map[string]seats{"a": {"b": 1}}, &settings{"a": object{"b": 1}}},
+		is("x", "exists", ``):           {struct{}{}, math.NaN(), make(chan int), []int{}},
+	}
+	for _, cases := range []map[string][]any{nativeAttributes, others} {
+		for clause, values := range cases {
+			for _, x := range values {
+				if !meets(clause, x) {
+					t.Errorf("%#v does not meet %s", x, clause)
+				}
+			}
+		}
+	}
+}
+
+func TestAttributesWithoutAValueAreMissing(t *testing.T) {
+	var cycle any
+	cycle = &cycle
+	for i, x := range []any{nil, (*int)(nil), (*time.Time)(nil), cycle, json.Number("many"), panicky{}} {
+		if meets(is("x", "exists", ``), x) {
+			t.Errorf("value %d exists", i)
+		}
+	}
+}
+
+func TestOnlyNamedPartsOfAContextAreRead(t *testing.T) {
+	loop, list := object{"n": 1}, []any{nil, 1}
+	loop["self"], list[0] = loop, list
+	for i := 0; i < 10_000; i++ {
+		loop[strconv.Itoa(i)] = "\xff"
+	}
+	equal(t, meets(is("/x/self/self/n", "in", `1`), loop), true)
+	equal(t, meets(is("x", "in", `1`), list), true)
+}
+
+func TestInvalidUTF8IsAnError(t *testing.T) {
+	flags := bandera.NewInMemory()
+	flags.Define(`{"flags": [` + flag("f", `"rollout_percentage": 50, `+rule(is("x", "in", `"a"`))) + `]}`)
+	for _, u := range []user{
+		{TargetingKey: "\xed\xa0\x80"},
+		{TargetingKey: "ana", Attributes: object{"x": []tier{"\xff"}}},
+		bandera.EvaluationContextOf(object{"targetingKey": tier("\xff")}),
+	} {
+		equal(t, flags.BoolDetails("f", u, true).ErrorCode, bandera.ErrInvalidContext)
+	}
+}
+
+func TestFieldsOfAnObjectBecomeText(t *testing.T) {
+	u := bandera.EvaluationContextOf(object{
+		"targetingKey": int64(9007199254740993), "company": 1e16, "plan": tier("gold"), "role": []string{"a"}, "region": true,
+	})
+	u.Attributes = nil
+	equal(t, u, user{TargetingKey: "9007199254740993", Company: "1e+16", Plan: "gold", Region: "true"})
+}
+
+func TestAContextCarriesAUser(t *testing.T) {
+	equal(t, bandera.FromContext(bandera.NewContext(context.Background(), ana)), ana)
+	equal(t, bandera.FromContext(context.Background()), user{})
+}
+
+func TestTheDefaultContextFillsGaps(t *testing.T) {
+	n := newNode(t)
+	config := n.config()
+	config.DefaultContext = user{Region: "MX", Attributes: object{"x": 1}}
+	client, _ := n.serve(t, config, flag("f", `"target_regions": ["MX"], `+rule(is("x", "in", `1`))))
+	config.DefaultContext.Attributes["x"] = 2
+
+	equal(t, client.IsEnabled("f", ana), true)
+	equal(t, client.IsEnabled("f", user{Region: "CO"}), false)
+	equal(t, client.IsEnabled("f", user{Attributes: object{"x": nil}}), false)
+}
