@@ -151,11 +151,8 @@ func (w *worker) trackBuiltIn(event Event, ruleset *evaluation.Ruleset) {
 	if result.Flag == nil {
 		return
 	}
-	use := w.use(result)
-	if event.Variant != "" {
-		use.Variant = event.Variant
-	}
-	event.addTo(w.usage.Lock().Count(&use))
+	fill(&event.Variant, result.Variant())
+	event.addTo(w.usage.Lock().Count(result.Flag.Key, event.Variant, &w.Context))
 	w.usage.Unlock()
 
 	w.trackOutcome(result.Flag, event.Name, event.thousandths(), w.Now)

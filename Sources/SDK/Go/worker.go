@@ -55,8 +55,7 @@ func (c *Client) evaluate(key string, user *EvaluationContext) (evaluation.Resul
 }
 
 func (w *worker) countEvaluation(result evaluation.Result) {
-	use := w.use(result)
-	w.usage.Lock().Count(&use).Evaluations++
+	w.usage.Lock().Count(result.Flag.Key, result.Variant(), &w.Context).Evaluations++
 	w.usage.Unlock()
 
 	if phase := result.Flag.Phase; phase != nil {
@@ -70,22 +69,6 @@ func (w *worker) countEvaluation(result evaluation.Result) {
 			})
 		}
 	}
-}
-
-func (w *worker) use(result evaluation.Result) usage.Use {
-	user := &w.Context
-	use := usage.Use{
-		Flag:         result.Flag.Key,
-		Company:      user.Company,
-		Plan:         user.Plan,
-		Role:         user.Role,
-		Region:       user.Region,
-		TargetingKey: user.TargetingKey,
-	}
-	if result.Variation != nil {
-		use.Variant = result.Variation.Name
-	}
-	return use
 }
 
 func (w *worker) observe(phase *evaluation.Phase, observation usage.Observation) {

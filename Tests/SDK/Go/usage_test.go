@@ -12,6 +12,7 @@ import (
 	"time"
 
 	bandera "bandera.example/sdk"
+	"bandera.example/sdk/internal/evaluation"
 	"bandera.example/sdk/internal/usage"
 )
 
@@ -118,10 +119,10 @@ func TestFieldsThatDoNotFitAreCountedAsOthers(t *testing.T) {
 	l := newLedger()
 	long := strings.Repeat("\x01", 1_024)
 	l.record(func(b *usage.Buffer) {
-		b.Count(&usage.Use{Flag: "f", Company: long + "x", Plan: "\xff", TargetingKey: long + "x"}).Evaluations++
-		b.Count(&usage.Use{Flag: "f", TargetingKey: "\xff"}).Evaluations++
+		b.Count("f", "", &evaluation.Context{Company: long + "x", Plan: "\xff", TargetingKey: long + "x"}).Evaluations++
+		b.Count("f", "", &evaluation.Context{TargetingKey: "\xff"}).Evaluations++
 		for i := 0; i < 200; i++ {
-			b.Count(&usage.Use{Flag: "g", TargetingKey: fmt.Sprint(long[:1_020], i)}).Evaluations++
+			b.Count("g", "", &evaluation.Context{TargetingKey: fmt.Sprint(long[:1_020], i)}).Evaluations++
 		}
 	})
 	all := l.drain(t)
@@ -134,7 +135,7 @@ func TestAFullTableStillCountsByVariant(t *testing.T) {
 	l := newLedger()
 	l.record(func(b *usage.Buffer) {
 		for i := 0; i < companies; i++ {
-			b.Count(&usage.Use{Flag: "f", Variant: "on", Company: fmt.Sprint(i)}).Evaluations++
+			b.Count("f", "on", &evaluation.Context{Company: fmt.Sprint(i)}).Evaluations++
 		}
 	})
 	all := l.drain(t)

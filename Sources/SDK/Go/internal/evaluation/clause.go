@@ -83,7 +83,7 @@ func (e *Evaluator) check(c *clause, depth int) verdict {
 
 func (e *Evaluator) compare(m matcher, v value) verdict {
 	if v.kind == kindList {
-		return e.anyElement(v.list, m)
+		return e.anyElement(m)
 	}
 	return m.match(e, v)
 }

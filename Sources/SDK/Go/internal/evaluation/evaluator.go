@@ -32,12 +32,14 @@ type Evaluator struct {
 	// Clock returns the time in milliseconds since 1970.
 	Clock func() int64
 
-	ruleset *Ruleset
-	steps   int
-	failure *Failure // Ends the evaluation from any depth.
-	now     int64
-	hasNow  bool
+	ruleset        *Ruleset
+	steps          int
+	failure        *Failure // Ends the evaluation from any depth.
+	now            int64
+	hasNow         bool
+	reachedRollout bool
 
+	list    any      // The slice or array that was converted last, possibly behind pointers.
 	digits  [32]byte // The text of the number that is being compared.
 	buffer  []byte   // A text that is being folded or hashed.
 	threads threads
@@ -45,7 +47,7 @@ type Evaluator struct {
 
 // Evaluate returns the result of a flag for e.Context.
 func (e *Evaluator) Evaluate(ruleset *Ruleset, key string) Result {
-	e.ruleset, e.steps, e.failure, e.hasNow = ruleset, stepsMax, nil, false
+	e.ruleset, e.steps, e.failure, e.hasNow, e.reachedRollout = ruleset, stepsMax, nil, false, false
 	flag := ruleset.Flag(key)
 	result := e.evaluate(flag, 0)
 	if e.failure != nil {
@@ -99,9 +101,8 @@ func (e *Evaluator) evaluate(flag *Flag, depth int) Result {
 			return rule.split.serve(e, TargetingMatch)
 		}
 	}
-	result := e.rollOut(flag)
-	result.reachedRollout = true
-	return result
+	e.reachedRollout = depth == 0
+	return e.rollOut(flag)
 }
 
 func (e *Evaluator) meets(p *prerequisite, depth int) bool {

@@ -35,16 +35,17 @@ func (e *Evaluator) convert(native any) value {
 	case float64:
 		return numberValue(typed)
 	case []any, []string:
-		return value{kind: kindList, list: native}
+		e.list = native
+		return value{kind: kindList}
 	}
 	v := e.convertReflected(reflect.ValueOf(native))
 	if v.kind == kindList {
-		v.list = native
+		e.list = native
 	}
 	return v
 }
 
-// convertReflected leaves the member list of its result unset.
+// convertReflected does not set e.list.
 func (e *Evaluator) convertReflected(v reflect.Value) value {
 	switch v = indirect(v); {
 	case !v.IsValid():
@@ -171,8 +172,9 @@ func indirect(v reflect.Value) reflect.Value {
 	return reflect.Value{}
 }
 
-// anyElement returns the verdict "any of" for the elements of a list.
-func (e *Evaluator) anyElement(list any, m matcher) verdict {
+// anyElement returns the verdict "any of" for the elements of e.list.
+func (e *Evaluator) anyElement(m matcher) verdict {
+	list := e.list
 	elements := indirect(reflect.ValueOf(list))
 	count := elements.Len()
 	if count == 0 {
@@ -193,5 +195,6 @@ func (e *Evaluator) anyElement(list any, m matcher) verdict {
 		}
 		result = result.or(m.match(e, element))
 	}
+	e.list = list // An element can have replaced it.
 	return result
 }

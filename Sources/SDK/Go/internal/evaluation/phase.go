@@ -56,7 +56,7 @@ func (e *Evaluator) Exposure(result Result) (exposure Exposure, ok bool) {
 	if result.Variation == nil || flag.Phase == nil {
 		return exposure, false
 	}
-	if result.reachedRollout {
+	if e.reachedRollout {
 		exposure.Arm, ok = e.arm(flag, result.Variation.Name)
 	}
 	if !ok && e.isBypass(flag, result.Reason) {

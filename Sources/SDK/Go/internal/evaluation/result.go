@@ -7,8 +7,14 @@ type Result struct {
 	Variation *Variation
 	Failure   *Failure
 	Reason    Reason
+}
 
-	reachedRollout bool
+// Variant returns the name of the variation, or "" after a failure.
+func (r Result) Variant() string {
+	if r.Variation == nil {
+		return ""
+	}
+	return r.Variation.Name
 }
 
 // A Reason says which step decided an evaluation.

@@ -21,13 +21,13 @@ const (
 	kindObject
 )
 
-// A value is an attribute in the terms of JSON. Its text can be borrowed from the evaluator, and is
-// then valid until the next value is converted.
+// A value is an attribute in the terms of JSON. It is valid until the next one is converted: its text
+// can be borrowed from the evaluator, and a list is in the evaluator. That leaves four words, which
+// is the most that the compiler keeps in registers.
 type value struct {
 	kind   kind
 	text   string  // A string, or the text of a Boolean.
 	number float64 // A number.
-	list   any     // A slice or an array, possibly behind pointers.
 }
 
 func stringValue(text string) value    { return value{kind: kindString, text: text} }

@@ -1,6 +1,10 @@
 package usage
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+
+	"bandera.example/sdk/internal/evaluation"
+)
 
 const (
 	textBytesMax = 1_024
@@ -16,14 +20,7 @@ var (
 	observationsLimit = limit{rows: 131_072, keyBytes: 8 << 20}
 )
 
-// A Use says who has met which variant of a flag.
-type Use struct {
-	Flag, Variant               string
-	Company, Plan, Role, Region string
-	TargetingKey                string
-}
-
-// Counts are the events of a use.
+// Counts are the events of one variant and one kind of user.
 type Counts struct {
 	Evaluations         uint64 `json:"evaluations,omitempty"`
 	Views               uint64 `json:"views,omitempty"`
@@ -67,7 +64,7 @@ type total struct {
 	sum   int64
 }
 
-// A Buffer adds up events between two reports. It is not safe for concurrent use.
+// A Buffer adds up events between two reports. It is not safe for concurrent user.
 type Buffer struct {
 	start        int64 // The time of the first event, or 0.
 	usage        table[Counts]
@@ -79,11 +76,11 @@ type Buffer struct {
 	discarded Counts
 }
 
-// Count returns the counts of a use, to which the caller adds one event.
-func (b *Buffer) Count(use *Use) *Counts {
-	key := appendText(appendText(b.key[:0], use.Flag), use.Variant)
+// Count returns the counts of a user with a variant, to which the caller adds one event.
+func (b *Buffer) Count(flag, variant string, user *evaluation.Context) *Counts {
+	key := appendText(appendText(b.key[:0], flag), variant)
 	variantEnd := len(key)
-	key = appendText(appendText(appendText(appendText(key, use.Company), use.Plan), use.Role), use.Region)
+	key = appendText(appendText(appendText(appendText(key, user.Company), user.Plan), user.Role), user.Region)
 	index, ok := b.usage.find(key, usageLimit)
 	if !ok {
 		key = appendText(appendText(appendText(appendText(key[:variantEnd], others), others), others), others)
@@ -94,8 +91,8 @@ func (b *Buffer) Count(use *Use) *Counts {
 		b.Drop()
 		return &b.discarded
 	}
-	if use.TargetingKey != "" && len(use.TargetingKey) <= textBytesMax {
-		b.key = appendText(binary.AppendUvarint(key[:0], uint64(index)), use.TargetingKey)
+	if user.TargetingKey != "" && len(user.TargetingKey) <= textBytesMax {
+		b.key = appendText(binary.AppendUvarint(key[:0], uint64(index)), user.TargetingKey)
 		if _, ok := b.users.find(b.key, usersLimit); !ok {
 			b.Drop()
 		}
