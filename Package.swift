@@ -119,14 +119,14 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Gateway",
             """
             BanderaClientProtocol BanderaCrypto BanderaPlatform BanderaTLS BanderaUsage
-            BanderaValues BanderaWire Doors FlagStore Flags NIOCore NIOHTTP1 NIOHTTP2 NIOPosix
+            BanderaValues BanderaWire CZlib Doors FlagStore Flags NIOCore NIOHTTP1 NIOHTTP2 NIOPosix
             Service
             """
         ),
         library("MCP", "BanderaClientProtocol BanderaWire Doors Flags Gateway NIOCore Service"),
         library(
             "WebAssets",
-            "BanderaCrypto BanderaValues BanderaWire CWebAssets CZlib Gateway",
+            "BanderaCrypto BanderaValues BanderaWire CWebAssets Gateway",
             exclude: ["Panel", "Shop"]
         ),
         library(
@@ -285,9 +285,9 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "ServiceTests",
             """
-            BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS BanderaUsage BanderaWire
-            Experiments FlagStore Flags Ledger Markup PeerProtocol PropertyTestKit Raft Replica
-            Service
+            BanderaClient BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
+            BanderaUsage BanderaWire Experiments FlagStore Flags Ledger Markup PeerProtocol
+            PropertyTestKit Raft Replica Service
             """
         ),
     ],
@@ -295,8 +295,8 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests(
             "GatewayTests",
             """
-            BanderaClientProtocol BanderaValues BanderaWire Doors FlagStore Flags Gateway NIOCore
-            NIOEmbedded NIOHTTP1 Service
+            BanderaClient BanderaClientProtocol BanderaValues BanderaWire CZlib Doors FlagStore
+            Flags Gateway NIOCore NIOEmbedded NIOHTTP1 PropertyTestKit RepositoryTestKit Service
             """
         ),
         tests("MCPTests", "Flags MCP"),

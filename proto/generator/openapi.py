@@ -332,7 +332,46 @@ BATCH: dict[str, Schema] = {
     "start": MOMENT,
     "wait_for_commit": {"type": "boolean"},
 }
+SDK = [
+    parameter("Bandera-Level", "header", TEXT, False, "The evaluation level of an SDK, which acknowledges changes."),
+    parameter("Bandera-SDK", "header", TEXT, False, "Its name and version, such as `python/0.3.0`."),
+]
+WHOLE: Schema = {"type": "integer", "minimum": 0}
+ACKNOWLEDGE = written(
+    "acknowledge",
+    "Tell the node of an SDK's stream that evaluations include a revision. See the SDK specification.",
+    PLACE,
+    {
+        "type": "object",
+        "required": ["stream", "revision"],
+        "additionalProperties": False,
+        "properties": {"stream": TEXT, "revision": WHOLE, "delay_ms": WHOLE},
+    },
+)
+del ACKNOWLEDGE["responses"]["200"]
+ACKNOWLEDGE["responses"]["204"] = {"description": "The node has taken the acknowledgement."}
+ACKNOWLEDGE["responses"]["421"] = {"description": "Another node has the stream."}
+OBJECTS: Schema = {"type": "array", "items": OBJECT}
 BY_HAND: Paths = {
+    f"{IN_PLACE}/acknowledgements": {"post": ACKNOWLEDGE},
+    f"{IN_PLACE}/reports": {
+        "post": written(
+            "report",
+            "Report the usage and the observations that an SDK has added up. See the SDK specification.",
+            PLACE,
+            {
+                "type": "object",
+                "properties": {
+                    "id": {"type": "string", "maxLength": 128},
+                    "start": MOMENT,
+                    "dropped": WHOLE,
+                    "usage": OBJECTS,
+                    "users": OBJECTS,
+                    "observations": OBJECTS,
+                },
+            },
+        )
+    },
     f"{IN_PLACE}/observations": {
         "post": written(
             "reportObservations",
@@ -364,7 +403,7 @@ BY_HAND: Paths = {
         )
     },
     f"{IN_PLACE}/events": {
-        "get": written("events", EVENTS, PLACE + LAST, type="text/event-stream"),
+        "get": written("events", EVENTS, PLACE + LAST + SDK, type="text/event-stream"),
         "post": written(
             "eventsForContext",
             EVENTS,

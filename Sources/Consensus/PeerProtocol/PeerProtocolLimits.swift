@@ -29,6 +29,8 @@ package enum PeerProtocolLimits {
     package static let addressBytesMax = 261
     /// Bytes of a node's URL: an address and its scheme.
     package static let webURLBytesMax = addressBytesMax + 8
+    /// Groups of older clients that a node tells the others of.
+    package static let olderClientsMax = 2_048
     /// How many requests or answers of administration a batch may hold, each.
     package static let administrationMax = 256
     /// The largest part of a snapshot.

@@ -20,6 +20,19 @@ extension Vitals {
             message.backup_interval_ms = self.backups?.intervalMilliseconds ?? 0
             message.backup_newest_ms = self.backups?.newest ?? 0
             message.is_backup_failing = self.backups?.isFailing == true ? 1 : 0
+            if let clients = self.olderClients {
+                message.has_older_clients = 1
+                message.n_older_clients = clients.count
+                message.older_clients = arena.messages(
+                    clients,
+                    bandera__peer__v1__older_clients__init
+                ) {
+                    $1.environment = arena.bytes($0.environment)
+                    $1.level = $0.level
+                    $1.count = $0.count
+                    $1.sdk = arena.bytes($0.sdk)
+                }
+            }
             guard let network = self.network else { return }
             message.heartbeat_ms = network.heartbeatMilliseconds
             message.election_ms = network.electionMilliseconds
@@ -62,6 +75,25 @@ extension Vitals {
                 newest: message.backup_newest_ms,
                 isFailing: message.is_backup_failing != 0
             )
+        )
+        guard message.has_older_clients != 0 else { return }
+        self.olderClients = try readMessages(
+            message.n_older_clients,
+            message.older_clients,
+            max: PeerProtocolLimits.olderClientsMax,
+            "older_clients"
+        ) { (clients) throws(WireError) -> OlderClients in try OlderClients(clients.pointee) }
+    }
+}
+
+extension Vitals.OlderClients {
+    fileprivate init(_ message: Bandera__Peer__V1__OlderClients) throws(WireError) {
+        let bytesMax = PeerProtocolLimits.nameBytesMax
+        self.init(
+            environment: try message.environment.string(byteCountMax: bytesMax, "environment"),
+            level: message.level,
+            count: message.count,
+            sdk: try message.sdk.string(byteCountMax: bytesMax, "sdk")
         )
     }
 }

@@ -80,6 +80,23 @@ package struct Vitals: Hashable, Sendable {
         }
     }
 
+    /// The clients of a node that evaluate one environment at the same level, which is not the newest.
+    package struct OlderClients: Hashable, Sendable {
+        /// As `organization/environment`.
+        package let environment: String
+        package let level: UInt32
+        package let count: UInt32
+        /// The name and version of one of their SDKs; empty if none has said it.
+        package let sdk: String
+
+        package init(environment: String, level: UInt32, count: UInt32, sdk: String) {
+            self.environment = environment
+            self.level = level
+            self.count = count
+            self.sdk = sdk
+        }
+    }
+
     /// Its part in consensus.
     package var role: Role
     /// Its current term.
@@ -102,6 +119,8 @@ package struct Vitals: Hashable, Sendable {
     package var webURL: String
     /// `nil` without a schedule, and from an earlier release.
     package var backups: Backups?
+    /// `nil` if this message does not say.
+    package var olderClients: [OlderClients]?
 
     package init(
         role: Role,

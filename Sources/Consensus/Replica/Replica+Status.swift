@@ -106,6 +106,8 @@ extension Replica {
     mutating func sendVitals() {
         let own = self.configuration.local
         let isKnown = self.cluster.directory[own.id]?.introduction == own
-        self.outboxes.add(self.vitals, introduction: isKnown ? nil : own)
+        var vitals = self.vitals
+        vitals.olderClients = self.olderClients.take()
+        self.outboxes.add(vitals, introduction: isKnown ? nil : own)
     }
 }

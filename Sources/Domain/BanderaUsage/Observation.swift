@@ -23,8 +23,21 @@ package struct Observation: Sendable {
         of context: borrowing EvaluationContext,
         in phase: CompiledPhase
     ) {
+        guard let event = phase.events.firstIndex(of: name), let unit = phase.unit(of: context)
+        else { return nil }
+        self.init(kind: event, total, at: time, ofUnit: unit, in: phase)
+    }
+
+    /// An outcome of a unit that an SDK has found; `nil` if the phase does not measure the event.
+    package init?(
+        _ name: String,
+        _ total: EventTotal,
+        at time: Timestamp,
+        ofUnit unit: String,
+        in phase: CompiledPhase
+    ) {
         guard let event = phase.events.firstIndex(of: name) else { return nil }
-        self.init(kind: event, total, at: time, of: context, in: phase)
+        self.init(kind: event, total, at: time, ofUnit: unit, in: phase)
     }
 
     /// One evaluation; `nil` if the phase does not measure the context.
@@ -49,18 +62,28 @@ package struct Observation: Sendable {
         of context: borrowing EvaluationContext,
         in phase: CompiledPhase
     ) {
-        let kind = UnitTimeline.bypass(serving: phase.arm(serving: variation))
-        self.init(kind: kind, EventTotal(), at: time, of: context, in: phase)
+        guard let unit = phase.unit(of: context) else { return nil }
+        self.init(bypassServing: variation, at: time, ofUnit: unit, in: phase)
     }
 
-    private init?(
+    /// The same of a unit that an SDK has found.
+    package init(
+        bypassServing variation: String,
+        at time: Timestamp,
+        ofUnit unit: String,
+        in phase: CompiledPhase
+    ) {
+        let kind = UnitTimeline.bypass(serving: phase.arm(serving: variation))
+        self.init(kind: kind, EventTotal(), at: time, ofUnit: unit, in: phase)
+    }
+
+    private init(
         kind: Int,
         _ total: EventTotal,
         at time: Timestamp,
-        of context: borrowing EvaluationContext,
+        ofUnit unit: String,
         in phase: CompiledPhase
     ) {
-        guard let unit = phase.unit(of: context) else { return nil }
         self.phase = phase
         self.unit = XXH64.hash(unit.utf8.span, seed: phase.id.rawValue)
         self.kind = kind

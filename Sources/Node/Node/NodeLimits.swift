@@ -50,6 +50,8 @@ enum NodeLimits {
     static let observationInterval = TimeAmount.milliseconds(200)
     /// How long a node that stops waits until what it counted is replicated.
     static let usageLastTimeout = TimeAmount.seconds(1)
+    /// A longer report in JSON is parsed on another thread.
+    static let loopParsedBytesMax = 8 << 10
     /// Reports of one organization that wait for their commit.
     static let waitingReportsMax = 128
     /// How often it is looked whether an urgent change was acknowledged by all who watch.

@@ -29,7 +29,7 @@ extension ReadBackupRequest: ServedRequest {
 
 extension UsageReport: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<UsageReceipt> {
-        let isOfOneUser = self.observations.isEmpty && self.units.count <= 1
+        let isOfOneUser = self.observations.isEmpty && self.units.count <= 1 && self.json == nil
         guard isOfOneUser || context.caller.authority.role != .clientSDK else {
             throw Status(
                 code: .permissionDenied,

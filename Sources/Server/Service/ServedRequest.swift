@@ -93,6 +93,8 @@ package struct ServiceContext {
     package var authorityExpiresAt = Timestamp(milliseconds: 0)
     /// `nil` outside a running node.
     package var signals: (any SignalSource)?
+    /// `nil` outside a running node.
+    package var clientLevels: ClientLevels?
     /// The warnings about the Prometheus queries of a write; `nil` until they have run.
     package var queryWarnings: [Phrase]?
     /// `nil` outside a running node.

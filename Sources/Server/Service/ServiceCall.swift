@@ -17,6 +17,9 @@ package protocol ServiceCall: AnyObject {
     var millisecondsRemaining: Int64 { get }
     /// Whether the caller has flags pushed from this node over the same connection.
     var isWatching: Bool { get }
+    /// Whether the caller has flags pushed from this node over another connection.
+    var hasStream: Bool { get }
+
     /// Whether the caller has asked the same before, and only follows the answer.
     var isRepeated: Bool { get }
     /// Whether the node counts the evaluation of one flag, because the door's clients do not report it.
@@ -39,6 +42,7 @@ package protocol ServiceCall: AnyObject {
 }
 
 extension ServiceCall {
+    package var hasStream: Bool { false }
     package var isRepeated: Bool { false }
     package var countsEvaluation: Bool { false }
 

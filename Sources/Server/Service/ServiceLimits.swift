@@ -42,4 +42,16 @@ package enum ServiceLimits {
     static let eventConflictsMax = 3
     /// The events that one report may say that its SDK had no room for.
     static let reportDroppedMax: UInt64 = 1_000_000_000
+    /// Bytes, rows and targeting keys of an SDK's report in JSON.
+    static let reportBytesMax = 1 << 20
+    static let reportRowsMax = 10_000
+    static let reportKeysMax = 50_000
+    /// Bytes of its id, and of its other strings.
+    static let reportIDBytesMax = 128
+    static let reportStringBytesMax = 1_024
+    /// Phases in it that are not the current ones of their flags; each must be compiled.
+    static let reportOtherPhasesMax = 256
+    /// How often a node repeats which older clients it has, and how long the others believe that.
+    static let levelsRepeatMilliseconds: UInt64 = 2_000
+    static let levelsExpiryMilliseconds: UInt64 = 8_000
 }

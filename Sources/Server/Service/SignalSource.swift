@@ -73,6 +73,7 @@ extension ServiceContext {
     func warnings(about command: Command) -> [Phrase] {
         self.store.warnings(about: command) + (self.queryWarnings ?? [])
             + self.store.skipWarnings(about: command, source: self.signals, now: self.now)
+            + (self.clientLevels?.warnings(about: command, in: self.store) ?? [])
     }
 }
 

@@ -6,7 +6,7 @@ package import Flags
 /// The effects that a write would have.
 package struct WriteRehearsal {
     package let previews: [WritePreview]
-    package let warnings: [Phrase]
+    package var warnings: [Phrase]
     /// Whether its environment takes it only as a proposal.
     package let needsApproval: Bool
 }

@@ -16,6 +16,9 @@ package protocol DoorHost: AnyObject {
     /// The cluster's time.
     var now: Timestamp { get }
 
+    /// Whether `store` may be old: the host is behind, or cannot tell yet.
+    var isStale: Bool { get }
+
     /// Brings `store` up to date; called before each request.
     func collect()
     /// Throws if the host is cut off from the cluster or behind it.

@@ -6,6 +6,9 @@ package protocol WatchClient: AnyObject {
     var call: any ServiceCall { get }
     /// Whether the client reports its progress; otherwise a frame counts as processed when it is taken.
     var acknowledges: Bool { get }
+
+    /// The name and version of the client's SDK; empty if it does not say.
+    var sdk: String { get }
     /// Throws if the client cannot receive frames.
     func prepare() throws(Status)
     /// The host has added the watch.
@@ -19,6 +22,7 @@ package protocol WatchClient: AnyObject {
 }
 
 extension WatchClient {
+    package var sdk: String { "" }
     package func prepare() throws(Status) {}
     package func watchOpened() {}
     package func watchEnded() {}

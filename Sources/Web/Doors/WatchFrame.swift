@@ -19,7 +19,7 @@ package final class WatchEncoding: Sendable {
 ///
 /// Applications receive it without the names of authors, which are often e-mail addresses.
 package final class WatchFrame {
-    private let message: WatchMessage
+    package let message: WatchMessage
     private var complete: PreparedFrame?
     private var nameless: PreparedFrame?
     private var encoded: [Form: ByteBuffer] = [:]
@@ -33,6 +33,9 @@ package final class WatchFrame {
 
     /// The revision that a client has after this frame.
     package var revision: Revision { self.message.event.revision ?? .zero }
+
+    /// The number of forms that ``bytes(in:of:isForPeople:)`` has made.
+    package var encodingCount: Int { self.encoded.count }
 
     /// The message in a door's encoding.
     package func bytes(

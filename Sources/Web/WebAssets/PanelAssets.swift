@@ -1,4 +1,5 @@
 internal import BanderaCrypto
+internal import Gateway
 
 /// The stylesheet, modules, icons and fonts of the panel, embedded in the program.
 package enum PanelAssets {

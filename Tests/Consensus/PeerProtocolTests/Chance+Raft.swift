@@ -148,6 +148,16 @@ extension Chance {
                 isFailing: Bool.random(using: &self)
             )
         )
+        if Bool.random(using: &self) {
+            batch.vitals?.olderClients = (0..<self.counter(0...2)).map {
+                Vitals.OlderClients(
+                    environment: "acme/test",
+                    level: 1,
+                    count: UInt32($0),
+                    sdk: "go"
+                )
+            }
+        }
         batch.probe = Bool.random(using: &self) ? self.counter(0...UInt64.max) : nil
         batch.echo = Bool.random(using: &self) ? self.counter(0...UInt64.max) : nil
         return batch

@@ -157,6 +157,7 @@ import Testing
         )
         let unknown = DeliverySummary(revision: Revision(7), deliveries: [], members: nil)
         #expect(unknown.failure?.status == .unavailable)
+        #expect(summary.warning == nil)
     }
 
     private static let acme = EnvironmentID(organization: "acme", environment: "production")

@@ -48,6 +48,26 @@ import Testing
         #expect(events(.snapshot(part)).hasPrefix("event: snapshot\n"))
     }
 
+    @Test func onlyAnSDKIsToldWhatToAcknowledgeAtOnce() {
+        func lines(_ event: WatchEvent, _ format: EventFormat, with text: String) -> [Int] {
+            let bytes = WatchMessage(event: event, epoch: 1).events(
+                in: format,
+                of: "acme/production"
+            )
+            let events = String(decoding: bytes, as: UTF8.self).split(separator: "\n\n")
+            return events.indices.filter { events[$0].contains(text) }
+        }
+        let routine = WatchEvent.changes(from: 5, .segmentRemoved("a"), .segmentRemoved("b"))
+        #expect(lines(routine, .sdk, with: "id: ") == [1])
+        #expect(lines(routine, .sdk, with: "urgent").isEmpty)
+        let rollback = WatchEvent.changes(from: 5, .segmentRemoved("a"), urgent: true)
+        #expect(lines(rollback, .sdk, with: #""urgent":true"#) == [0])
+        #expect(lines(rollback, .news, with: "urgent").isEmpty)
+        guard case .changes(var coalesced) = routine else { return }
+        coalesced.coalesced = true
+        #expect(lines(.changes(coalesced), .sdk, with: #""urgent":true"#) == [1])
+    }
+
     @Test func aClientOfOFREPIsToldOnlyToFetchAgain() {
         func events(isSnapshot: Bool) -> String {
             let values = WatchEvent.Values(

@@ -15,7 +15,8 @@ import Testing
 
     private func connect() throws -> Connection {
         let doors: [any WebDoor] = [
-            APIDoor(host: self.host), OFREPDoor(host: self.host), self.held,
+            APIDoor(host: self.host, streams: SDKStreams(node: 1, region: "MX")),
+            OFREPDoor(host: self.host), self.held,
         ]
         let router = WebRouter(host: self.host, doors: doors, count: { _, _ in }, observe: { _ in })
         return try Connection(answer: router.received)
@@ -76,6 +77,7 @@ private final class EmptyHost: DoorHost {
     let eventLoop: any EventLoop = EmbeddedEventLoop()
     let store = FlagStore()
     let now = Timestamp(milliseconds: 0)
+    let isStale = false
     var dispatched: [String] = []
     var abandoned = 0
 

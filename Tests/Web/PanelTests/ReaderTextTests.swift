@@ -1,4 +1,5 @@
 internal import Flags
+internal import Gateway
 internal import Markup
 internal import Testing
 internal import TimeZones

@@ -112,8 +112,12 @@ extension WatchHub {
             sink.prepare(WatchMessage(event: event, epoch: epoch))
         }
         guard let piece else { preconditionFailure("snapshot \(cursor.snapshot) has gone") }
-        let work = piece.isNew ? WatchWork.encoding(bytes: piece.bytes) : WatchWork.visit
+        var work = piece.isNew ? WatchWork.encoding(bytes: piece.bytes) : WatchWork.visit
+        let conversions = sink.conversionCount(of: piece.frame)
         guard sink.deliver(piece.frame, to: slot) else { return work }
+        if sink.conversionCount(of: piece.frame) > conversions {
+            work += WatchWork.conversion(bytes: piece.bytes)
+        }
         if piece.isLast {
             self.endCursor(slot)
             self.watchers[slot.rawValue]?.sent = cursor.revision

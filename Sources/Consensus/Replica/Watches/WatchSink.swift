@@ -10,4 +10,11 @@ package protocol WatchSink<Frame> {
     /// Whether the watcher took it; `false` when its credit or its connection's room is used up,
     /// and then nothing was sent.
     mutating func deliver(_ frame: Frame, to slot: WatcherSlot) -> Bool
+
+    /// The number of other forms, such as JSON, that `deliver` has converted the frame to.
+    func conversionCount(of frame: Frame) -> Int
+}
+
+extension WatchSink {
+    package func conversionCount(of frame: Frame) -> Int { 0 }
 }

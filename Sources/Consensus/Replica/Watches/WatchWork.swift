@@ -15,4 +15,7 @@ enum WatchWork {
 
     /// Packing a message.
     static func encoding(bytes: Int) -> Int { 2 + bytes / 128 }
+
+    /// Writing a packed message as JSON, and compressing that.
+    static func conversion(bytes: Int) -> Int { bytes / 32 }
 }

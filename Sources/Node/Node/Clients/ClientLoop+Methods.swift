@@ -213,12 +213,13 @@ extension ClientLoop {
         )
         context.packed = packed
         context.signals = self.surroundings.signals
+        context.clientLevels = self.surroundings.clientLevels
         context.channels = self.surroundings.notifier
         context.allowsDrills = self.surroundings.drills != nil
         context.isBehind = self.isBehind
         context.isStale = call.isStale
         context.regionMap = self.surroundings.regionMap
-        context.isWatching = call.isWatching
+        context.isWatching = call.isWatching || call.hasStream
         context.certificate = call.certificate
         context.authorityExpiresAt = self.surroundings.certificates.authorityExpiresAt
         return context

@@ -15,8 +15,9 @@ extension ClientLoop {
             let count = { @Sendable () throws(Status) in
                 try usage.add(report, from: caller, store, now: now)
             }
-            // The evaluations of a batch would delay the other calls of this loop.
-            guard report.units.count > 1 else { return call.answer(try count()) }
+            // The evaluations of a batch, or parsing a long text, would delay the other calls of this loop.
+            let isLong = report.json?.count ?? 0 > NodeLimits.loopParsedBytesMax
+            guard report.units.count > 1 || isLong else { return call.answer(try count()) }
             return self.compute(call, for: organization, count)
         }
         let answer: AwaitedAnswer<UsageReceipt>? = self.awaitAnswer(
@@ -56,6 +57,7 @@ extension UsageCounter {
         now: Timestamp,
         completion: (@Sendable (Result<UsageReceipt, Status>) -> Void)? = nil
     ) throws(Status) -> UsageReceipt {
+        let report = try report.parsed(in: store, now: now)
         guard var counted = EventIntake.read(report, from: caller, store, now: now) else {
             throw .noEnvironment(report.environment)
         }

@@ -59,9 +59,24 @@ extension ClientLoop {
         )
         client.call.userState = watch
         self.measureStart(of: watch)
+        self.noteLevel(of: watch, sdk: client.sdk)
         self.scheduleTurn()
         self.updateWatching()
         self.confirmBasis(of: watch)
+    }
+
+    /// Notes a client that cannot evaluate every flag.
+    ///
+    /// A person who names no level only looks at flags.
+    private func noteLevel(of watch: WatchConnections.Watch, sdk: String) {
+        let request = watch.request
+        guard request.context == nil, request.level > 0 || !watch.isPerson else { return }
+        watch.olderGroup = ClientLevels.Group(
+            environment: request.environment,
+            level: request.level,
+            sdk: sdk
+        )
+        if let group = watch.olderGroup { self.surroundings.clientLevels.add(group) }
     }
 
     /// Counts a watch of an organization that may have only so many on a node.
@@ -127,6 +142,7 @@ extension ClientLoop {
         self.hub.unsubscribe(watch.slot)
         self.measureEnd(of: watch)
         self.sink.remove(watch)
+        if let group = watch.olderGroup { self.surroundings.clientLevels.remove(group) }
         if let organization = watch.counted { self.surroundings.watches.giveBack(organization) }
         self.updateWatching()
     }

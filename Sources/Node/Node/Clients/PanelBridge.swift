@@ -40,6 +40,7 @@ struct PanelBridge: PanelBackend {
             let view = AnonymousView(
                 of: loop.store,
                 access: loop.surroundings.access,
+                clientLevels: loop.surroundings.clientLevels,
                 now: loop.now
             )
             return PanelState(view: view, isBehind: loop.isStale)

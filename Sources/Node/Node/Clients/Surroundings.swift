@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
+internal import Gateway
 internal import Logging
 internal import NIOCore
 internal import Panel
@@ -28,6 +29,8 @@ extension ClientLoop {
         let notifier: Notifier
         let signals: SignalCollector
         let watches: WatchCounts
+        let streams: SDKStreams
+        let clientLevels = ClientLevels()
         let metrics: NodeMetrics
         let dataFolder: String
         let time: ClusterTime

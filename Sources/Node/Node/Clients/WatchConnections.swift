@@ -18,6 +18,8 @@ struct WatchConnections: WatchSink {
         let isPerson: Bool
         /// `nil` if push latency is not measured for this watch.
         var pushes: CommitTimes.Cursor?
+        /// `nil` unless the client evaluates rules, and lacks the newest level.
+        var olderGroup: ClientLevels.Group?
         /// `nil` once the watch has ended.
         fileprivate(set) var client: (any WatchClient)?
 
@@ -75,6 +77,8 @@ struct WatchConnections: WatchSink {
     }
 
     mutating func prepare(_ message: WatchMessage) -> WatchFrame { WatchFrame(message) }
+
+    func conversionCount(of frame: WatchFrame) -> Int { frame.encodingCount }
 
     mutating func deliver(_ frame: WatchFrame, to slot: WatcherSlot) -> Bool {
         guard let watch = self.watches[slot.rawValue], let client = watch.client else {

@@ -29,6 +29,9 @@ extension ConsensusLoop {
 
     func received(_ batch: PeerBatch, from peer: NodeID) {
         self.replica.receive(batch, from: peer, now: self.now, wallTime: self.time.wallTime)
+        if let clients = batch.vitals?.olderClients, self.links[peer] != nil {
+            self.surroundings?.clientLevels.heard(clients, from: peer, at: self.now)
+        }
         if batch.refusal?.reason == .otherCluster { self.reportForeign(peer) }
         if let introduction = batch.introduction { self.heard(introduction, from: peer) }
         if let probe = batch.probe {

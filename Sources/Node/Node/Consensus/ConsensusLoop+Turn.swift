@@ -22,6 +22,9 @@ extension ConsensusLoop {
         let now = self.now
         if now >= self.nextDeadline {
             self.replica.backups = surroundings.metrics.backups.withLock { $0?.vitals }
+            if self.replica.olderClients == nil {
+                self.replica.olderClients = surroundings.clientLevels.announcement(at: now)
+            }
             self.replica.tick(now, wallTime: self.time.wallTime)
         }
         let turn = self.replica.turn(now)

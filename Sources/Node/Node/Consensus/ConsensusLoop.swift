@@ -31,6 +31,7 @@ final class ConsensusLoop {
         let backups: BackupCopier
         let clients: [ClientPort]
         let metrics: NodeMetrics
+        let clientLevels: ClientLevels
         /// Those that the cluster revoked are refused on all connections.
         let certificates: NodeCertificates
         /// A link to a member; `nil` when its address is none.

@@ -22,7 +22,7 @@ struct MountedDoors {
         self.web = WebRouter(
             host: loop,
             doors: [
-                APIDoor(host: loop),
+                APIDoor(host: loop, streams: node.streams),
                 OFREPDoor(host: loop),
                 MCPDoor(host: loop, tasks: tasks, version: ProductVersion.text),
                 PublishedDoor(host: loop),

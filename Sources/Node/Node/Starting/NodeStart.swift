@@ -177,6 +177,7 @@ struct NodeStart {
                     backups: threads.backups,
                     clients: clients.map { $0.port },
                     metrics: self.metrics,
+                    clientLevels: surroundings.clientLevels,
                     certificates: certificates,
                     makeLink: self.linkMaker(consensus.value, certificates),
                     fail: { failure.fail($0) }
@@ -234,6 +235,10 @@ struct NodeStart {
             notifier: Notifier(self.configuration.notifications),
             signals: SignalCollector(servers: self.configuration.prometheus),
             watches: WatchCounts(),
+            streams: SDKStreams(
+                node: self.configuration.node.rawValue,
+                region: self.configuration.local.region
+            ),
             metrics: self.metrics,
             dataFolder: self.configuration.data,
             time: self.time,

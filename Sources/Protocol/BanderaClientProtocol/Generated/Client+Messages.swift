@@ -1889,6 +1889,10 @@ package struct WatchRequest: Hashable, Sendable {
     /// Who the context is about, signed by the application's server: see
     /// `AccessToken.context_key`.
     package var signature: String
+    /// The newest evaluation level that the client understands.
+    ///
+    /// 0 = not said, which is level 1.
+    package var level: UInt32
 
     package init(
         environment: EnvironmentID,
@@ -1897,7 +1901,8 @@ package struct WatchRequest: Hashable, Sendable {
         context: EvaluationContext? = nil,
         epoch: UInt64 = 0,
         isStrict: Bool = false,
-        signature: String = ""
+        signature: String = "",
+        level: UInt32 = 0
     ) {
         self.environment = environment
         self.from = from
@@ -1906,13 +1911,14 @@ package struct WatchRequest: Hashable, Sendable {
         self.epoch = epoch
         self.isStrict = isStrict
         self.signature = signature
+        self.level = level
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.from == rhs.from && lhs.hasBasis == rhs.hasBasis
             && lhs.context == rhs.context && lhs.epoch == rhs.epoch && lhs.isStrict == rhs.isStrict
-            && lhs.signature.isSame(as: rhs.signature)
+            && lhs.signature.isSame(as: rhs.signature) && lhs.level == rhs.level
     }
 }
 
@@ -1929,6 +1935,7 @@ extension WatchRequest: WireStruct {
         message.epoch = self.epoch
         message.strict = self.isStrict ? 1 : 0
         message.signature = arena.bytes(self.signature)
+        message.level = self.level
     }
 
     init(_ message: UnsafePointer<Bandera__V1__WatchRequest>) throws(WireError) {
@@ -1940,7 +1947,8 @@ extension WatchRequest: WireStruct {
             context: try readMessageIfAny(raw.context),
             epoch: raw.epoch,
             isStrict: raw.strict != 0,
-            signature: try raw.signature.text("signature")
+            signature: try raw.signature.text("signature"),
+            level: raw.level
         )
     }
 }

@@ -26,12 +26,15 @@ extension Change: JSONAnswer {
     package func write(to json: inout JSONWriter) { self.write(to: &json, withPrograms: false) }
 
     /// Writes the change, for SDKs with the programs of its regular expressions.
-    package func write(to json: inout JSONWriter, withPrograms: Bool) {
+    ///
+    /// - Parameter asUrgent: asks an SDK to acknowledge it at once.
+    package func write(to json: inout JSONWriter, withPrograms: Bool, asUrgent: Bool = false) {
         json.beginObject()
         json.member("event", self.event)
         json.member("revision", self.revision.rawValue)
         json.member("environment", self.environment.description)
         json.member("key", self.key)
+        if asUrgent { json.member("urgent", true) }
         switch self.item {
         case .flag(let flag):
             json.name("flag")

@@ -40,6 +40,7 @@ extension AdministrationClient {
                 receiver.reopened()
                 var request = receiver.request
                 request.isStrict = request.hasBasis && !hasBegun
+                request.level = EvaluationLevel.newest
                 // An interruption is told soon; the attempts after that have the whole timeout.
                 let patience = min(self.configuration.timeout, ClientLimits.resumeTimeout)
                 let events = try await self.watch(

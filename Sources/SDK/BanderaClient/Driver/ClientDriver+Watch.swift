@@ -22,9 +22,11 @@ extension ClientDriver {
             message: { _, message in self.received(message, number) },
             ended: { _, status, _ in self.ended(status, number) }
         )
+        var request = self.receiver.request
+        request.level = EvaluationLevel.newest
         self.watch?.call = connection.openStream(
             ClientMethod.watch.rawValue,
-            body: self.receiver.request.encode(),
+            body: request.encode(),
             credit: ClientLimits.watchCredit,
             events: events
         )

@@ -116,7 +116,11 @@ extension EventIntake {
     /// Takes what an SDK has added up itself.
     private mutating func addTotals(of report: UsageReport) {
         self.report.minute = UsageAggregator.minute(reported: report.start, now: self.now)
-        self.report.droppedUsage = min(report.dropped, ServiceLimits.reportDroppedMax)
+        self.report.receipt.dropped = report.malformed
+        self.report.droppedUsage = min(
+            report.dropped.addingCapped(report.malformed),
+            ServiceLimits.reportDroppedMax
+        )
         self.report.uncounted.add(self.report.droppedUsage, .overload)
         for var entry in report.entries {
             self.report.eventCount = self.report.eventCount.addingCapped(entry.counts.total)

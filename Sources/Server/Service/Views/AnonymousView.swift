@@ -10,8 +10,15 @@ package struct AnonymousView: Sendable {
     package let now: Timestamp
     private let store: FlagStore
     private let access: AccessPolicy
+    private let clientLevels: ClientLevels?
 
-    package init(of store: FlagStore, access: AccessPolicy, now: Timestamp) {
+    package init(
+        of store: FlagStore,
+        access: AccessPolicy,
+        clientLevels: ClientLevels? = nil,
+        now: Timestamp
+    ) {
+        self.clientLevels = clientLevels
         self.store = store
         self.access = access
         self.now = now
@@ -23,7 +30,9 @@ package struct AnonymousView: Sendable {
     /// The view of the person with a session cookie.
     package func view(session: String?) throws(Status) -> CallerView {
         let caller = try self.caller(with: Credentials(session: session))
-        return CallerView(of: self.store, for: caller, access: self.access, now: self.now)
+        var view = CallerView(of: self.store, for: caller, access: self.access, now: self.now)
+        view.clientLevels = self.clientLevels
+        return view
     }
 
     package func caller(with credentials: Credentials) throws(Status) -> Caller {

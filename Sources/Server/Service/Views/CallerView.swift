@@ -16,6 +16,8 @@ package struct CallerView: Sendable {
     package let now: Timestamp
     private var store: FlagStore
     private let access: AccessPolicy
+    /// `nil` outside a running node.
+    var clientLevels: ClientLevels?
 
     package init(of store: FlagStore, for caller: Caller, access: AccessPolicy, now: Timestamp) {
         self.store = store
@@ -61,7 +63,10 @@ extension CallerView {
 
     /// Applies a write to this view alone, with the caller's permissions.
     package mutating func rehearse(_ write: WriteRequest) throws(Status) -> WriteRehearsal {
-        try write.rehearse(on: &self.store, by: self.caller, at: self.now)
+        let warnings = self.clientLevels?.warnings(about: write.command, in: self.store) ?? []
+        var rehearsal = try write.rehearse(on: &self.store, by: self.caller, at: self.now)
+        rehearsal.warnings += warnings
+        return rehearsal
     }
 
     /// The command that replaces a member, and removes the environment roles that it omits.

@@ -7,6 +7,12 @@ extension Phrase {
         es:
             "un enlace de inicio de sesión requiere el token de una persona o el certificado de un operador"
     )
+    static let olderClients = Phrase(
+        en:
+            "this needs SDKs of evaluation level {0}, but some connected clients have level {1} and cannot evaluate it correctly; upgrade them first. Older clients: {2}",
+        es:
+            "esto requiere SDK con el nivel de evaluación {0}, pero algunos clientes conectados tienen el nivel {1} y no pueden evaluarlo correctamente; actualízalos primero. Clientes anteriores: {2}"
+    )
     static let sessionEnded = Phrase(
         en: "the session has ended; sign in again",
         es: "la sesión terminó; vuelve a iniciar sesión"

@@ -45,6 +45,16 @@ struct DeliverySummary: Equatable, Sendable {
         return regions
     }
 
+    /// Says how many clients their nodes have stopped waiting for; `nil` if all acknowledged.
+    var warning: String? {
+        let silent = self.deliveries.filter { $0.acknowledged < $0.watchers }
+        guard !silent.isEmpty else { return nil }
+        let count = silent.reduce(0) { $0 + UInt64($1.watchers - $1.acknowledged) }
+        return
+            "\(count) of the clients of \(Texts.nodes(silent.map(\.node))) disconnected, or did not "
+            + "acknowledge the change within 10 s, and may still use the old value"
+    }
+
     /// The error of a command that waited; `nil` if every node confirmed the change.
     var failure: CommandFailure? {
         guard !self.isComplete else { return nil }
@@ -55,7 +65,8 @@ struct DeliverySummary: Equatable, Sendable {
                 : "the flag was rolled back, but \(Texts.nodes(self.missing.map(\.id))) did not "
                     + "confirm the change in time",
             next:
-                "clients of an unconfirmed node may still use the old value: check the nodes "
+                "a node that runs waits up to 10 s for its clients to acknowledge the change, and "
+                + "clients of an unconfirmed node may still use the old value: check the nodes "
                 + "with 'bandera cluster status', and later confirmations with 'bandera alert list'"
         )
     }

@@ -42,6 +42,7 @@ extension Mutation {
             return
         }
         answer(summary)
+        if let warning = summary.warning { StandardStreams.warn(warning) }
         if let failure = summary.failure { throw failure }
     }
 

@@ -9,9 +9,11 @@ internal import Service
 package struct APIDoor: WebDoor {
     private let host: any DoorHost
     private let followed: FollowedAnswers
+    private let streams: SDKStreams
 
-    package init(host: any DoorHost) {
+    package init(host: any DoorHost, streams: SDKStreams) {
         self.host = host
+        self.streams = streams
         self.followed = FollowedAnswers(host: host)
     }
 
@@ -26,11 +28,7 @@ package struct APIDoor: WebDoor {
         } else if FollowedAnswers.isAskedFor(call.request) {
             self.followed.follow(call)
         } else {
-            self.host.dispatch(call, method: "api/v1") { caller throws(Status) in
-                try self.read(call, by: caller)
-            } watch: { request throws(Status) in
-                try self.host.watch(EventStream(call, in: .news, of: request.environment), request)
-            }
+            self.dispatch(call)
         }
     }
 
@@ -42,11 +40,32 @@ package struct APIDoor: WebDoor {
 
     package func cancelled(_ call: WebCall) { self.followed.stopFollowing(call) }
 
-    /// Translates a request into a call of a method.
-    private func read(
-        _ call: WebCall,
-        by caller: Caller
-    ) throws(Status) -> (asked: MethodCall, packed: [UInt8]) {
+    private func dispatch(_ call: WebCall) {
+        var acknowledgement: StreamAcknowledgement?
+        self.host.dispatch(call, method: "api/v1") { caller throws(Status) in
+            let found = try self.find(call, by: caller)
+            acknowledgement = found.acknowledgement
+            return try self.methodCall(for: found, of: call)
+        } watch: { request throws(Status) in
+            guard let acknowledgement else { return try self.watch(request, for: call) }
+            let sender = SDKStreams.Owner(call, request.environment)
+            try self.streams.deliver(acknowledgement, from: sender)
+            call.respond(WebResponse(status: 204))
+        }
+    }
+
+    private func watch(_ request: WatchRequest, for call: WebCall) throws(Status) {
+        var request = request
+        if request.context == nil { request.level = try call.request.level() }
+        let stream: any WatchClient =
+            request.level == 0
+            ? EventStream(call, in: .news, of: request.environment)
+            : try SDKStream(call, request, host: self.host, streams: self.streams)
+        try self.host.watch(stream, request)
+    }
+
+    /// Reads a request.
+    private func find(_ call: WebCall, by caller: Caller) throws(Status) -> APIRouter.Found {
         let path = call.request.address.path.dropFirst(APIRouter.root.count)
         if call.request.verb == "GET", caller.authority.organization.isEmpty,
             path.first == "organizations", let id = path.dropFirst().first,
@@ -65,12 +84,36 @@ package struct APIDoor: WebDoor {
         let found = try APIRouter.read(call.request) {
             self.flag(at: path, for: caller.authority)?.document
         }
-        // Evaluations say that they may be old; everything else is better asked of another node.
-        if !found.isEvaluation { try self.host.checkCurrent(isWrite: found.asked.isChange) }
+        if case .topology = found.asked, let id = call.request.header("bandera-stream") {
+            call.hasStream = self.streams.isOpen(id)
+        }
+        if !Self.mayBeStale(found, of: call) {
+            try self.host.checkCurrent(isWrite: found.asked.isChange)
+        }
         call.packer = found.packer
         if case .topology = found.asked, caller.authority.role == .clientSDK {
             call.packer = PublicTopologyPacker(base: found.packer)
         }
+        return found
+    }
+
+    /// Whether a node that is behind answers, and says so; everything else is better asked of another node.
+    ///
+    /// An SDK without flags takes old ones, and needs the topology to find a better node.
+    private static func mayBeStale(_ found: APIRouter.Found, of call: WebCall) -> Bool {
+        switch found.asked {
+        case .watch(let watch) where watch.context != nil: false
+        case .watch: found.acknowledgement != nil || (try? call.request.level()) != 0
+        case .topology: call.hasStream
+        default: found.isEvaluation
+        }
+    }
+
+    /// The call of a method, and a write as it goes into the log.
+    private func methodCall(
+        for found: APIRouter.Found,
+        of call: WebCall
+    ) throws(Status) -> (asked: MethodCall, packed: [UInt8]) {
         guard case .write(var request) = found.asked else { return (found.asked, []) }
         if call.request.verb == "PUT" {
             request.command = request.command.replacing(in: self.host.store)

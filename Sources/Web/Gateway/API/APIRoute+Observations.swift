@@ -35,7 +35,9 @@ extension APIRouter {
     package static func bodyBytesMax(at address: WebAddress, for role: Role) -> Int {
         if role.isHuman { return GatewayLimits.bodyBytesMax }
         let path = address.path.dropFirst(self.root.count)
-        let isBatch = role == .serverSDK && APIRoute.reportObservations.match(path) != nil
+        let isBatch =
+            role == .serverSDK
+            && [APIRoute.reportObservations, .report].contains { $0.match(path) != nil }
         return isBatch ? GatewayLimits.batchBytesMax : GatewayLimits.contextBytesMax
     }
 }

@@ -9,7 +9,7 @@ extension APIRoute {
         .getEnvironment, .events, .eventsForContext, .restoreFlag, .createToken,
         .createPlatformToken,
         .revokePlatformToken,
-        .revokeCertificates, .correctTime, .reportUsage, .reportObservations,
+        .revokeCertificates, .correctTime, .reportUsage, .reportObservations, .acknowledge, .report,
     ]
 
     private static let getEnvironment = APIRoute(

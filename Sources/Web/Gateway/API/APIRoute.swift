@@ -24,7 +24,7 @@ struct APIRoute: Sendable {
 
     /// What a request's body is.
     enum Body: Hashable, Sendable {
-        /// There is none.
+        /// There is none, or it is parsed later.
         case none
         /// An object of parameters.
         case members
@@ -105,6 +105,9 @@ struct APICall {
         case read(MethodCall)
         case change(Command)
         case administer(ClusterAction)
+        case acknowledge(StreamAcknowledgement, EnvironmentID)
+        /// An SDK's report, which still lacks the body of the request.
+        case report(UsageReport)
     }
 
     let kind: Kind

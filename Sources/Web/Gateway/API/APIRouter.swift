@@ -15,6 +15,8 @@ package enum APIRouter {
         package let packer: any AnswerPacker
         /// What is called.
         package let asked: MethodCall
+        /// Set if the request continues the watch that is asked for, instead of opening it.
+        var acknowledgement: StreamAcknowledgement?
 
         package var isEvaluation: Bool {
             switch self.asked {
@@ -62,6 +64,15 @@ package enum APIRouter {
                 report.units[0].signature = request.header("bandera-context-signature") ?? ""
             }
             return Found(packer: call.packer, asked: .reportUsage(report))
+        case .report(var report):
+            report.json = request.body
+            return Found(packer: call.packer, asked: .reportUsage(report))
+        case .acknowledge(let acknowledgement, let environment):
+            return Found(
+                packer: call.packer,
+                asked: .watch(WatchRequest(environment: environment)),
+                acknowledgement: acknowledgement
+            )
         case .read(let asked):
             return Found(packer: call.packer, asked: asked)
         case .administer(let action):

@@ -5,6 +5,8 @@ package import Flags
 package enum EventFormat: Hashable, Sendable, CaseIterable {
     /// Everything that happens, as JSON.
     case news
+    /// The same for SDKs: changes that arrive together have one id, and say whether they are urgent.
+    case sdk
     /// Only that the values are to be fetched again (OFREP, ADR-0008).
     case refetch
 }
@@ -15,6 +17,7 @@ extension WatchMessage {
         var bytes: [UInt8] = []
         switch format {
         case .news: self.writeNews(of: environment, to: &bytes)
+        case .sdk: self.writeForSDK(of: environment, to: &bytes)
         case .refetch: self.writeRefetch(to: &bytes)
         }
         return bytes
@@ -70,6 +73,21 @@ extension WatchMessage {
                 json.member("partial", values.isPartial)
                 json.member("flags", values.values)
                 json.endObject()
+            }
+        }
+    }
+
+    private func writeForSDK(of environment: EnvironmentID, to bytes: inout [UInt8]) {
+        guard case .changes(let news) = self.event else {
+            return self.writeNews(of: environment, to: &bytes)
+        }
+        // The latest state of a flag may hide its rollback.
+        let isUrgent = news.coalesced || news.changes.contains(where: \.isUrgent)
+        for (index, change) in news.changes.enumerated() {
+            let id = index == news.changes.count - 1 ? self.place(change.revision) : nil
+            let asUrgent = change.isUrgent || isUrgent && id != nil
+            ServerSentEvent.write(id: id, name: change.event, to: &bytes) {
+                change.write(to: &$0, withPrograms: true, asUrgent: asUrgent)
             }
         }
     }

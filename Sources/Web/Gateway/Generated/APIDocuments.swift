@@ -1322,6 +1322,100 @@ enum APIDocuments {
         }
         }
         },
+        "/environments/{organization}/{environment}/acknowledgements": {
+        "post": {
+        "operationId": "acknowledge",
+        "summary": "Tell the node of an SDK's stream that evaluations include a revision",
+        "description": "Tell the node of an SDK's stream that evaluations include a revision. See the SDK specification.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        }
+        ],
+        "responses": {
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "204": {
+        "description": "The node has taken the acknowledgement."
+        },
+        "421": {
+        "description": "Another node has the stream."
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "required": [
+        "stream",
+        "revision"
+        ],
+        "additionalProperties": false,
+        "properties": {
+        "stream": {
+        "type": "string"
+        },
+        "revision": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "delay_ms": {
+        "type": "integer",
+        "minimum": 0
+        }
+        }
+        }
+        }
+        }
+        }
+        }
+        },
         "/environments/{organization}/{environment}/code-references": {
         "get": {
         "operationId": "codeReferences",
@@ -1924,6 +2018,24 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The same, as browsers send it."
+        },
+        {
+        "name": "Bandera-Level",
+        "in": "header",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The evaluation level of an SDK, which acknowledges changes."
+        },
+        {
+        "name": "Bandera-SDK",
+        "in": "header",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Its name and version, such as `python/0.3.0`."
         }
         ],
         "responses": {
@@ -5548,6 +5660,118 @@ enum APIDocuments {
         },
         "304": {
         "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/environments/{organization}/{environment}/reports": {
+        "post": {
+        "operationId": "report",
+        "summary": "Report the usage and the observations that an SDK has added up",
+        "description": "Report the usage and the observations that an SDK has added up. See the SDK specification.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "properties": {
+        "id": {
+        "type": "string",
+        "maxLength": 128
+        },
+        "start": {
+        "type": "string",
+        "format": "date-time"
+        },
+        "dropped": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "usage": {
+        "type": "array",
+        "items": {
+        "type": "object"
+        }
+        },
+        "users": {
+        "type": "array",
+        "items": {
+        "type": "object"
+        }
+        },
+        "observations": {
+        "type": "array",
+        "items": {
+        "type": "object"
+        }
+        }
+        }
+        }
+        }
         }
         }
         }
@@ -11395,12 +11619,13 @@ enum APIDocuments {
         <h2>Environments</h2>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Create or change an environment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>approvals</code></td><td>body</td><td></td></tr><tr><td><code>web_origins</code></td><td>body</td><td></td></tr><tr><td><code>hide_new_flags</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>An environment with everything in it. Its history stays.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/acknowledgements</code></summary><p>Tell the node of an SDK&#x27;s stream that evaluations include a revision. See the SDK specification.</p><table><tr><td><code>stream</code></td><td>body, required</td><td></td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr><tr><td><code>delay_ms</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-references</code></summary><p>List the files and lines that contain flag keys.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only this flag. Empty = all flags, including archived ones.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-scans</code></summary><p>List the scanned repositories with their latest commit.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Upload the code references of a repository. This replaces its earlier scan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>environment</code></td><td>body</td><td></td></tr><tr><td><code>repository</code></td><td>body</td><td>A name such as `shop` or `acme/shop`.</td></tr><tr><td><code>commit</code></td><td>body, required</td><td>The commit that was scanned.</td></tr><tr><td><code>keys_revision</code></td><td>body</td><td>The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload.</td></tr><tr><td><code>flags</code></td><td>body</td><td>The keys that were found.</td></tr><tr><td><code>uploaded_at</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the upload; the cluster sets it.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Remove the code references of a repository.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/evaluation</code></summary><p>Evaluates all flags of an environment for one context, for applications that have no rules.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>from</code></td><td>query</td><td>The revision or event that the client has everything up to.</td></tr><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>from</code></td><td>query</td><td>The revision or event that the client has everything up to.</td></tr><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>Bandera-Level</code></td><td>header</td><td>The evaluation level of an SDK, which acknowledges changes.</td></tr><tr><td><code>Bandera-SDK</code></td><td>header</td><td>Its name and version, such as `python/0.3.0`.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>from</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>Experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Includes those that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Experiments older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>The flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
@@ -11427,6 +11652,7 @@ enum APIDocuments {
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/publications</code></summary><p>Get addresses of the environment&#x27;s rules and values that caches may keep. They need no token, and end with the one that asks for them.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/releases</code></summary><p>Releases, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that ended too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Releases older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/removal-list</code></summary><p>List stale flags with the value to keep in the code, or the reasons not to remove them yet.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>days</code></td><td>query</td><td>The number of days that all users must have had the same variation.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/reports</code></summary><p>Report the usage and the observations that an SDK has added up. See the SDK specification.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>dropped</code></td><td>body</td><td></td></tr><tr><td><code>usage</code></td><td>body</td><td></td></tr><tr><td><code>users</code></td><td>body</td><td></td></tr><tr><td><code>observations</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/rules</code></summary><p>All flags and segments of an environment at one revision, for whoever evaluates by itself.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>As it was at this revision. 0 = now.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/scan-keys</code></summary><p>List the flag keys that a code scan searches for, including those of archived flags.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments</code></summary><p>The segments of an environment, sorted by key.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Segments after this one. Empty = from the first on.</td></tr><tr><td><code>key</code></td><td>query</td><td>Only this one. Empty = all.</td></tr></table></details>

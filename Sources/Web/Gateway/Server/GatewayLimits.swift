@@ -40,6 +40,17 @@ package enum GatewayLimits {
     static let tickInterval = TimeAmount.seconds(1)
     /// Bytes that wait for a slow reader until it is sent no more.
     static let outboundBytesMax = 256 << 10
+    /// A shorter frame is sent without compression, which would only delay it.
+    static let compressedBytesMin = 2 << 10
+    /// How long an SDK's stream is quiet before a heartbeat: at least, and by how much longer at most.
+    static let quietMin = TimeAmount.seconds(2)
+    static let quietJitter = TimeAmount.milliseconds(750)
+    /// How often a busy stream has a heartbeat, for the cluster's time.
+    static let timeInterval = TimeAmount.seconds(30)
+    /// How often a stale stream looks whether the node has caught up.
+    static let staleInterval = TimeAmount.milliseconds(100)
+    /// Bytes of the header `Bandera-SDK`; a longer one is ignored.
+    static let sdkNameBytesMax = 64
     /// What a browser keeps of a request ID, and what is accepted from a client.
     static let requestIDBytesMax = 64
     /// Followed answers of one event loop, and of one organization there; the same for live pages.

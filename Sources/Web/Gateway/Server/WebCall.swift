@@ -22,6 +22,7 @@ package final class WebCall: HoldableCall {
     package var ticket: (text: String, purpose: Ticket.Purpose)?
     package var countsEvaluation = false
     package var isStale = false
+    package var hasStream = false
     package let deadline: NIODeadline
 
     /// That of the token in hexadecimal; `nil` without one.

@@ -39,6 +39,7 @@ extension Status {
         case "BODY_TOO_LARGE": return 413
         case "HEADERS_TOO_LARGE": return 431
         case "METHOD_NOT_ALLOWED": return 405
+        case "MISDIRECTED": return 421
         default: break
         }
         return switch self.code {

@@ -10642,7 +10642,7 @@ const ProtobufCMessageDescriptor bandera__v1__evaluate_all_response__descriptor 
   (ProtobufCMessageInit) bandera__v1__evaluate_all_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__watch_request__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__v1__watch_request__field_descriptors[8] =
 {
   {
     "environment",
@@ -10728,6 +10728,18 @@ static const ProtobufCFieldDescriptor bandera__v1__watch_request__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "level",
+    160,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WatchRequest, level),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__watch_request__field_indices_by_name[] = {
   3,   /* field[3] = context */
@@ -10735,13 +10747,15 @@ static const unsigned bandera__v1__watch_request__field_indices_by_name[] = {
   4,   /* field[4] = epoch */
   1,   /* field[1] = from */
   2,   /* field[2] = has_basis */
+  7,   /* field[7] = level */
   6,   /* field[6] = signature */
   5,   /* field[5] = strict */
 };
-static const ProtobufCIntRange bandera__v1__watch_request__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__watch_request__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 160, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor =
 {
@@ -10751,10 +10765,10 @@ const ProtobufCMessageDescriptor bandera__v1__watch_request__descriptor =
   "Bandera__V1__WatchRequest",
   "bandera.v1",
   sizeof(Bandera__V1__WatchRequest),
-  7,
+  8,
   bandera__v1__watch_request__field_descriptors,
   bandera__v1__watch_request__field_indices_by_name,
-  1,  bandera__v1__watch_request__number_ranges,
+  2,  bandera__v1__watch_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__watch_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -577,6 +577,51 @@ void   bandera__peer__v1__vitals__free_unpacked
   assert(message->base.descriptor == &bandera__peer__v1__vitals__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__peer__v1__older_clients__init
+                     (Bandera__Peer__V1__OlderClients         *message)
+{
+  static const Bandera__Peer__V1__OlderClients init_value = BANDERA__PEER__V1__OLDER_CLIENTS__INIT;
+  *message = init_value;
+}
+size_t bandera__peer__v1__older_clients__get_packed_size
+                     (const Bandera__Peer__V1__OlderClients *message)
+{
+  assert(message->base.descriptor == &bandera__peer__v1__older_clients__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__peer__v1__older_clients__pack
+                     (const Bandera__Peer__V1__OlderClients *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__peer__v1__older_clients__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__peer__v1__older_clients__pack_to_buffer
+                     (const Bandera__Peer__V1__OlderClients *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__peer__v1__older_clients__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Peer__V1__OlderClients *
+       bandera__peer__v1__older_clients__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Peer__V1__OlderClients *)
+     protobuf_c_message_unpack (&bandera__peer__v1__older_clients__descriptor,
+                                allocator, len, data);
+}
+void   bandera__peer__v1__older_clients__free_unpacked
+                     (Bandera__Peer__V1__OlderClients *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__peer__v1__older_clients__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__peer__v1__link_report__init
                      (Bandera__Peer__V1__LinkReport         *message)
 {
@@ -2917,7 +2962,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[18] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[20] =
 {
   {
     "role",
@@ -3135,6 +3180,30 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "older_clients",
+    160,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Peer__V1__Vitals, n_older_clients),
+    offsetof(Bandera__Peer__V1__Vitals, older_clients),
+    &bandera__peer__v1__older_clients__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "has_older_clients",
+    161,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, has_older_clients),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
@@ -3144,11 +3213,13 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   6,   /* field[6] = condition */
   7,   /* field[7] = durable */
   11,   /* field[11] = election_ms */
+  19,   /* field[19] = has_older_clients */
   10,   /* field[10] = heartbeat_ms */
   17,   /* field[17] = is_backup_failing */
   13,   /* field[13] = is_timing_fixed */
   2,   /* field[2] = leader */
   12,   /* field[12] = links */
+  18,   /* field[18] = older_clients */
   0,   /* field[0] = role */
   8,   /* field[8] = snapshot_bytes */
   9,   /* field[9] = snapshot_received_bytes */
@@ -3156,12 +3227,13 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   5,   /* field[5] = time_ms */
   14,   /* field[14] = web_url */
 };
-static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[3 + 1] =
+static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 120, 14 },
   { 130, 15 },
-  { 0, 18 }
+  { 160, 18 },
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3171,11 +3243,88 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  18,
+  20,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
-  3,  bandera__peer__v1__vitals__number_ranges,
+  4,  bandera__peer__v1__vitals__number_ranges,
   (ProtobufCMessageInit) bandera__peer__v1__vitals__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__peer__v1__older_clients__field_descriptors[4] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__OlderClients, environment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "level",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__OlderClients, level),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__OlderClients, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "sdk",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__OlderClients, sdk),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__peer__v1__older_clients__field_indices_by_name[] = {
+  2,   /* field[2] = count */
+  0,   /* field[0] = environment */
+  1,   /* field[1] = level */
+  3,   /* field[3] = sdk */
+};
+static const ProtobufCIntRange bandera__peer__v1__older_clients__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__peer__v1__older_clients__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.peer.v1.OlderClients",
+  "OlderClients",
+  "Bandera__Peer__V1__OlderClients",
+  "bandera.peer.v1",
+  sizeof(Bandera__Peer__V1__OlderClients),
+  4,
+  bandera__peer__v1__older_clients__field_descriptors,
+  bandera__peer__v1__older_clients__field_indices_by_name,
+  1,  bandera__peer__v1__older_clients__number_ranges,
+  (ProtobufCMessageInit) bandera__peer__v1__older_clients__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__peer__v1__link_report__field_descriptors[3] =

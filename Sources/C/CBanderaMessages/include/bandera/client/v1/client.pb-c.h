@@ -1555,10 +1555,14 @@ struct  Bandera__V1__WatchRequest
    * Who the context is about, signed by the application's server: see `AccessToken.context_key`.
    */
   ProtobufCBinaryData signature;
+  /*
+   * The newest evaluation level that the client understands. 0 = not said, which is level 1.
+   */
+  uint32_t level;
 };
 #define BANDERA__V1__WATCH_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__watch_request__descriptor) \
-    , NULL, 0, 0, NULL, 0, 0, {0,NULL} }
+    , NULL, 0, 0, NULL, 0, 0, {0,NULL}, 0 }
 
 
 /*

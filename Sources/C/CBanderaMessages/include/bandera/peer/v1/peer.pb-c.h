@@ -32,6 +32,7 @@ typedef struct Bandera__Peer__V1__SnapshotOffer Bandera__Peer__V1__SnapshotOffer
 typedef struct Bandera__Peer__V1__SnapshotChunk Bandera__Peer__V1__SnapshotChunk;
 typedef struct Bandera__Peer__V1__SnapshotStatus Bandera__Peer__V1__SnapshotStatus;
 typedef struct Bandera__Peer__V1__Vitals Bandera__Peer__V1__Vitals;
+typedef struct Bandera__Peer__V1__OlderClients Bandera__Peer__V1__OlderClients;
 typedef struct Bandera__Peer__V1__LinkReport Bandera__Peer__V1__LinkReport;
 typedef struct Bandera__Peer__V1__RoundTripMark Bandera__Peer__V1__RoundTripMark;
 typedef struct Bandera__Peer__V1__RaftMessage Bandera__Peer__V1__RaftMessage;
@@ -570,10 +571,41 @@ struct  Bandera__Peer__V1__Vitals
    * Whether its last attempt to list, write or delete backups failed.
    */
   protobuf_c_boolean is_backup_failing;
+  /*
+   * All its clients that lack the newest evaluation level. Sent after a change, and every few seconds.
+   */
+  size_t n_older_clients;
+  Bandera__Peer__V1__OlderClients **older_clients;
+  /*
+   * Whether this message has that list, which can be empty.
+   */
+  protobuf_c_boolean has_older_clients;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0 }
+
+
+/*
+ * The clients of one node that evaluate the rules of one environment at one level.
+ */
+struct  Bandera__Peer__V1__OlderClients
+{
+  ProtobufCMessage base;
+  /*
+   * As `organization/environment`.
+   */
+  ProtobufCBinaryData environment;
+  uint32_t level;
+  uint32_t count;
+  /*
+   * The name and version of one of their SDKs. Empty = not said.
+   */
+  ProtobufCBinaryData sdk;
+};
+#define BANDERA__PEER__V1__OLDER_CLIENTS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__older_clients__descriptor) \
+    , {0,NULL}, 0, 0, {0,NULL} }
 
 
 /*
@@ -1237,6 +1269,25 @@ Bandera__Peer__V1__Vitals *
 void   bandera__peer__v1__vitals__free_unpacked
                      (Bandera__Peer__V1__Vitals *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Peer__V1__OlderClients methods */
+void   bandera__peer__v1__older_clients__init
+                     (Bandera__Peer__V1__OlderClients         *message);
+size_t bandera__peer__v1__older_clients__get_packed_size
+                     (const Bandera__Peer__V1__OlderClients   *message);
+size_t bandera__peer__v1__older_clients__pack
+                     (const Bandera__Peer__V1__OlderClients   *message,
+                      uint8_t             *out);
+size_t bandera__peer__v1__older_clients__pack_to_buffer
+                     (const Bandera__Peer__V1__OlderClients   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Peer__V1__OlderClients *
+       bandera__peer__v1__older_clients__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__peer__v1__older_clients__free_unpacked
+                     (Bandera__Peer__V1__OlderClients *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Peer__V1__LinkReport methods */
 void   bandera__peer__v1__link_report__init
                      (Bandera__Peer__V1__LinkReport         *message);
@@ -1676,6 +1727,9 @@ typedef void (*Bandera__Peer__V1__SnapshotStatus_Closure)
 typedef void (*Bandera__Peer__V1__Vitals_Closure)
                  (const Bandera__Peer__V1__Vitals *message,
                   void *closure_data);
+typedef void (*Bandera__Peer__V1__OlderClients_Closure)
+                 (const Bandera__Peer__V1__OlderClients *message,
+                  void *closure_data);
 typedef void (*Bandera__Peer__V1__LinkReport_Closure)
                  (const Bandera__Peer__V1__LinkReport *message,
                   void *closure_data);
@@ -1789,6 +1843,7 @@ extern const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_chunk__descr
 extern const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__peer__v1__snapshot_status__state__descriptor;
 extern const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor;
+extern const ProtobufCMessageDescriptor bandera__peer__v1__older_clients__descriptor;
 extern const ProtobufCMessageDescriptor bandera__peer__v1__link_report__descriptor;
 extern const ProtobufCMessageDescriptor bandera__peer__v1__round_trip_mark__descriptor;
 extern const ProtobufCMessageDescriptor bandera__peer__v1__raft_message__descriptor;

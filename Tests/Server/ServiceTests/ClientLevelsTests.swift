@@ -1,0 +1,74 @@
+import FlagStore
+import Flags
+import PeerProtocol
+import Raft
+import Service
+import Testing
+
+@Suite struct ClientLevelsTests {
+    private static let production = EventCluster.production
+    private static let clause = Clause(attribute: "age", .isIn, [18], isLenient: true)
+    private static let lenient = Self.flag("menu", Self.clause)
+
+    @Test func aWriteIsWarnedOfTheOlderClientsOfAllNodes() throws {
+        let (here, there) = (ClientLevels(), ClientLevels())
+        func warnings(_ flag: FlagDefinition, in place: EnvironmentID = Self.production) -> [String]
+        {
+            here.warnings(about: .createFlag(place, flag), in: FlagStore()).map(\.english)
+        }
+        #expect(Self.group(EvaluationLevel.newest) == nil)
+        let silent = try #require(Self.group(0))
+        here.add(silent)
+        there.add(try #require(Self.group(1, sdk: "go/0.2.0")))
+        there.add(silent)
+        here.heard(try #require(there.announcement(at: Tick(0))), from: NodeID(2), at: Tick(0))
+        #expect(warnings(Self.lenient).first?.hasSuffix("3 (go/0.2.0, …)") == true)
+        #expect(warnings(FlagDefinition(key: "plain")).isEmpty)
+        #expect(warnings(Self.lenient, in: "acme/staging").isEmpty)
+        // The other node has fallen silent.
+        _ = here.announcement(at: Tick(60_000))
+        #expect(warnings(Self.lenient).first?.hasSuffix(": 1") == true)
+        here.remove(silent)
+        #expect(warnings(Self.lenient).isEmpty)
+    }
+
+    @Test func theLevelIsThatOfTheWholeFlagAndOfItsSegments() throws {
+        var cluster = EventCluster { $0 = Self.lenient }
+        let levels = ClientLevels()
+        levels.add(try #require(Self.group(1)))
+        func warns(_ command: Command) -> Bool {
+            !levels.warnings(about: command, in: cluster.store).isEmpty
+        }
+        var patch = FlagPatch()
+        patch.enabled = true
+        #expect(warns(.updateFlag(Self.production, "menu", patch)))
+        patch.rules = []
+        #expect(!warns(.updateFlag(Self.production, "menu", patch)))
+        var adults = SegmentDefinition(key: "adults")
+        adults.rules = [[Self.clause]]
+        #expect(warns(.putSegment(Self.production, adults)))
+        cluster.apply(.putSegment(Self.production, adults))
+        let member = Self.flag("bar", Clause(attribute: "", .segment, ["adults"]))
+        #expect(warns(.createFlag(Self.production, member)))
+    }
+
+    @Test func nodesAreToldAfterAChangeAndEveryFewSeconds() throws {
+        let (levels, group) = (ClientLevels(), try #require(Self.group(1)))
+        levels.add(group)
+        #expect(levels.announcement(at: Tick(0))?.map(\.count) == [1])
+        #expect(levels.announcement(at: Tick(250)) == nil)
+        #expect(levels.announcement(at: Tick(2_000))?.count == 1)
+        levels.remove(group)
+        #expect(levels.announcement(at: Tick(2_250)) == [])
+    }
+
+    private static func flag(_ key: FlagKey, _ clause: Clause) -> FlagDefinition {
+        var flag = FlagDefinition(key: key)
+        flag.targeting.rules = [Rule(id: "r", clauses: [clause], serve: .variation("on"))]
+        return flag
+    }
+
+    private static func group(_ level: UInt32, sdk: String = "") -> ClientLevels.Group? {
+        ClientLevels.Group(environment: Self.production, level: level, sdk: sdk)
+    }
+}
