@@ -67,17 +67,17 @@ final class HTTP1Handler: ChannelDuplexHandler {
         _ context: ChannelHandlerContext
     ) -> ByteBuffer {
         var bytes = context.channel.allocator.buffer(capacity: capacity)
-        bytes.writeString("HTTP/1.1 ")
+        bytes.writeStaticString("HTTP/1.1 ")
         bytes.writeString(String(status))
-        bytes.writeString(" ")
+        bytes.writeStaticString(" ")
         bytes.writeString(HTTPResponseStatus(statusCode: status).reasonPhrase)
         for (name, value) in fields {
-            bytes.writeString("\r\n")
+            bytes.writeStaticString("\r\n")
             bytes.writeString(name)
-            bytes.writeString(": ")
+            bytes.writeStaticString(": ")
             bytes.writeString(value)
         }
-        bytes.writeString("\r\n\r\n")
+        bytes.writeStaticString("\r\n\r\n")
         return bytes
     }
 
