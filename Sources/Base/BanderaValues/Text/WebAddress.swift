@@ -26,6 +26,7 @@ package struct WebAddress: Hashable, Sendable {
         }
         let mark = bytes.firstIndex(of: UInt8(ascii: "?"))
         var path: [String] = []
+        path.reserveCapacity(8)
         var start = bytes.index(after: bytes.startIndex)
         let end = mark ?? bytes.endIndex
         while true {

@@ -13,13 +13,13 @@ struct FolderScan {
     /// Fails if a file cannot be read: a partial scan would report used flags as unused.
     init(_ folder: GitFolder, keys: [FlagKey]) throws {
         self.scanner = KeyScanner(keys: keys)
-        for file in folder.files {
-            if try self.scan(file, in: folder.path) {
-                self.scannedFiles += 1
-            } else {
-                self.skippedFiles += 1
-            }
-        }
+        let scanned = try folder.files.filter { try self.scan($0, in: folder.path) }
+        self.scannedFiles = scanned.count
+        self.skippedFiles = folder.files.count - scanned.count
+        // Only now is it known which constants stand for keys.
+        guard !self.scanner.languages.isEmpty else { return }
+        self.scanner = KeyScanner(keys: keys, constantsIn: self.scanner.languages)
+        for file in scanned { _ = try self.scan(file, in: folder.path) }
     }
 
     var flags: [KeyMatches] { self.scanner.found }

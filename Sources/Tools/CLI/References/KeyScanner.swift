@@ -3,7 +3,8 @@ internal import Flags
 /// Finds flag keys in files, in one pass whose cost does not depend on the number of keys.
 ///
 /// The text is split into words of the characters that keys may have. A key matches a whole word, or
-/// whole parts between the dots of a word, as in `flags.new_checkout`. The longest key wins.
+/// whole parts between the dots of a word, as in `flags.new_checkout`. The longest key wins. The constants
+/// of `flag types` match like their keys, and the file that declares them does not count.
 struct KeyScanner {
     /// Longer words are encoded data.
     private static let wordBytesMax = 4096
@@ -14,9 +15,11 @@ struct KeyScanner {
         (try? FlagKey(String(Unicode.Scalar(byte))).validate()) != nil
     }
 
+    /// The languages of the files of constants that were seen so far.
+    private(set) var languages: Set<SourceLanguage> = []
     private var matches: [KeyMatches]
-    /// The index of each key in `matches`.
-    private var indexes: [ArraySlice<UInt8>: Int] = [:]
+    /// The indexes in `matches` of the flags that a key or a constant can stand for.
+    private var indexes: [ArraySlice<UInt8>: [Int]] = [:]
     /// The part before each dot of each key.
     private var prefixes: Set<ArraySlice<UInt8>> = []
     private var word: [UInt8] = []
@@ -25,11 +28,16 @@ struct KeyScanner {
     private var foundInLine: Set<Int> = []
     private var location = CodeLocation(path: "", line: 1)
 
-    init(keys: [FlagKey]) {
+    init(keys: [FlagKey], constantsIn languages: Set<SourceLanguage> = []) {
         self.matches = keys.sorted().map { KeyMatches(key: $0, count: 0) }
         for (index, entry) in self.matches.enumerated() {
             let bytes = Array(entry.key.rawValue.utf8)
-            self.indexes[bytes[...]] = index
+            let names = languages.flatMap {
+                [$0.name(of: entry.key), $0.distinctName(of: entry.key)]
+            }
+            for name in [bytes] + names.map({ Array($0.utf8) }) {
+                self.indexes[name[...], default: []].append(index)
+            }
             for end in bytes.indices where bytes[end] == Self.dot {
                 self.prefixes.insert(bytes[..<end])
             }
@@ -48,8 +56,12 @@ struct KeyScanner {
             bytes += more
         }
         let high = SavedText.utf16Layout(bytes)?.high
-        guard !Self.narrowed(Array(bytes.prefix(Self.probeBytes)), high: high).contains(0) else {
-            return false
+        let probe = Self.narrowed(Array(bytes.prefix(Self.probeBytes)), high: high)
+        guard !probe.contains(0) else { return false }
+        let firstLine = probe.prefix { $0 != 0x0A && $0 != 0x0D }
+        if let language = SourceLanguage(firstLine: String(decoding: firstLine, as: UTF8.self)) {
+            self.languages.insert(language)
+            return true
         }
         self.location = CodeLocation(path: path, line: 1)
         var previous: UInt8 = 0
@@ -109,19 +121,19 @@ struct KeyScanner {
     private mutating func matchWord() {
         var start = 0
         while start < self.word.count, self.word.count <= Self.wordBytesMax {
-            let (index, end) = self.longestKey(at: start)
-            if let index { self.record(index) }
+            let (indexes, end) = self.longestKey(at: start)
+            for index in indexes ?? [] { self.record(index) }
             start = end + 1
         }
     }
 
     /// The longest key that starts at a part of the word, and its end; without a key, the part's end.
-    private func longestKey(at start: Int) -> (index: Int?, end: Int) {
+    private func longestKey(at start: Int) -> (indexes: [Int]?, end: Int) {
         var end = self.endOfPart(at: start)
-        var longest = (index: self.indexes[self.word[start..<end]], end: end)
+        var longest = (indexes: self.indexes[self.word[start..<end]], end: end)
         while end < self.word.count, self.prefixes.contains(self.word[start..<end]) {
             end = self.endOfPart(at: end + 1)
-            if let index = self.indexes[self.word[start..<end]] { longest = (index, end) }
+            if let indexes = self.indexes[self.word[start..<end]] { longest = (indexes, end) }
         }
         return longest
     }

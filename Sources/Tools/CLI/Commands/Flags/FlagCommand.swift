@@ -18,7 +18,7 @@ struct FlagCommand: AsyncParsableCommand {
             FlagExplainCommand.self, FlagHistoryCommand.self, FlagDiffCommand.self,
             FlagWatchCommand.self, FlagStaleCommand.self, FlagUnarchiveCommand.self,
             FlagDeleteCommand.self, FlagReferencesCommand.self, FlagScansCommand.self,
-            FlagRemovalListCommand.self,
+            FlagRemovalListCommand.self, FlagTypesCommand.self,
         ]
     )
 }

@@ -9,8 +9,8 @@ struct FlagReferencesCommand: AsyncParsableCommand {
         commandName: "references",
         abstract: "Find flag keys in source code, and upload their locations.",
         discussion: """
-            Searches the text files that git does not ignore for the environment's flag keys. An \
-            upload contains paths and line numbers, but no source code.
+            Searches the text files that git does not ignore for the environment's flag keys, and \
+            for the constants of 'bandera flag types'. An upload contains paths and line numbers, but no source code.
 
             JSON fields: scanned_files, skipped_files, flags (key, count, locations), upload.
             """
