@@ -115,9 +115,9 @@ struct ArchitectureTests {
         let sdk = """
             Audience Clause ClauseOperator ContextValue Documented EnvironmentID Evaluation
             EvaluationContext EvaluationErrorCode EvaluationReason ExperimentPhase FieldSet Fielded
-            Flag FlagDefinition FlagKey FlagLabels FlagStatus FlagsError ObjectField Override
-            OverrideLevel Prerequisite Resolution Revision RolloutPercentage Rule SegmentDefinition
-            Serve Split Target Targeting Timestamp Value Variation WeightedVariation
+            Flag FlagDefinition FlagKey FlagLabels FlagStatus FlagsError Hashing ObjectField
+            Override OverrideLevel Prerequisite Resolution Revision RolloutPercentage Rule
+            SegmentDefinition Serve Split Target Targeting Timestamp Value Variation WeightedVariation
             """
         var found: [Substring] = []
         for target in ["BanderaValues", "Flags"].compactMap(self.graph.target) {
