@@ -86,7 +86,7 @@ def test_the_examples_of_the_page(site, tmp_path):
     program = "\n".join([*EXAMPLES, "test_premium_users_get_the_dark_theme()", "assert flags.flush(120) and not flags.dropped"])
     output = python(program, site=site, folder=tmp_path)
     assert output.startswith(f"{FIRST_OUTPUT}light None ERROR FLAG_NOT_FOUND None\n")
-    assert "ready" in output and output.endswith("semantic\n")
+    assert "ready" in output and output.count("semantic") == 2
 
 
 def test_the_provider_evaluates_and_tracks(site, tmp_path, organization, variables):

@@ -43,6 +43,7 @@ class FakeNode(ThreadingHTTPServer):
         self.flags = {each["key"]: each for each in flags}
         self.revision = 1
         self.hello = {}
+        self.neighbors = []
         self.token = TOKEN
         self.streams = []
         self.posts = {"reports": [], "acknowledgements": []}
@@ -117,7 +118,8 @@ class Handler(BaseHTTPRequestHandler):
         if not self.is_authorized():
             return
         if self.path.endswith("/topology"):
-            self.answer(200, {"nodes": []})
+            is_refused = self.server.hello.get("stale") and self.headers["Bandera-Stream"] != "s"
+            self.answer(503 if is_refused else 200, {"nodes": self.server.neighbors})
             return
         node, stream = self.server, queue.SimpleQueue()
         with node.changed:

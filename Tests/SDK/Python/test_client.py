@@ -139,6 +139,12 @@ def test_takes_the_flags_of_a_stale_node_until_it_recovers(node, connect):
     assert client.details("menu").reason == "STATIC"
 
 
+def test_a_stale_node_leads_to_a_current_one(node, secure_node, certificate, connect):
+    node.hello, node.neighbors = {"stale": True}, [{"id": 2, "web_url": secure_node.url}]
+    client = connect(node, ca_file=certificate)
+    assert (client.wait_until_ready(PATIENCE), client.node.url) == ("live", secure_node.url)
+
+
 def test_a_later_level_is_an_error_only_for_its_flag(node, connect):
     node.put(flag("future", level=3, rules="new"))
     client = connect(node)

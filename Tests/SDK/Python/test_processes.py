@@ -4,6 +4,7 @@ import os
 import subprocess
 import sys
 import textwrap
+from types import SimpleNamespace
 
 import pytest
 
@@ -120,7 +121,7 @@ def test_a_child_inherits_no_held_lock(secure_node, start):
 
 def test_a_fork_without_hooks_is_noticed_at_the_first_use(secure_node, start):
     program = """
-        # uWSGI forks in C. Without a participant, the hooks of os.fork do as little.
+        # Without a participant, the hooks of os.fork do as little as those of a fork in C.
         bandera._process.unregister(flags._sessions)
         flags.is_enabled("menu")
         if child := os.fork():
@@ -147,6 +148,13 @@ def test_workers_of_multiprocessing_send_their_last_report(secure_node, start, m
     """
     finish(start(program))
     assert secure_node.count() == 2
+
+
+def test_warns_in_a_master_of_uwsgi_without_fork_hooks(node, connect, monkeypatch, caplog):
+    for options in {"py-call-uwsgi-fork-hooks": True}, {}:
+        monkeypatch.setitem(sys.modules, "uwsgi", SimpleNamespace(opt=options, worker_id=lambda: 0))
+        connect(node)
+        assert ("uWSGI" in caplog.text) == (not options)
 
 
 def test_a_closed_client_stays_closed_in_a_child(secure_node, start):

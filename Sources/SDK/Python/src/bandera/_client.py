@@ -167,7 +167,7 @@ class _Sessions:
         session.start()
 
     def current(self) -> Session:
-        # uWSGI forks without running Python's hooks.
+        # A server in C can fork without running Python's hooks, and the flags would then freeze silently.
         if self._session.process_id != os.getpid():
             self.restart_after_fork()
         return self._session

@@ -20,6 +20,7 @@ from typing import Protocol
 _logger = logging.getLogger("bandera")
 # A name server can take longer. The fork then goes ahead.
 _FORK_DELAY_MAX = 1.0
+_UWSGI_FORK_OPTIONS = {"py-call-uwsgi-fork-hooks", "py-call-fork-hooks", "py-call-osafterfork"}
 
 
 class Participant(Protocol):
@@ -36,12 +37,11 @@ class _Process:
     def __init__(self) -> None:
         self.condition = threading.Condition()
         self.unforkable_threads = 0
-        self.is_in_fork_hook = False
         self.has_finalizer = False
 
 
 _participants: set[Participant] = set()
-# By process ID, because uWSGI forks without running Python's hooks.
+# By process ID, because a server in C can fork without running Python's hooks.
 _processes: dict[int, _Process] = {}
 
 
@@ -77,8 +77,9 @@ def log(level: int, message: str, *arguments: object, exc_info: bool = False) ->
 
 def spawn(name: str, target: Callable[[], None]) -> None:
     """Runs a function on a thread that does not keep the process alive."""
-    if _this_process().is_in_fork_hook:
-        # `Thread.start` waits for the thread. Under gevent, that would run the event loop while the parent still shares it.
+    if "gevent.monkey" in sys.modules:
+        # `Thread.start` waits, and in a fork's hook that would run the event loop while the parent still shares it.
+        # Besides, a greenlet outlives a fork, and a `Thread` then raises at its end.
         _thread.start_new_thread(target, ())
     else:
         threading.Thread(target=target, name=f"bandera-{name}", daemon=True).start()
@@ -88,6 +89,7 @@ def register(participant: Participant) -> None:
     """Restarts a participant in each child, and closes it at exit."""
     _participants.add(participant)
     _close_with_multiprocessing()
+    _check_uwsgi()
 
 
 def unregister(participant: Participant) -> None:
@@ -117,6 +119,13 @@ def _close_with_multiprocessing() -> None:
         add_finalizer(_close_all)
 
 
+def _check_uwsgi() -> None:
+    """Warns in uWSGI's master if its workers will inherit the interpreter's own lock in whatever state it is."""
+    uwsgi = sys.modules.get("uwsgi")
+    if uwsgi and hasattr(uwsgi, "opt") and uwsgi.worker_id() == 0 and not uwsgi.opt.keys() & _UWSGI_FORK_OPTIONS:
+        log(logging.WARNING, "Feature flags: set py-call-uwsgi-fork-hooks or lazy-apps, or uWSGI's workers can hang")
+
+
 def _before_fork() -> None:
     process = _this_process()
     process.condition.acquire()
@@ -129,13 +138,8 @@ def _after_fork_in_parent() -> None:
 
 def _after_fork_in_child() -> None:
     _processes.clear()
-    process = _this_process()
-    process.is_in_fork_hook = True
-    try:
-        for participant in list(_participants):
-            participant.restart_after_fork()
-    finally:
-        process.is_in_fork_hook = False
+    for participant in list(_participants):
+        participant.restart_after_fork()
     if _participants:
         _close_with_multiprocessing()
 

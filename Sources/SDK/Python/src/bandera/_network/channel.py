@@ -134,15 +134,15 @@ class Channel:
         self._address = parse_url(url)
         self._transport: Transport | None = None
 
-    def request(self, method: str, path: str, body: bytes | None = None) -> Response:
+    def request(self, method: str, path: str, body: bytes | None = None, headers: Mapping[str, str] | None = None) -> Response:
         """Sends a request that is safe to repeat, and returns the response."""
         with self._translated_errors():
             if self._transport is not None:
                 # The node may have closed the connection while it was idle.
                 with suppress(ConnectionError):
-                    return self._complete(*self._send(method, path, {}, body))
+                    return self._complete(*self._send(method, path, headers or {}, body))
                 self.close()
-            return self._complete(*self._send(method, path, {}, body))
+            return self._complete(*self._send(method, path, headers or {}, body))
 
     def open_stream(self, path: str, headers: Mapping[str, str]) -> HTTPResponse | Response:
         """Returns a response with the status 200 for `chunks`, or any other response completely."""

@@ -6,7 +6,7 @@ import logging
 import math
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import closing
 from functools import partial
 from random import Random
@@ -123,11 +123,11 @@ class Connection:
             else:
                 self._plan.probed(action.url, None, now)
 
-    def _probe(self, url: str) -> None:
+    def _probe(self, url: str, headers: Mapping[str, str] | None = None) -> None:
         topology, round_trip = None, None
         try:
             with closing(Channel(self._network, url)) as channel:
-                response = channel.request("GET", "/api/v1/cluster/topology")
+                response = channel.request("GET", "/api/v1/cluster/topology", headers=headers)
             if response.status == 200 and "nodes" in response.document:
                 topology, round_trip = parse_topology(response.document, self._settings.region, url), response.seconds
         except (ArithmeticError, Error, ValueError) as error:
@@ -137,6 +137,7 @@ class Connection:
                 self._plan.probed(url, round_trip, time.monotonic())
                 if topology is not None:
                     self._plan.learned(topology)
+                    self._nodes = self._plan.nodes
                 self._condition.notify()
 
     def _follow(self, url: str) -> None:
@@ -163,6 +164,9 @@ class Connection:
             self._condition.notify()
         if receiver is None:
             return
+        if stream.is_stale and stream.id is not None and self._settings.discover:
+            # A node that is cut off names the other nodes only to the clients that it serves.
+            self._probe(stream.node.url, {"Bandera-Stream": stream.id})
         for event in events:
             heartbeat = heartbeat_of(event)
             receiver.receive(event)
@@ -174,7 +178,7 @@ class Connection:
                 if update := receiver.take(is_stale=stream.is_stale):
                     self._publish(stream, update)
                 elif stream.has_published and not stream.is_stale:
-                    self._is_current(self._store.view.state)
+                    self._mark_current(self._store.view.state)
 
     def _adopt(self, stream: Stream, hello: Heartbeat) -> Receiver | None:
         """Makes a stream that has answered the current one, if it is wanted."""
@@ -210,7 +214,7 @@ class Connection:
         stream.is_stale = heartbeat.is_stale
         if stream.is_stale:
             self._plan.disconnected(time.monotonic())
-            self._is_interrupted()
+            self._mark_interrupted()
             self._failed(stream.node.url, _CUT_OFF)
         else:
             self._plan.connected(stream.node.url, time.monotonic())
@@ -229,14 +233,14 @@ class Connection:
         if self._store.publish(update, State.STALE if stream.is_stale else State.LIVE):
             self._on_change()
         stream.has_published = True
-        stream.acknowledge(update)
         if stream.is_stale:
             self._has_stale_source = True
             self._failed(stream.node.url, _CUT_OFF)
         else:
-            self._is_current(state)
+            stream.acknowledge(update)
+            self._mark_current(state)
 
-    def _is_current(self, state_before: State) -> None:
+    def _mark_current(self, state_before: State) -> None:
         """An up-to-date node has sent an event, and the client has its flags."""
         self._heard_at = time.monotonic()
         has_recovered = False
@@ -255,14 +259,14 @@ class Connection:
         if has_recovered and state_before is State.LIVE:
             self._store.announce_state()
 
-    def _is_interrupted(self) -> None:
+    def _mark_interrupted(self) -> None:
         """No up-to-date node is sending changes."""
         if self._live_since != math.inf:
             self._live_since, self._stale_at = math.inf, time.monotonic() + self._settings.stale_after
 
     def _replace_stream(self, stream: Stream | None) -> None:
         previous, self._stream = self._stream, stream
-        self._is_interrupted()
+        self._mark_interrupted()
         if previous is not None:
             previous.interrupt()
 
@@ -279,7 +283,7 @@ class Connection:
         if isinstance(cause, ProtocolError):
             self._malformed_after = self._store.view.revision
             self._store.report("protocol", ProtocolError(f"{url}: {cause}"))
-        elif stream.has_heartbeats and isinstance(cause.__cause__, TimeoutError):
+        elif stream.id is not None and isinstance(cause.__cause__, TimeoutError):
             self._store.report("connection", UnavailableError(f"{url}: the node has stopped responding"))
         if not stream.has_published:
             self._failed(url, cause)

@@ -13,7 +13,7 @@ from .._network.addresses import VISIBLE_ASCII
 from .parser import ServerSentEvent
 
 _HELD_BYTES_MAX = 256 << 20
-_EVENT_ID_BYTES_MAX = 1024
+_ID_BYTES_MAX = 1024
 _RULESET_EVENTS = frozenset(["snapshot", "change", "archive", "segment", "segment_removed", "bookmark", "resync"])
 
 
@@ -37,7 +37,7 @@ def heartbeat_of(event: ServerSentEvent) -> Heartbeat | None:
         return Heartbeat(
             optional(data, "time_ms", int),
             member(data, "stale", False),
-            optional(data, "stream", str),
+            _header_safe(optional(data, "stream", str)),
             optional(data, "node", int),
             member(data, "region", ""),
             optional(data, "expires_ms", int),
@@ -115,9 +115,6 @@ class Receiver:
 
     def _finish(self, event_id: str) -> None:
         update, self._incomplete = self._incomplete, Update()
-        # The ID goes back to a node in a header.
-        if len(event_id) > _EVENT_ID_BYTES_MAX or not VISIBLE_ASCII.fullmatch(event_id):
-            raise DocumentError("its ID is not valid")
         if self._is_inside_snapshot or not (update.is_snapshot or self._has_flags or self._complete):
             raise DocumentError("no complete snapshot came before it")
         if self._complete is None or update.is_snapshot:
@@ -127,7 +124,14 @@ class Receiver:
             self._complete.segments.update(update.segments)
             self._complete.is_urgent |= update.is_urgent
             self._complete.revision = update.revision
-        self._complete.event_id = event_id
+        self._complete.event_id = _header_safe(event_id)
+
+
+def _header_safe(identifier: str | None) -> str | None:
+    """Returns an ID that goes back to a node in a header."""
+    if identifier is not None and (len(identifier) > _ID_BYTES_MAX or not VISIBLE_ASCII.fullmatch(identifier)):
+        raise DocumentError("its ID is not valid")
+    return identifier
 
 
 def _document(event: ServerSentEvent) -> Document:

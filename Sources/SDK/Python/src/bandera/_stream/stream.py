@@ -20,6 +20,8 @@ class Stream:
 
     def __init__(self, network: Network, url: str, last_event_id: str | None) -> None:
         self.node = Node(url)
+        self.id: str | None = None
+        """The name in the `hello`. Older nodes send none, and no heartbeats either."""
         self.last_event_id = last_event_id
         self.retry_after = 0.0
         self.is_stale = False
@@ -27,13 +29,7 @@ class Stream:
         self.has_published = False
         self._network = network
         self._channel = Channel(network, url)
-        self._stream_id: str | None = None
         self._acknowledger: Acknowledger | None = None
-
-    @property
-    def has_heartbeats(self) -> bool:
-        """Whether the node sent a `hello`. The streams of older nodes fall silent when nothing changes."""
-        return self._stream_id is not None
 
     def open(self) -> tuple[Heartbeat, Iterator[ServerSentEvent]]:
         """Waits for the first event. Returns the `hello`, which older nodes do not send, and the other events."""
@@ -55,15 +51,15 @@ class Stream:
         hello = heartbeat_of(first)
         if hello is None:
             hello, events = Heartbeat(is_stale=response.getheader("Bandera-Stale") == "true"), chain([first], events)
-        self.node, self.is_stale, self._stream_id = Node(self.node.url, hello.node, hello.region), hello.is_stale, hello.stream
+        self.node, self.is_stale, self.id = Node(self.node.url, hello.node, hello.region), hello.is_stale, hello.stream
         return hello, events
 
     def acknowledge(self, update: Update) -> None:
         """Tells the node, soon, that evaluations include an update."""
-        if self._acknowledger is None and self._stream_id is not None:
+        if self._acknowledger is None and self.id is not None:
             # The node accepts only the token that opened the stream.
             channel = Channel(self._network, self.node.url, self._channel.token)
-            self._acknowledger = Acknowledger(channel, self._network.settings.path("acknowledgements"), self._stream_id)
+            self._acknowledger = Acknowledger(channel, self._network.settings.path("acknowledgements"), self.id)
             spawn("acknowledgements", self._acknowledger.run)
         if self._acknowledger is not None:
             self._acknowledger.published(update)
