@@ -14,6 +14,7 @@ Schema = TypedDict(
         "minimum": int,
         "maximum": int,
         "maxLength": int,
+        "readOnly": bool,
         "items": "Schema",
         "properties": dict[str, "Schema"],
         "required": list[str],
