@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from cluster import NODES, wait_until
 from programs import ROOT, run
 
 TEXT = 'ñ "\\ \u202e😀 */ ${x} \\(x)'
@@ -25,7 +26,8 @@ def generate(organization, variables):
     for key, values in VALUES.items():
         variations = [{"name": f"v{index}", "value": value} for index, value in enumerate(values)]
         organization.create_flag(key, name="*/ type: ignore", variations=variations)
-    organization.catch_up()
+    for node in NODES:
+        wait_until(lambda: organization.operator.get(f"http://{node}{organization.flags}?linearizable=true").ok, 60)
 
     def generate(language, path, *options):
         """Writes the file, and returns the names of its constants."""
@@ -49,6 +51,7 @@ def test_python(generate, variables, tmp_path):
     (tmp_path / "main.py").write_text(program)
     path = {"PYTHONPATH": str(ROOT / "Sources/SDK/Python/src")}
     check(tmp_path, variables, run(sys.executable, "-B", "main.py", cwd=tmp_path, env=os.environ | path), "main.py")
+    assert 'bandera.Flag("ratio", 2.0)' in (tmp_path / "flags.py").read_text()
 
 
 def test_typescript(generate, variables, tmp_path):

@@ -53,7 +53,13 @@ struct ConstantsFile {
         let (name, flag, language) = (constant.name, constant.flag, self.language)
         let (key, type) = (language.quoted(flag.key.rawValue), self.type(of: flag))
         let off = flag.variation(named: flag.offVariation)?.value ?? .null
-        let value = flag.definition.servedType == .integer ? off.json : language.literal(off)
+        let value =
+            switch (flag.definition.servedType, off) {
+            case (.integer, _): off.json
+            // In Python, the type of the default selects the getter.
+            case (.float, .number(let number)): number.description
+            default: language.literal(off)
+            }
         let title = flag.name.isEmpty || flag.name == flag.key.rawValue ? "." : ": \(flag.name)"
         let comment = language.documentation("\(name) is the flag \(flag.key)\(title)")
         return switch language {
