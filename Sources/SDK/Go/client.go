@@ -58,7 +58,8 @@ func New(config Config) (*Client, error) {
 func FromEnvironment() (*Client, error) { return New(ConfigFromEnvironment()) }
 
 func newClient(config Config) *Client {
-	c := &Client{defaults: config.DefaultContext.clone(), notifier: notifier{state: StateNotReady}, log: config.ErrorLog}
+	c := &Client{defaults: config.DefaultContext.clone(), log: config.ErrorLog}
+	c.notifier.state = StateNotReady
 	if c.log == nil {
 		c.log = log.Default()
 	}

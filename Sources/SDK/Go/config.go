@@ -176,6 +176,10 @@ func (c *Config) transport() (*transport.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	options := transport.Options{SDK: "go/" + Version, Environment: c.Environment, Token: token, Authorities: authorities}
-	return transport.NewClient(options), nil
+	return transport.NewClient(transport.Options{
+		SDK:         "go/" + Version,
+		Environment: c.Environment,
+		Token:       token,
+		Authorities: authorities,
+	}), nil
 }

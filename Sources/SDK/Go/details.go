@@ -71,18 +71,22 @@ type Metadata struct {
 // Map returns the members that are not empty, as the flag metadata of OpenFeature.
 func (m Metadata) Map() map[string]any {
 	entries := map[string]any{}
-	for _, entry := range [...][2]string{{"name", m.Name}, {"owner", m.Owner}, {"tags", m.Tags}, {"temporary_until", m.TemporaryUntil}} {
-		if entry[1] != "" {
-			entries[entry[0]] = entry[1]
+	add := func(name, text string) {
+		if text != "" {
+			entries[name] = text
 		}
 	}
+	add("name", m.Name)
+	add("owner", m.Owner)
+	add("tags", m.Tags)
+	add("temporary_until", m.TemporaryUntil)
 	if m.Revision != 0 {
 		entries["revision"] = int64(m.Revision)
 	}
 	return entries
 }
 
-func newDetails[T any](key string, result evaluation.Result, v *view, fallback T, convert func(any) (T, bool)) Details[T] {
+func newDetails[T any](key string, result evaluation.Result, v *view, fallback T, convert converter[T]) Details[T] {
 	details := Details[T]{Key: key, Value: fallback, Reason: ReasonError, Revision: v.revision()}
 	if result.Flag != nil {
 		details.Metadata = Metadata(result.Flag.Metadata)

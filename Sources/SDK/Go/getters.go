@@ -8,77 +8,82 @@ import (
 
 // IsEnabled returns the value of a Boolean flag, or false if it has none.
 func (c *Client) IsEnabled(key string, user EvaluationContext) bool {
-	return valueOf(c, key, &user, false, asBool)
+	return valueOf(c, key, user, false, asBool)
 }
 
 // BoolValue returns the value of a Boolean flag, or fallback if it has none.
 func (c *Client) BoolValue(key string, user EvaluationContext, fallback bool) bool {
-	return valueOf(c, key, &user, fallback, asBool)
+	return valueOf(c, key, user, fallback, asBool)
 }
 
 // StringValue returns the value of a string flag, or fallback if it has none.
 func (c *Client) StringValue(key string, user EvaluationContext, fallback string) string {
-	return valueOf(c, key, &user, fallback, asString)
+	return valueOf(c, key, user, fallback, asString)
 }
 
 // IntValue returns the value of a flag if it is a whole number, or else fallback.
 func (c *Client) IntValue(key string, user EvaluationContext, fallback int64) int64 {
-	return valueOf(c, key, &user, fallback, asInt)
+	return valueOf(c, key, user, fallback, asInt)
 }
 
 // FloatValue returns the value of a number flag, or fallback if it has none.
 func (c *Client) FloatValue(key string, user EvaluationContext, fallback float64) float64 {
-	return valueOf(c, key, &user, fallback, asFloat)
+	return valueOf(c, key, user, fallback, asFloat)
 }
 
 // ObjectValue returns a copy of a flag's value if it is a map[string]any or an []any, or else
 // fallback. Its elements have the types of [json.Unmarshal].
 func (c *Client) ObjectValue(key string, user EvaluationContext, fallback any) any {
-	return valueOf(c, key, &user, fallback, asObject)
+	return valueOf(c, key, user, fallback, asObject)
 }
 
 // BoolDetails is like [Client.BoolValue], and also returns the variant and the reason.
 func (c *Client) BoolDetails(key string, user EvaluationContext, fallback bool) Details[bool] {
-	return detailsOf(c, key, &user, fallback, asBool)
+	return detailsOf(c, key, user, fallback, asBool)
 }
 
 // StringDetails is like [Client.StringValue], and also returns the variant and the reason.
 func (c *Client) StringDetails(key string, user EvaluationContext, fallback string) Details[string] {
-	return detailsOf(c, key, &user, fallback, asString)
+	return detailsOf(c, key, user, fallback, asString)
 }
 
 // IntDetails is like [Client.IntValue], and also returns the variant and the reason.
 func (c *Client) IntDetails(key string, user EvaluationContext, fallback int64) Details[int64] {
-	return detailsOf(c, key, &user, fallback, asInt)
+	return detailsOf(c, key, user, fallback, asInt)
 }
 
 // FloatDetails is like [Client.FloatValue], and also returns the variant and the reason.
 func (c *Client) FloatDetails(key string, user EvaluationContext, fallback float64) Details[float64] {
-	return detailsOf(c, key, &user, fallback, asFloat)
+	return detailsOf(c, key, user, fallback, asFloat)
 }
 
 // ObjectDetails is like [Client.ObjectValue], and also returns the variant and the reason.
 func (c *Client) ObjectDetails(key string, user EvaluationContext, fallback any) Details[any] {
-	return detailsOf(c, key, &user, fallback, asObject)
+	return detailsOf(c, key, user, fallback, asObject)
 }
 
 // Details evaluates a flag of any type. The value has one of the types of [json.Unmarshal].
 func (c *Client) Details(key string, user EvaluationContext, fallback any) Details[any] {
-	return detailsOf(c, key, &user, fallback, asAny)
+	return detailsOf(c, key, user, fallback, asAny)
 }
 
 // Decode stores the value of a flag in a T, such as a struct, as [json.Unmarshal] does. If there is
 // no value, or it does not fit, the details have fallback.
 func Decode[T any](c *Client, key string, user EvaluationContext, fallback T) Details[T] {
-	return detailsOf(c, key, &user, fallback, func(value any) (decoded T, ok bool) {
+	return detailsOf(c, key, user, fallback, func(value any) (decoded T, ok bool) {
 		text, err := json.Marshal(value)
 		ok = err == nil && json.Unmarshal(text, &decoded) == nil
 		return decoded, ok
 	})
 }
 
-func valueOf[T any](c *Client, key string, user *EvaluationContext, fallback T, convert func(any) (T, bool)) T {
-	if result, _ := c.evaluate(key, user); result.Variation != nil {
+// A converter returns the value of a variation as a T, if it is one.
+type converter[T any] func(any) (T, bool)
+
+// valueOf and detailsOf take user by value: in other packages, a pointer to it would escape through
+// the generic call of an inlined getter.
+func valueOf[T any](c *Client, key string, user EvaluationContext, fallback T, convert converter[T]) T {
+	if result, _ := c.evaluate(key, &user); result.Variation != nil {
 		if value, ok := convert(result.Variation.Value); ok {
 			return value
 		}
@@ -86,8 +91,8 @@ func valueOf[T any](c *Client, key string, user *EvaluationContext, fallback T, 
 	return fallback
 }
 
-func detailsOf[T any](c *Client, key string, user *EvaluationContext, fallback T, convert func(any) (T, bool)) Details[T] {
-	result, v := c.evaluate(key, user)
+func detailsOf[T any](c *Client, key string, user EvaluationContext, fallback T, convert converter[T]) Details[T] {
+	result, v := c.evaluate(key, &user)
 	return newDetails(key, result, v, fallback, convert)
 }
 

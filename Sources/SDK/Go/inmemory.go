@@ -185,7 +185,11 @@ func clausesOf(match EvaluationContext) []any {
 		clauses = append(clauses, map[string]any{"attribute": attribute, "operator": "in", "values": []any{value}})
 	}
 	fields := map[string]string{
-		"targetingKey": match.TargetingKey, "company": match.Company, "plan": match.Plan, "role": match.Role, "region": match.Region,
+		"targetingKey": match.TargetingKey,
+		"company":      match.Company,
+		"plan":         match.Plan,
+		"role":         match.Role,
+		"region":       match.Region,
 	}
 	for name, text := range fields {
 		if text != "" {

@@ -75,7 +75,8 @@ func (s *session) runAcknowledger(events *transport.Stream, id string) {
 		s.mutex.Unlock()
 
 		err := events.Acknowledge(s.ctx, id, revision, oldest)
-		if status := transport.StatusOf(err); err != nil && (status/100 != 4 || status == http.StatusMisdirectedRequest) {
+		status := transport.StatusOf(err)
+		if err != nil && (status/100 != 4 || status == http.StatusMisdirectedRequest) {
 			s.mutex.Lock()
 			s.acknowledgements.Retry(oldest)
 			s.mutex.Unlock()

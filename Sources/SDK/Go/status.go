@@ -170,7 +170,8 @@ func (c *Client) publish(update evaluation.Update, eventID string, state State) 
 	c.mutex.Unlock()
 
 	if isOutdated {
-		c.tell(Warning, newError(ErrOutdated, "some flags need a later version of this SDK, and return their defaults", nil))
+		const message = "some flags need a later version of this SDK, and return their defaults"
+		c.tell(Warning, newError(ErrOutdated, message, nil))
 	} else {
 		c.resolve(ErrOutdated)
 	}

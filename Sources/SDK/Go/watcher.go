@@ -19,7 +19,7 @@ const (
 
 var (
 	errCutOff   = errors.New("the node is cut off from the cluster")
-	errTooLarge = fmt.Errorf("%w: the environment has more than %d flags and segments", stream.ErrMalformed, stream.DefinitionsMax)
+	errTooLarge = fmt.Errorf("%w: more than %d flags and segments", stream.ErrMalformed, stream.DefinitionsMax)
 )
 
 // A watcher carries out a connection plan, and gives the client the changes of the current stream.

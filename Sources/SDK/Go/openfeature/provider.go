@@ -110,32 +110,46 @@ func (p *Provider) Track(_ context.Context, event string, user of.EvaluationCont
 }
 
 // BooleanEvaluation evaluates a Boolean flag.
-func (p *Provider) BooleanEvaluation(_ context.Context, flag string, fallback bool, user of.FlattenedContext) of.BoolResolutionDetail {
+func (p *Provider) BooleanEvaluation(
+	_ context.Context, flag string, fallback bool, user of.FlattenedContext,
+) of.BoolResolutionDetail {
 	return resolution(p.client.BoolDetails(flag, bandera.EvaluationContextOf(user), fallback))
 }
 
 // StringEvaluation evaluates a string flag.
-func (p *Provider) StringEvaluation(_ context.Context, flag string, fallback string, user of.FlattenedContext) of.StringResolutionDetail {
+func (p *Provider) StringEvaluation(
+	_ context.Context, flag string, fallback string, user of.FlattenedContext,
+) of.StringResolutionDetail {
 	return resolution(p.client.StringDetails(flag, bandera.EvaluationContextOf(user), fallback))
 }
 
 // IntEvaluation evaluates a flag with whole numbers.
-func (p *Provider) IntEvaluation(_ context.Context, flag string, fallback int64, user of.FlattenedContext) of.IntResolutionDetail {
+func (p *Provider) IntEvaluation(
+	_ context.Context, flag string, fallback int64, user of.FlattenedContext,
+) of.IntResolutionDetail {
 	return resolution(p.client.IntDetails(flag, bandera.EvaluationContextOf(user), fallback))
 }
 
 // FloatEvaluation evaluates a number flag.
-func (p *Provider) FloatEvaluation(_ context.Context, flag string, fallback float64, user of.FlattenedContext) of.FloatResolutionDetail {
+func (p *Provider) FloatEvaluation(
+	_ context.Context, flag string, fallback float64, user of.FlattenedContext,
+) of.FloatResolutionDetail {
 	return resolution(p.client.FloatDetails(flag, bandera.EvaluationContextOf(user), fallback))
 }
 
 // ObjectEvaluation evaluates a flag with objects or lists.
-func (p *Provider) ObjectEvaluation(_ context.Context, flag string, fallback any, user of.FlattenedContext) of.InterfaceResolutionDetail {
+func (p *Provider) ObjectEvaluation(
+	_ context.Context, flag string, fallback any, user of.FlattenedContext,
+) of.InterfaceResolutionDetail {
 	return resolution(p.client.ObjectDetails(flag, bandera.EvaluationContextOf(user), fallback))
 }
 
 func resolution[T any](d bandera.Details[T]) of.GenericResolutionDetail[T] {
-	detail := of.ProviderResolutionDetail{Reason: of.Reason(d.Reason), Variant: d.Variant, FlagMetadata: d.Metadata.Map()}
+	detail := of.ProviderResolutionDetail{
+		Reason:       of.Reason(d.Reason),
+		Variant:      d.Variant,
+		FlagMetadata: d.Metadata.Map(),
+	}
 	switch d.ErrorCode {
 	case "":
 	case bandera.ErrNotReady:

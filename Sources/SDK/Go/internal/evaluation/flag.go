@@ -152,7 +152,8 @@ func (f *Flag) compileTargeting(d *flagDocument) {
 	}
 	f.overrides = compileOverrides(d)
 	for _, t := range d.Targets {
-		f.targets = append(f.targets, target{parseReference(t.Attribute), unitSetOf(t.Values), d.variation(t.Variation)})
+		attribute := parseReference(t.Attribute)
+		f.targets = append(f.targets, target{attribute, unitSetOf(t.Values), d.variation(t.Variation)})
 	}
 	restrict := func(field field, members []string) {
 		if len(members) > 0 {
@@ -170,13 +171,15 @@ func (f *Flag) compileTargeting(d *flagDocument) {
 			fallback = r.Serve.Weights[count-1].Variation
 		}
 		bucketing := compileBucketing(or(r.Serve.BucketBy, d.BucketBy), r.Serve.Hashing, d.Salt+".")
-		f.rules = append(f.rules, rule{f.compileClauses(r.Clauses), compileSplit(d, r.Serve.Weights, fallback, bucketing)})
+		split := compileSplit(d, r.Serve.Weights, fallback, bucketing)
+		f.rules = append(f.rules, rule{f.compileClauses(r.Clauses), split})
 	}
 }
 
 func (f *Flag) compileRollout(d *flagDocument) {
 	f.rollout = bucketsOf(d.RolloutPercentage)
 	f.bucketing = compileBucketing(d.BucketBy, d.Hashing, d.Salt+".")
-	f.inside = compileSplit(d, d.Weights, d.OnVariation, compileBucketing(d.BucketBy, d.WeightsHashing, d.Salt+".weights."))
+	byWeights := compileBucketing(d.BucketBy, d.WeightsHashing, d.Salt+".weights.")
+	f.inside = compileSplit(d, d.Weights, d.OnVariation, byWeights)
 	f.isAlwaysOff = f.rollout == 0 || len(f.inside.shares) == 1 && f.inside.shares[0].variation == f.off
 }

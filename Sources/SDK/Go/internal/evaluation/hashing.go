@@ -72,7 +72,8 @@ var algorithms = map[string]algorithm{
 
 // compileBucketing uses Bandera's own hashing with prefix unless the document has another.
 func compileBucketing(attribute string, d hashingDocument, prefix string) bucketing {
-	return bucketing{parseReference(attribute), compileHashing(or(d, hashingDocument{Algorithm: "murmur3", Prefix: prefix}))}
+	own := hashingDocument{Algorithm: "murmur3", Prefix: prefix}
+	return bucketing{parseReference(attribute), compileHashing(or(d, own))}
 }
 
 func compileHashing(d hashingDocument) hashing {

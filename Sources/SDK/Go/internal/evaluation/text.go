@@ -50,7 +50,8 @@ func foldRune(r rune) rune {
 	}
 	i := sort.Search(len(caseFolding), func(i int) bool { return caseFolding[i][1] >= r })
 	if i < len(caseFolding) {
-		if first, step, delta := caseFolding[i][0], caseFolding[i][2], caseFolding[i][3]; r >= first && (r-first)%step == 0 {
+		first, step, delta := caseFolding[i][0], caseFolding[i][2], caseFolding[i][3]
+		if r >= first && (r-first)%step == 0 {
 			return r + delta
 		}
 	}

@@ -57,7 +57,8 @@ func (c Cache) Decode(data []byte) (update evaluation.Update, id string, err err
 	// The header has a fixed size, so only the content needs to be parsed.
 	start, end := len(c.header(nil)), len(data)-len("}\n")
 	var content cacheContent
-	if start > end || !bytes.Equal(data[:start], c.header(data[start:end])) || json.Unmarshal(data[start:end], &content) != nil {
+	if start > end || !bytes.Equal(data[:start], c.header(data[start:end])) ||
+		json.Unmarshal(data[start:end], &content) != nil {
 		return update, "", errDamaged
 	}
 	if update, err = evaluation.ParseUpdate(content.Flags, content.Segments); err != nil {

@@ -64,7 +64,7 @@ func Constant(key string, value any) map[string]any {
 
 func decodeFlagFile(text []byte) (*flagFile, error) {
 	if !bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")) {
-		return nil, errors.New("it is not a JSON object: write one, for example with 'bandera export -o json --compiled'")
+		return nil, errors.New("it is not a JSON object, such as the output of 'bandera export -o json --compiled'")
 	}
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.DisallowUnknownFields()

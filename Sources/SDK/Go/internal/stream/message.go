@@ -80,7 +80,7 @@ func Decode(event Event) (Message, error) {
 	case m.Kind == Unknown || m.Kind == Resync:
 	case !utf8.Valid(event.Data):
 		err = errors.New("it is not UTF-8")
-	case len(event.ID) > idBytesMax || strings.IndexFunc(event.ID, func(r rune) bool { return r < ' ' || r > '~' }) >= 0:
+	case len(event.ID) > idBytesMax || strings.IndexFunc(event.ID, isUnprintable) >= 0:
 		err = errors.New("its ID does not fit into a header")
 	case m.Kind == Hello || m.Kind == Heartbeat:
 		err = json.Unmarshal(event.Data, &m.Status)
@@ -92,6 +92,8 @@ func Decode(event Event) (Message, error) {
 	}
 	return m, nil
 }
+
+func isUnprintable(r rune) bool { return r < ' ' || r > '~' }
 
 func (m *Message) decodeChange(event Event) error {
 	var d changeDocument
