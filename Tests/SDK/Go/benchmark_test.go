@@ -56,3 +56,26 @@ func BenchmarkChangeAmong10000Flags(b *testing.B) {
 		_ = play(strings.NewReader(change(i, flag("flag-1", fmt.Sprint(`"revision": `, i)))), receiver, apply)
 	}
 }
+
+// The flags have all members that a node sends.
+func BenchmarkSnapshotOf10000Flags(b *testing.B) {
+	const members = `"name":"Feature","description":"What the feature does, who asked for it, and when it goes.",` +
+		`"archived":false,"rollout_percentage":10,"target_plans":["PREMIUM"],"target_roles":[],"target_companies":[],` +
+		`"target_regions":["CO","MX"],"start_date":null,"end_date":null,` +
+		`"variations":[{"name":"on","value":true},{"name":"off","value":false}],"on_variation":"on","off_variation":"off",` +
+		`"salt":"feature","bucket_by":"targetingKey","tags":["team"],"owner":"team","schema":null,"prerequisites":[],` +
+		`"overrides":[],"targets":[],"weights":[],"recorded_start":null,"recorded_end":null,"release":null,` +
+		`"created_at":"2026-12-26T18:32:47.365Z","created_by":"operator/dev","updated_at":"2026-12-26T18:32:47.365Z",` +
+		`"updated_by":"operator/dev","revision":17,"created_revision":17,`
+	flags := make([]string, 10_000)
+	for i := range flags {
+		flags[i] = flag(fmt.Sprint("flag-", i), members+rule(is("email", "ends_with", `"@globex.com"`)))
+	}
+	text := snapshot(1, flags...)
+	b.SetBytes(int64(len(text)))
+	b.ResetTimer()
+	for i := 0; i < b.N; i++ {
+		var store evaluation.Store
+		_ = play(strings.NewReader(text), stream.NewReceiver("", false, 0), func(c *stream.Commit) { store.Apply(c.Update) })
+	}
+}

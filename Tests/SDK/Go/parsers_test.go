@@ -97,17 +97,22 @@ func FuzzTime(f *testing.F)    { times.fuzz(f) }
 func FuzzVersion(f *testing.F) { versions.fuzz(f) }
 func FuzzNumber(f *testing.F)  { numbers.fuzz(f) }
 
+// mutate returns a seed with one or two bytes inserted, removed or replaced.
+func mutate(seeds []string, random *rand.Rand) string {
+	text, alphabet := seeds[random.Intn(len(seeds))], strings.Join(seeds, "")
+	for edits := 1 + random.Intn(2); edits > 0 && text != ""; edits-- {
+		at, from := random.Intn(len(text)), random.Intn(len(alphabet))
+		text = text[:at] + alphabet[from:from+random.Intn(2)] + text[at+random.Intn(2):]
+	}
+	return text
+}
+
 func TestParsersAgreeWithOraclesOnMutatedTexts(t *testing.T) {
 	random := rand.New(rand.NewSource(1))
 	for _, p := range []parser{addresses, times, versions, numbers} {
-		compare, alphabet := p.compile(t), strings.Join(p.seeds, "")
+		compare := p.compile(t)
 		for i := 0; i < 2_000; i++ {
-			text := p.seeds[random.Intn(len(p.seeds))]
-			for edits := 1 + random.Intn(2); edits > 0 && text != ""; edits-- {
-				at, from := random.Intn(len(text)), random.Intn(len(alphabet))
-				text = text[:at] + alphabet[from:from+random.Intn(2)] + text[at+random.Intn(2):]
-			}
-			compare(t, text)
+			compare(t, mutate(p.seeds, random))
 		}
 	}
 }

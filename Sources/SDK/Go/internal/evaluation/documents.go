@@ -1,139 +1,141 @@
 package evaluation
 
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
 	"math"
+
+	"bandera.example/sdk/internal/jsonread"
 )
 
-// header has the members that flags and segments of all levels share.
-type header struct {
-	Key   string `json:"key"`
-	Level int    `json:"level"`
-}
-
 type flagDocument struct {
-	header
-	Revision   uint64 `json:"revision"`
-	Archived   bool   `json:"archived"`
-	Enabled    bool   `json:"enabled"`
-	Status     string `json:"status"`
-	StartDate  any    `json:"start_date"`
-	EndDate    any    `json:"end_date"`
-	ClientSide *bool  `json:"client_side"`
+	Key          string
+	Level        int
+	Revision     uint64
+	Archived     bool
+	Enabled      bool
+	Status       string
+	StartDate    any
+	EndDate      any
+	IsServerOnly bool
 
-	Variations   []Variation `json:"variations"`
-	OnVariation  string      `json:"on_variation"`
-	OffVariation string      `json:"off_variation"`
+	Variations   []Variation
+	OnVariation  string
+	OffVariation string
 
-	Prerequisites   []prerequisiteDocument `json:"prerequisites"`
-	Overrides       []overrideDocument     `json:"overrides"`
-	Targets         []targetDocument       `json:"targets"`
-	TargetPlans     []string               `json:"target_plans"`
-	TargetRoles     []string               `json:"target_roles"`
-	TargetCompanies []string               `json:"target_companies"`
-	TargetRegions   []string               `json:"target_regions"`
-	Rules           []ruleDocument         `json:"rules"`
+	Prerequisites   []prerequisiteDocument
+	Overrides       []overrideDocument
+	Targets         []targetDocument
+	TargetPlans     []string
+	TargetRoles     []string
+	TargetCompanies []string
+	TargetRegions   []string
+	Rules           []ruleDocument
 
-	RolloutPercentage float64          `json:"rollout_percentage"`
-	Weights           []weightDocument `json:"weights"`
-	Salt              string           `json:"salt"`
-	BucketBy          string           `json:"bucket_by"`
-	Hashing           hashingDocument  `json:"hashing"`
-	WeightsHashing    hashingDocument  `json:"weights_hashing"`
+	RolloutPercentage float64
+	Weights           []weightDocument
+	Salt              string
+	BucketBy          string
+	Hashing           hashingDocument
+	WeightsHashing    hashingDocument
 
-	Release uint64         `json:"release"`
-	Phase   *phaseDocument `json:"phase"`
+	Release uint64
+	Phase   *phaseDocument
 
-	Name           string   `json:"name"`
-	Owner          string   `json:"owner"`
-	Tags           []string `json:"tags"`
-	TemporaryUntil string   `json:"temporary_until"`
+	Name           string
+	Owner          string
+	Tags           []string
+	TemporaryUntil string
 }
 
 type prerequisiteDocument struct {
-	Flag       string   `json:"flag"`
-	Variations []string `json:"variations"`
+	Flag       string
+	Variations []string
 }
 
 type overrideDocument struct {
-	Level     string `json:"level"`
-	Subject   string `json:"subject"`
-	Variation string `json:"variation"`
-	Locked    bool   `json:"locked"`
+	Level     string
+	Subject   string
+	Variation string
+	Locked    bool
 }
 
 type targetDocument struct {
-	Attribute string   `json:"attribute"`
-	Values    []string `json:"values"`
-	Variation string   `json:"variation"`
+	Attribute string
+	Values    []string
+	Variation string
 }
 
 type ruleDocument struct {
-	Clauses []clauseDocument `json:"clauses"`
-	Serve   struct {
-		Variation string           `json:"variation"`
-		Weights   []weightDocument `json:"weights"`
-		BucketBy  string           `json:"bucket_by"`
-		Hashing   hashingDocument  `json:"hashing"`
-	} `json:"serve"`
+	Clauses []clauseDocument
+	Serve   serveDocument
+}
+
+type serveDocument struct {
+	Variation string
+	Weights   []weightDocument
+	BucketBy  string
+	Hashing   hashingDocument
 }
 
 type weightDocument struct {
-	Variation string  `json:"variation"`
-	Weight    float64 `json:"weight"`
+	Variation string
+	Weight    float64
 }
 
 type clauseDocument struct {
-	Attribute  string             `json:"attribute"`
-	Operator   string             `json:"operator"`
-	Values     []any              `json:"values"`
-	Negate     bool               `json:"negate"`
-	IgnoreCase bool               `json:"ignore_case"`
-	Lenient    bool               `json:"lenient"`
-	Programs   []*programDocument `json:"programs"`
+	Attribute  string
+	Operator   string
+	Values     []any
+	Negate     bool
+	IgnoreCase bool
+	Lenient    bool
+	Programs   []*programDocument
 }
 
 type programDocument struct {
-	Classes [][]rune `json:"classes"`
-	Code    [][]any  `json:"code"`
+	Classes [][]rune
+	Code    [][]any
 }
 
 type hashingDocument struct {
-	Algorithm string `json:"algorithm"`
-	Prefix    string `json:"prefix"`
-	Suffix    string `json:"suffix"`
-	Seed      uint32 `json:"seed"`
-	Positions uint64 `json:"positions"`
+	Algorithm string
+	Prefix    string
+	Suffix    string
+	Seed      uint32
+	Positions uint64
 }
 
 type phaseDocument struct {
-	ID            uint64   `json:"id"`
-	Experiment    uint64   `json:"experiment"`
-	Events        []string `json:"events"`
-	WindowSeconds uint64   `json:"window_seconds"`
+	ID            uint64
+	Experiment    uint64
+	Events        []string
+	WindowSeconds uint64
 }
 
 type segmentDocument struct {
-	header
-	Attribute string         `json:"attribute"`
-	Included  []string       `json:"included"`
-	Excluded  []string       `json:"excluded"`
-	Rules     []ruleDocument `json:"rules"`
+	Key       string
+	Level     int
+	Attribute string
+	Included  []string
+	Excluded  []string
+	Rules     []ruleDocument
 }
 
-// decode reads a document that embeds h. Members of a later level can have any type.
-func decode(kind string, source []byte, document any, h *header) error {
-	err := json.Unmarshal(source, document)
-	var mismatch *json.UnmarshalTypeError
-	switch isMismatch := errors.As(err, &mismatch); {
-	case err != nil && !isMismatch:
-		return fmt.Errorf("a %s is not valid JSON: %w", kind, err)
-	case h.Key == "":
+type positionDocument struct {
+	Hashing hashingDocument
+	From    float64
+	To      float64
+}
+
+// finish returns the error of a document that r has read. Members of a later level can have any type.
+func finish(r *jsonread.Reader, kind, key string, level int) error {
+	switch syntax, mismatch := r.Finish(); {
+	case syntax != nil:
+		return fmt.Errorf("a %s has %w", kind, syntax)
+	case key == "":
 		return fmt.Errorf("a %s has no key", kind)
-	case isMismatch && h.Level <= Level:
-		return fmt.Errorf("%s %q: %s cannot be this %s", kind, h.Key, mismatch.Field, mismatch.Value)
+	case mismatch != nil && level <= Level:
+		return fmt.Errorf("%s %q: %w", kind, key, mismatch)
 	}
 	return nil
 }

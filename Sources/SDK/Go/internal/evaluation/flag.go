@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math"
 	"strings"
+
+	"bandera.example/sdk/internal/jsonread"
 )
 
 // A Flag is a compiled flag. It is immutable.
@@ -45,8 +47,8 @@ type Definition struct {
 
 // A Variation is a named value, in the types of encoding/json.
 type Variation struct {
-	Name  string `json:"name"`
-	Value any    `json:"value"`
+	Name  string
+	Value any
 }
 
 // Metadata describes a flag.
@@ -81,15 +83,16 @@ type rule struct {
 
 // ParseFlag compiles the JSON of a flag. The flag keeps source.
 func ParseFlag(source []byte) (*Flag, error) {
-	var d flagDocument
-	if err := decode("flag", source, &d, &d.header); err != nil {
+	r := jsonread.New(source)
+	d := readFlag(r)
+	if err := finish(r, "flag", d.Key, d.Level); err != nil {
 		return nil, err
 	}
 	d.applyDefaults()
 	flag := &Flag{
 		Definition:   Definition{Key: d.Key, Level: d.Level, Source: source},
 		Metadata:     Metadata{d.Name, d.Owner, strings.Join(d.Tags, ","), d.TemporaryUntil, d.Revision},
-		IsClientSide: !d.Archived && d.Status != "draft" && (d.ClientSide == nil || *d.ClientSide),
+		IsClientSide: !d.Archived && d.Status != "draft" && !d.IsServerOnly,
 		isUnusable:   d.Archived,
 		isActive:     d.Enabled && d.Status == "active",
 		off:          d.variation(d.OffVariation),

@@ -3,6 +3,8 @@ package evaluation
 import (
 	"encoding/json"
 	"strings"
+
+	"bandera.example/sdk/internal/jsonread"
 )
 
 // lenientBytesMax limits the strings that are read as numbers or versions.
@@ -125,13 +127,10 @@ type positionRange struct {
 func compilePositions(d *clauseDocument) matcher {
 	var ranges positions
 	for _, decoded := range d.Values {
-		document := struct {
-			Hashing hashingDocument `json:"hashing"`
-			From    float64         `json:"from"`
-			To      float64         `json:"to"`
-		}{To: 100}
 		source, _ := json.Marshal(decoded) // It came from JSON.
-		if json.Unmarshal(source, &document) != nil {
+		r := jsonread.New(source)
+		document := readPosition(r)
+		if r.Err() != nil {
 			continue
 		}
 		hashing, from, to := compileHashing(document.Hashing), document.From, document.To

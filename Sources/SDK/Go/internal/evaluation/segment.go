@@ -1,5 +1,7 @@
 package evaluation
 
+import "bandera.example/sdk/internal/jsonread"
+
 // A Segment is a compiled segment. It is immutable.
 type Segment struct {
 	Definition
@@ -11,8 +13,9 @@ type Segment struct {
 
 // ParseSegment compiles the JSON of a segment. The segment keeps source.
 func ParseSegment(source []byte) (*Segment, error) {
-	var d segmentDocument
-	if err := decode("segment", source, &d, &d.header); err != nil {
+	r := jsonread.New(source)
+	d := readSegment(r)
+	if err := finish(r, "segment", d.Key, d.Level); err != nil {
 		return nil, err
 	}
 	segment := &Segment{

@@ -12,6 +12,7 @@ import (
 	"regexp"
 
 	"bandera.example/sdk/internal/evaluation"
+	"bandera.example/sdk/internal/jsonread"
 )
 
 const (
@@ -32,13 +33,6 @@ type Cache struct {
 	Environment string
 }
 
-type cacheContent struct {
-	Revision uint64            `json:"revision"`
-	ID       string            `json:"last_event_id"`
-	Flags    []json.RawMessage `json:"flags"`
-	Segments []json.RawMessage `json:"segments"`
-}
-
 // Load returns the saved snapshot, and the ID to resume from. Without a file, the error is
 // fs.ErrNotExist.
 func (c Cache) Load() (update evaluation.Update, id string, err error) {
@@ -56,16 +50,29 @@ func (c Cache) Load() (update evaluation.Update, id string, err error) {
 func (c Cache) Decode(data []byte) (update evaluation.Update, id string, err error) {
 	// The header has a fixed size, so only the content needs to be parsed.
 	start, end := len(c.header(nil)), len(data)-len("}\n")
-	var content cacheContent
-	if start > end || !bytes.Equal(data[:start], c.header(data[start:end])) ||
-		json.Unmarshal(data[start:end], &content) != nil {
+	if start > end || !bytes.Equal(data[:start], c.header(data[start:end])) {
 		return update, "", errDamaged
 	}
-	if update, err = evaluation.ParseUpdate(content.Flags, content.Segments); err != nil {
+	var revision uint64
+	var flags, segments []json.RawMessage
+	r := jsonread.New(data[start:end])
+	r.Object(func(name []byte) {
+		switch string(name) {
+		case "revision":
+			revision = r.Uint(64)
+		case "last_event_id":
+			id = r.Text()
+		case "flags":
+			flags = jsonread.List(r, (*jsonread.Reader).Raw)
+		case "segments":
+			segments = jsonread.List(r, (*jsonread.Reader).Raw)
+		}
+	})
+	if update, err = evaluation.ParseUpdate(flags, segments); err != nil || r.Err() != nil {
 		return update, "", errDamaged
 	}
-	update.Revision, update.IsSnapshot = content.Revision, true
-	return update, content.ID, nil
+	update.Revision, update.IsSnapshot = revision, true
+	return update, id, nil
 }
 
 // Encode returns the bytes of a file.

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"bandera.example/sdk/internal/evaluation"
+	"bandera.example/sdk/internal/jsonread"
 )
 
 const idBytesMax = 1_024
@@ -59,19 +60,6 @@ type Message struct {
 	isFirst, isLast, isUrgent bool
 }
 
-type changeDocument struct {
-	Revision    *uint64           `json:"revision"`
-	Environment string            `json:"environment"`
-	First       bool              `json:"first"`
-	Last        bool              `json:"last"`
-	Flags       []json.RawMessage `json:"flags"`
-	Segments    []json.RawMessage `json:"segments"`
-	Key         string            `json:"key"`
-	Flag        json.RawMessage   `json:"flag"`
-	Segment     json.RawMessage   `json:"segment"`
-	Urgent      bool              `json:"urgent"`
-}
-
 // Decode returns the message of an event.
 func Decode(event Event) (Message, error) {
 	m := Message{Kind: kinds[event.Name], id: event.ID, size: len(event.Data)}
@@ -95,28 +83,55 @@ func Decode(event Event) (Message, error) {
 
 func isUnprintable(r rune) bool { return r < ' ' || r > '~' }
 
-func (m *Message) decodeChange(event Event) error {
-	var d changeDocument
-	err := json.Unmarshal(event.Data, &d)
-	if err != nil {
+func (m *Message) decodeChange(event Event) (err error) {
+	var revision uint64
+	var hasRevision bool
+	var key string
+	var flag, segment json.RawMessage
+	var flags, segments []json.RawMessage
+	r := jsonread.New(event.Data)
+	r.Object(func(name []byte) {
+		switch string(name) {
+		case "revision":
+			revision, hasRevision = r.Uint(64), true
+		case "environment":
+			m.environment = r.Text()
+		case "first":
+			m.isFirst = r.Bool()
+		case "last":
+			m.isLast = r.Bool()
+		case "urgent":
+			m.isUrgent = r.Bool()
+		case "key":
+			key = r.Text()
+		case "flag":
+			flag = r.Raw()
+		case "segment":
+			segment = r.Raw()
+		case "flags":
+			flags = jsonread.List(r, (*jsonread.Reader).Raw)
+		case "segments":
+			segments = jsonread.List(r, (*jsonread.Reader).Raw)
+		}
+	})
+	if err := r.Err(); err != nil {
 		return err
 	}
-	if d.Revision == nil {
+	if !hasRevision {
 		return errors.New("it has no revision")
 	}
 	switch event.Name {
 	case "snapshot":
-		m.update, err = evaluation.ParseUpdate(d.Flags, d.Segments)
+		m.update, err = evaluation.ParseUpdate(flags, segments)
 	case "change":
-		m.update, err = evaluation.ParseUpdate([]json.RawMessage{d.Flag}, nil)
+		m.update, err = evaluation.ParseUpdate([]json.RawMessage{flag}, nil)
 	case "segment":
-		m.update, err = evaluation.ParseUpdate(nil, []json.RawMessage{d.Segment})
+		m.update, err = evaluation.ParseUpdate(nil, []json.RawMessage{segment})
 	case "archive":
-		m.update.SetFlag(d.Key, nil)
+		m.update.SetFlag(key, nil)
 	case "segment_removed":
-		m.update.SetSegment(d.Key, nil)
+		m.update.SetSegment(key, nil)
 	}
-	m.update.Revision = *d.Revision
-	m.environment, m.isFirst, m.isLast, m.isUrgent = d.Environment, d.First, d.Last, d.Urgent
+	m.update.Revision = revision
 	return err
 }
