@@ -37,16 +37,17 @@ def shell(tmp_path):
     return shell
 
 
-@pytest.mark.parametrize("version", ["v0.3.0", "main"])
-def test_the_first_program_after_an_installation_from_git(shell, repository, tmp_path, version):
+def test_the_first_program_after_an_installation_from_git(shell, repository, tmp_path):
     copy = tmp_path / "bandera.git"
     run("git", "clone", "--bare", repository, copy)
     shell(f"git config --global url.file://{copy}.insteadOf https://git.example.com/bandera")
-    shell(f"git config --global --add url.file://{copy}.insteadOf https://git.example.com/bandera.git")
-    if version != "main":
-        run("git", "tag", f"Sources/SDK/Go/{version}", cwd=copy)
-    (commands,) = code_blocks("Go.md", "console")
-    shell(commands.replace("$ ", "").replace("Go@v0.3.0", f"Go@{version}"))
+    commands = code_blocks("Go.md", "console")[0].replace("$ ", "")
+
+    shell(commands.replace("Go@v0.3.0", "Go@main"))
+    assert "Sources/SDK/Go v0.0.0-" in shell("cat go.mod")
+
+    run("git", "tag", "Sources/SDK/Go/v0.3.0", cwd=copy)
+    shell(commands)
     assert shell("go run .") == FIRST_OUTPUT
 
 
