@@ -8,7 +8,9 @@ from pathlib import Path
 import pytest
 
 from cluster import NODES, wait_until
-from programs import PATIENCE, ROOT, Service, code_blocks, run
+from programs import LANGUAGES, PATIENCE, ROOT, Service, code_blocks, run
+
+pytestmark = pytest.mark.skipif("node" not in LANGUAGES, reason="BANDERA_LANGUAGES omits node")
 
 DEBIAN = Path("/usr/share/nodejs")
 ANA = {"targetingKey": "ana", "plan": "PREMIUM", "role": "ADMIN", "region": "MX"}

@@ -55,12 +55,12 @@ class Client(requests.Session):
 class Organization:
     """A new organization with the environment production."""
 
-    def __init__(self, name=None):
+    def __init__(self, name=None, operator=None):
         self.name = name or new_name()
         self.path = f"/api/v1/organizations/{self.name}"
         self.environment = f"/api/v1/environments/{self.name}/production"
         self.flags = f"{self.environment}/flags"
-        self.operator = Client(WEB_TOKEN)
+        self.operator = operator or Client(WEB_TOKEN)
         self.operator.change("PUT", self.path, {})
         self.operator.change("PUT", self.environment, {})
 
@@ -120,6 +120,6 @@ def kill_node(number):
 
 def start_dead_nodes():
     """Starts the nodes that do not run, and waits until all nodes are healthy. Returns the output."""
-    up = Path(__file__).parents[3] / "cluster" / "up"
+    up = Path(__file__).resolve().parents[3] / "cluster" / "up"
     environment = os.environ | {"BANDERA_PORT_BASE": str(PORT_BASE)}
     return subprocess.check_output([up], env=environment, text=True, timeout=60)

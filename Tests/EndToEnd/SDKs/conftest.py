@@ -1,0 +1,94 @@
+import os
+import shutil
+
+import pytest
+
+from drivers import Driver, Fleet
+from nodes import Organization
+from programs import LANGUAGES, ROOT, run
+from scripted import ScriptedNode
+
+
+@pytest.fixture(scope="module")
+def organization():
+    """An organization for the tests of one file."""
+    organization = Organization()
+    yield organization
+    organization.remove()
+
+
+@pytest.fixture(scope="module")
+def client(organization):
+    """An HTTP client with a server SDK token of the organization."""
+    return organization.client()
+
+
+@pytest.fixture(scope="module")
+def variables(organization, client):
+    """The environment of a program that evaluates the organization's flags. `os.environ` is that of acme/production."""
+    return os.environ | {"BANDERA_ENVIRONMENT": f"{organization.name}/production", "BANDERA_SDK_TOKEN": client.token}
+
+
+@pytest.fixture(scope="session")
+def repository(tmp_path_factory):
+    """The path of a git repository that has the checkout's files, committed or not, in one commit on `main`."""
+    folder = tmp_path_factory.mktemp("git") / "bandera"
+    for name in run("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", cwd=ROOT).split("\0"):
+        if (ROOT / name).is_file():
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(ROOT / name, folder / name, follow_symlinks=False)
+    git = ["git", "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false"]
+    for command in ("init --initial-branch main", "config core.compression 0", "add --all", "commit --message Snapshot"):
+        run(*git, *command.split(), cwd=folder)
+    return folder
+
+
+@pytest.fixture(scope="session")
+def drivers():
+    """Returns the running driver of a language. A failed test can leave one that must be replaced."""
+    running = {}
+
+    def driver(language):
+        if language in running and not running[language].is_usable():
+            running.pop(language).kill()
+        if language not in running:
+            running[language] = Driver(language)
+        return running[language]
+
+    yield driver
+    assert {language: driver.stop() for language, driver in running.items()} == dict.fromkeys(running, 0)
+
+
+@pytest.fixture(params=LANGUAGES)
+def language(request):
+    return request.param
+
+
+@pytest.fixture
+def sdk(drivers, language, node):
+    """The driver of each language in turn. The scripted node outlives its client, which waits to send a last report."""
+    driver = drivers(language)
+    yield driver
+    driver.reset()
+
+
+@pytest.fixture
+def fresh_sdk(language):
+    """A new driver without the race detector, so that its memory is that of one test."""
+    with Driver(language, BANDERA_RACE="0") as driver:
+        yield driver
+
+
+@pytest.fixture
+def sdks(drivers):
+    """The drivers of all languages at once, for tests that mostly wait."""
+    fleet = Fleet(map(drivers, LANGUAGES))
+    yield fleet
+    for driver in fleet:
+        driver.reset()
+
+
+@pytest.fixture
+def node():
+    with ScriptedNode() as node:
+        yield node

@@ -1,0 +1,160 @@
+"""The SDKs' drivers, which Tests/SDK/Conformance/README.md describes."""
+
+import json
+import os
+import re
+import socket
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from programs import PATIENCE, eventually, script
+
+ANA = {"targetingKey": "ana"}
+
+
+def comparable(value):
+    """JSON in which `null` members are absent, and `true` differs from 1."""
+    if isinstance(value, dict):
+        return {name: comparable(member) for name, member in value.items() if member is not None}
+    if isinstance(value, list):
+        return [comparable(element) for element in value]
+    return (value,) if isinstance(value, bool) else value
+
+
+def of_kind(kind, events):
+    return [event for event in events if event["kind"] == kind]
+
+
+class Program:
+    """A process whose standard input and output time out."""
+
+    def __init__(self, command, variables):
+        self.socket, theirs = socket.socketpair()
+        with theirs:
+            self.process = subprocess.Popen(command, stdin=theirs, stdout=theirs, env=variables)
+        # The first answer can take a build.
+        self.socket.settimeout(5 * PATIENCE)
+        self.output = self.socket.makefile("rb")
+
+    def memory(self, field):
+        """`VmRSS` or its peak `VmHWM`, in MiB."""
+        return int(re.search(rf"{field}:\s*(\d+)", Path(f"/proc/{self.process.pid}/status").read_text())[1]) / 1024
+
+    def kill(self):
+        self.process.kill()
+        self.process.wait()
+        self.output.close()
+        self.socket.close()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.kill()
+
+
+class Driver(Program):
+    def __init__(self, language, **variables):
+        super().__init__([script(language, "driver")], os.environ | {"GORACE": "halt_on_error=1"} | variables)
+        self.language = language
+        self.unanswered = 0
+        self.heard = []
+        self.call("load", flags=[], segments=[])
+
+    def __repr__(self):
+        return self.language
+
+    def send(self, do, **members):
+        self.unanswered += 1
+        self.socket.sendall(json.dumps({"do": do} | members).encode() + b"\n")
+
+    def receive(self, may_fail=False):
+        line = self.output.readline()
+        assert line, f"the {self.language} driver ended"
+        self.unanswered -= 1
+        answer = json.loads(line)
+        assert may_fail or "failure" not in answer, f"{self.language}: {answer['failure']}"
+        return answer
+
+    def call(self, do, may_fail=False, **members):
+        self.send(do, **members)
+        return self.receive(may_fail)
+
+    def call_many(self, lines):
+        """Sends encoded commands without waiting for each answer, and returns the answers."""
+        self.unanswered += len(lines)
+        with ThreadPoolExecutor(1) as writer:
+            writer.submit(self.socket.sendall, b"".join(lines))
+            return [self.receive() for _ in lines]
+
+    def start(self, **settings):
+        self.heard = []
+        self.call("start", **settings)
+
+    def ready(self):
+        return self.call("ready", timeout_ms=PATIENCE * 1000)["state"]
+
+    def reach(self, revision):
+        self.call("revision", revision=revision, timeout_ms=PATIENCE * 1000)
+
+    def status(self):
+        return self.call("status")
+
+    def details(self, flag, context=ANA, **members):
+        return self.call("details", flag=flag, context=context, **members)
+
+    def value(self, flag, context=ANA):
+        return self.details(flag, context).get("value")
+
+    def events(self, kind):
+        """The client's events of one kind so far."""
+        self.heard += self.call("events")["events"] or []
+        return of_kind(kind, self.heard)
+
+    def changed_flags(self):
+        return {flag for event in self.events("changed") for flag in event.get("flags") or []}
+
+    def errors_before(self, flag):
+        """Waits for the event that a flag has changed, and returns the errors so far. Listeners get events in order."""
+        eventually(lambda: flag in self.changed_flags())
+        return self.events("error")
+
+    def is_usable(self):
+        return self.process.poll() is None and not self.unanswered
+
+    def reset(self):
+        if self.is_usable():
+            self.call("close", may_fail=True)
+            self.call("events", may_fail=True)
+
+    def stop(self):
+        """Ends the input, and returns the exit status."""
+        self.socket.shutdown(socket.SHUT_WR)
+        try:
+            return self.process.wait(PATIENCE)
+        finally:
+            self.kill()
+
+
+class Fleet(list):
+    """Drivers that do the same."""
+
+    def start(self, **settings):
+        for driver in self:
+            driver.start(**settings)
+
+    def connect(self, **settings):
+        self.start(**settings)
+        self.until(lambda driver: driver.status()["state"] == "live")
+
+    def reach(self, revision):
+        for driver in self:
+            driver.reach(revision)
+
+    def until(self, condition):
+        for driver in self:
+            try:
+                eventually(lambda: condition(driver))
+            except AssertionError as error:
+                raise AssertionError(f"{driver}: {driver.status()}, {driver.events('error')}") from error

@@ -1,0 +1,78 @@
+"""Programs that use an SDK: commands, the examples of the manual, and the example services."""
+
+import itertools
+import os
+import re
+import socket
+import subprocess
+from pathlib import Path
+
+import requests
+
+from cluster import HOST, PORT_BASE, wait_until
+
+ROOT = Path(__file__).parents[3]
+LANGUAGES = os.environ.get("BANDERA_LANGUAGES", "node python go").split()
+# The seconds after which a test gives up. Only a test that fails waits so long.
+PATIENCE = 120
+# A port that the system chose could go to another program while a service is being built.
+PORTS = itertools.cycle(range(PORT_BASE + 300, PORT_BASE + 400))
+
+
+def eventually(condition):
+    return wait_until(condition, PATIENCE)
+
+
+def script(language, name):
+    """The path of an SDK's `check`, `driver` or `service`."""
+    return ROOT / "Tests/SDK" / language.capitalize() / name
+
+
+def run(*command, env=None, cwd=None):
+    """Runs a command that must succeed, and returns its standard output."""
+    result = subprocess.run(command, env=env, cwd=cwd, capture_output=True, text=True, timeout=5 * PATIENCE)
+    assert result.returncode == 0, f"{command}:\n{result.stdout}{result.stderr}"
+    return result.stdout
+
+
+def code_blocks(page, language):
+    """The code blocks in one language of a page in the manual's folder Clients, such as `Go.md`."""
+    text = (ROOT / "Sources/Documentation/Clients" / page).read_text()
+    return re.findall(rf"^```{language}\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
+
+
+class Service:
+    """The example service of an SDK, on a port of the suite. It listens inside a `with` block."""
+
+    def __init__(self, language, variables):
+        self.language = language
+        self.port = next(PORTS)
+        self.address = f"http://{HOST}:{self.port}"
+        self.process = subprocess.Popen([script(language, "service")], env=variables | {"PORT": str(self.port)})
+
+    def listens(self):
+        assert self.process.poll() is None, f"the {self.language} service ended"
+        with socket.socket() as connection:
+            return connection.connect_ex((HOST, self.port)) == 0
+
+    def search(self, user):
+        return requests.get(f"{self.address}/search", params={"user": user}, timeout=PATIENCE)
+
+    def stop(self):
+        """Sends SIGTERM, and returns the exit status."""
+        self.process.terminate()
+        try:
+            return self.process.wait(PATIENCE)
+        finally:
+            self.process.kill()
+
+    def __enter__(self):
+        try:
+            wait_until(self.listens, 5 * PATIENCE)
+        except BaseException:
+            self.stop()
+            raise
+        return self
+
+    def __exit__(self, *_):
+        self.stop()

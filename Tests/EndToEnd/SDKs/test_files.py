@@ -1,0 +1,127 @@
+"""The last-known-good file, and flags from a file."""
+
+import json
+import socket
+
+import pytest
+
+from cluster import HOST, bandera
+from programs import eventually
+from scripted import ScriptedNode, change, flag, hello
+
+
+@pytest.fixture
+def nowhere(node):
+    """Settings with a port that refuses connections."""
+    with socket.socket() as reserved:
+        reserved.bind((HOST, 0))
+        yield node.settings | {"urls": [f"http://{HOST}:{reserved.getsockname()[1]}"]}
+
+
+def write_cache(sdk, path, value, **settings):
+    """Runs a client that receives the flag `a`, and returns its errors."""
+    with ScriptedNode() as node:
+        node.serve(sdk, flag("a", value), cache=str(path), **settings).send(change(2, flag("later")))
+        errors = sdk.errors_before("later")
+        sdk.call("close")
+    return errors
+
+
+def cached_value(sdk, path, nowhere):
+    sdk.start(**nowhere, cache=str(path))
+    # By the time that a connection has failed or the state has changed, the client has read the file.
+    eventually(lambda: sdk.events("error") or sdk.status()["state"] != "not_ready")
+    sdk.call("ready", timeout_ms=20, may_fail=True)
+    value = sdk.value("a")
+    sdk.call("close")
+    return value
+
+
+def test_a_start_without_a_cluster_or_a_cache(sdk, nowhere):
+    sdk.start(**nowhere)
+    assert "failure" in sdk.call("ready", timeout_ms=20, may_fail=True)
+    details = sdk.details("a", default="mine")
+    assert (details["value"], details["error"]) == ("mine", "PROVIDER_NOT_READY")
+
+
+def test_a_start_from_the_cache(sdk, node, tmp_path):
+    path = tmp_path / "flags.json"
+    assert write_cache(sdk, path, "saved") == []
+    assert path.stat().st_mode & 0o777 == 0o600
+    sdk.start(**node.settings, cache=str(path), stale_after_ms=3_600_000)
+    node.accept().refuse(503)
+    eventually(lambda: sdk.call("ready", timeout_ms=20, may_fail=True).get("state") == "cached")
+    details = sdk.details("a")
+    assert (details["value"], details["reason"], sdk.status()["revision"]) == ("saved", "CACHED", 2)
+
+    stream = node.accept().open()
+    assert stream.headers["Last-Event-ID"] == "2-01"
+    stream.send(hello() + change(3, flag("a", "pushed")))
+    eventually(lambda: sdk.details("a")["reason"] == "STATIC")
+    assert sdk.value("a") == "pushed"
+    eventually(lambda: b"pushed" in path.read_bytes())
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [lambda data: data[: len(data) * 3 // 4], lambda data: data.replace(b"saved", b"sawed")],
+    ids=["cut", "altered"],
+)
+def test_a_damaged_cache_is_replaced(sdk, nowhere, tmp_path, damage):
+    path = tmp_path / "flags.json"
+    write_cache(sdk, path, "saved")
+    damaged = damage(path.read_bytes())
+    path.write_bytes(damaged)
+    assert cached_value(sdk, path, nowhere) is None
+    path.write_bytes(damaged)
+    assert len(write_cache(sdk, path, "replaced")) == 1
+    assert eventually(lambda: cached_value(sdk, path, nowhere)) == "replaced"
+
+
+@pytest.mark.parametrize("content", [None, '{"name": "shop"}\n', "port = 8080\n"], ids=["environment", "json", "text"])
+def test_a_foreign_cache_is_left_alone(sdk, nowhere, tmp_path, content):
+    path = tmp_path / "flags.json"
+    if content:
+        path.write_text(content)
+    else:
+        write_cache(sdk, path, "staged", environment="acme/staging")
+    foreign = path.read_bytes()
+    assert cached_value(sdk, path, nowhere) is None
+    assert len(write_cache(sdk, path, "live")) == 1
+    assert path.read_bytes() == foreign
+
+
+def replace(path, text):
+    draft = path.with_suffix(".draft")
+    draft.write_text(text)
+    draft.replace(path)
+
+
+def test_a_flag_file_is_read_again(sdks, tmp_path):
+    path = tmp_path / "flags.json"
+    replace(path, '{"values": {"theme": "dark", "limits": {"seats": 5}}}')
+    sdks.connect(flag_file=str(path))
+    replace(path, '{"values": {"theme": "li')
+    sdks.until(lambda sdk: sdk.events("error"))
+    for sdk in sdks:
+        assert (sdk.value("theme"), sdk.value("limits")) == ("dark", {"seats": 5}), sdk
+    replace(path, '{"values": {"theme": "light", "later": true}}')
+    for sdk in sdks:
+        assert len(sdk.errors_before("later")) == 1, sdk
+        assert (sdk.value("theme"), sdk.details("limits")["error"]) == ("light", "FLAG_NOT_FOUND"), sdk
+
+
+@pytest.mark.parametrize("options", [["--compiled"], ["--compiled", "--all"], []], ids=["compiled", "all", "plain"])
+def test_an_export(sdks, organization, tmp_path, options):
+    key = "-".join(["staff", *options])
+    pattern = {"attribute": "email", "operator": "matches", "values": [r"^([a-z]+\.?)+@acme\.com$|@partner\.com$"]}
+    organization.operator.change("PUT", f"{organization.environment}/segments/{key}", {"rules": [{"clauses": [pattern]}]})
+    rule = {"id": "staff", "clauses": [{"operator": "segment", "values": [key]}], "serve": {"variation": "on"}}
+    organization.create_flag(key, rollout_percentage=0, rules=[rule])
+    environment = f"{organization.name}/production"
+    path = tmp_path / "export.json"
+    path.write_text(json.dumps(bandera("export", *options, BANDERA_ENVIRONMENT=environment)))
+    sdks.connect(flag_file=str(path), environment=environment)
+    for sdk in sdks:
+        answers = [sdk.details(key, {"email": f"maximilianhernandez@{host}"}) for host in ("partner.com", "other.com")]
+        assert [answer.get("error") or answer["variant"] for answer in answers] == (["on", "off"] if options else ["GENERAL"] * 2), sdk
