@@ -29,7 +29,7 @@ struct KeyScanner {
     private var location = CodeLocation(path: "", line: 1)
 
     init(keys: [FlagKey], constantsIn languages: Set<SourceLanguage> = []) {
-        self.matches = keys.sorted().map { KeyMatches(key: $0, count: 0) }
+        self.matches = Set(keys).sorted().map { KeyMatches(key: $0, count: 0) }
         for (index, entry) in self.matches.enumerated() {
             let bytes = Array(entry.key.rawValue.utf8)
             let names = languages.flatMap {
