@@ -127,14 +127,17 @@ extension ClientLoop {
     }
 
     func acknowledge(_ progress: WatchAcknowledgement, of call: any ServiceCall) -> Bool {
-        guard let watch = call.userState as? WatchConnections.Watch else { return false }
+        // One that comes from another loop can find the watch ended, and its slot taken by another.
+        guard let watch = call.userState as? WatchConnections.Watch, watch.client != nil else {
+            return false
+        }
         if inPlace(&self.hub, { $0.hasDeliveries }) { self.hub.now = self.now }
         self.hub.acknowledge(watch.slot, revision: progress.revision)
         if let committed = watch.pushes?.advance(to: progress.revision) {
             let delay = UInt64(progress.delayMilliseconds) * 1_000_000
             self.metrics.pushes.record(since: committed + delay)
         }
-        return watch.client != nil
+        return true
     }
 
     func endWatch(_ watch: WatchConnections.Watch) {
