@@ -112,23 +112,57 @@ extension ClientLevels.Group {
 }
 
 extension Command {
-    /// The level of the whole flag, of which a command may write only a part, and of the segments that it names.
+    /// The level of the whole flag or segment, of which a command may write only a part, and of all that it depends on.
     fileprivate func resultingLevel(in store: FlagStore) -> UInt32 {
-        func level(with segments: [String], in environment: EnvironmentID) -> UInt32 {
-            segments.reduce(self.level) { max($0, store.segment(environment, $1)?.level ?? 0) }
-        }
+        var walk = LevelWalk(store: store)
         switch self {
         case .createFlag(let environment, let flag), .restoreFlag(let environment, _, let flag, _):
-            return level(with: flag.targeting.segmentKeys, in: environment)
+            walk.visit(flag.targeting, in: environment)
         case .putSegment(let environment, let segment):
-            return level(with: segment.segmentKeys, in: environment)
+            walk.visit(segment, in: environment)
         case .updateFlag(let environment, let key, let patch):
-            let written = level(with: patch.values.targeting.segmentKeys, in: environment)
-            guard let flag = store.flag(environment, key)?.flag, flag.level > written else {
-                return written
+            guard var flag = store.flag(environment, key)?.flag.definition else {
+                return self.level
             }
-            return (try? patch.applied(to: flag))?.level ?? written
-        default: return self.level
+            patch.fill(&flag)
+            walk.visit(flag.targeting, in: environment)
+        default: break
+        }
+        return walk.level
+    }
+}
+
+/// Finds the highest evaluation level among segments and prerequisites, each of which it visits once.
+private struct LevelWalk {
+    private(set) var level = EvaluationLevel.first
+    private let store: FlagStore
+    private var flags: Set<FlagKey> = []
+    private var segments: Set<String> = []
+
+    init(store: FlagStore) { self.store = store }
+
+    mutating func visit(_ targeting: Targeting, in environment: EnvironmentID) {
+        self.level = max(self.level, targeting.level)
+        self.visit(segments: targeting.segmentKeys, in: environment)
+        for prerequisite in targeting.prerequisites {
+            guard self.flags.insert(prerequisite.flag).inserted,
+                let flag = self.store.flag(environment, prerequisite.flag)?.flag
+            else { continue }
+            self.visit(flag.targeting, in: environment)
+        }
+    }
+
+    mutating func visit(_ segment: SegmentDefinition, in environment: EnvironmentID) {
+        self.level = max(self.level, segment.level)
+        self.visit(segments: segment.segmentKeys, in: environment)
+    }
+
+    private mutating func visit(segments keys: [String], in environment: EnvironmentID) {
+        for key in keys {
+            guard self.segments.insert(key).inserted,
+                let segment = self.store.segment(environment, key)
+            else { continue }
+            self.visit(segment.definition, in: environment)
         }
     }
 }

@@ -52,6 +52,37 @@ import Testing
         #expect(warns(.createFlag(Self.production, member)))
     }
 
+    @Test func prerequisitesAndNestedSegmentsCountAtAnyDepth() throws {
+        var cluster = EventCluster()
+        let levels = ClientLevels()
+        levels.add(try #require(Self.group(1)))
+        func inSegment(_ key: String) -> Clause { Clause(attribute: "", .segment, [.string(key)]) }
+        func flag(_ key: FlagKey, after other: FlagKey) -> FlagDefinition {
+            var flag = FlagDefinition(key: key)
+            flag.targeting.prerequisites = [Prerequisite(flag: other, variations: ["on"])]
+            return flag
+        }
+        var patch = FlagPatch()
+        patch.enabled = true
+        let commands: [Command] = [
+            .putSegment(Self.production, SegmentDefinition(key: "adults", rules: [[Self.clause]])),
+            .putSegment(
+                Self.production,
+                SegmentDefinition(key: "guests", rules: [[inSegment("adults")]])
+            ),
+            .createFlag(Self.production, Self.flag("bar", inSegment("guests"))),
+            .createFlag(Self.production, flag("wine", after: "bar")),
+            .createFlag(Self.production, flag("tasting", after: "wine")),
+            .updateFlag(Self.production, "tasting", patch),
+        ]
+        for command in commands {
+            #expect(levels.warnings(about: command, in: cluster.store).count == 1)
+            cluster.apply(command)
+        }
+        let plain = Command.createFlag(Self.production, flag("dessert", after: "menu"))
+        #expect(levels.warnings(about: plain, in: cluster.store).isEmpty)
+    }
+
     @Test func nodesAreToldAfterAChangeAndEveryFewSeconds() throws {
         let (levels, group) = (ClientLevels(), try #require(Self.group(1)))
         levels.add(group)
