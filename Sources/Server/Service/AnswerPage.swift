@@ -46,7 +46,7 @@ package struct AnswerPage<Element> {
         bytesMax: Int = ServiceLimits.pageBytesMax,
         size: (Element) -> Int
     ) {
-        let count = FrameBudget.count(of: all, max: countMax, bytesMax: bytesMax, size: size)
+        let count = FrameBudget.part(of: all, max: countMax, bytesMax: bytesMax, size: size).count
         self.elements = Array(all.prefix(count))
         self.hasMore = count < all.count
     }

@@ -2,22 +2,23 @@ internal import Flags
 
 /// Cuts lists into parts that each fit comfortably into one frame or answer.
 package enum FrameBudget {
-    /// How many of the elements from `start` on go into the next part: at least one, if there is one.
-    package static func count<Element>(
+    /// The size of the part that begins at `start`: at least one element, if there is one.
+    package static func part<Element>(
         of elements: [Element],
         from start: Int = 0,
         max: Int,
         bytesMax: Int = ReplicaLimits.watchFrameBytesMax,
         size: (Element) -> Int
-    ) -> Int {
+    ) -> (count: Int, bytes: Int) {
         var bytes = 0
         var end = start
         while end < elements.count, end - start < max {
-            bytes += size(elements[end])
-            guard end == start || bytes <= bytesMax else { break }
+            let total = bytes + size(elements[end])
+            guard end == start || total <= bytesMax else { break }
+            bytes = total
             end += 1
         }
-        return end - start
+        return (end - start, bytes)
     }
 }
 

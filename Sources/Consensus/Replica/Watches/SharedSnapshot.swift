@@ -132,11 +132,11 @@ struct SharedSnapshot<Frame> {
         }
         let rest = countMax + 1 - items.count
         items += self.view.flags(after: start.flag, limit: rest).map { Item.flag($0.flag) }
-        let count = FrameBudget.count(of: items, max: countMax, size: \.packedBytesMax)
+        let (count, bytes) = FrameBudget.part(of: items, max: countMax, size: \.packedBytesMax)
         var content = Content()
+        content.bytes = bytes
         var end = start
         for item in items[..<count] {
-            content.bytes += item.packedBytesMax
             switch item {
             case .segment(let segment):
                 content.segments.append(segment)

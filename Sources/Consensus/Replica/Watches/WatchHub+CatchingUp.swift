@@ -174,7 +174,7 @@ extension WatchHub {
             changes = all
             coalesced = false
         }
-        let count = FrameBudget.count(
+        let (count, bytes) = FrameBudget.part(
             of: changes,
             from: 0,
             max: ReplicaLimits.flagsPerFrameMax,
@@ -182,7 +182,6 @@ extension WatchHub {
         )
         let last = changes[count - 1].revision
         let part = Array(changes[..<count])
-        let bytes = part.reduce(0) { $0 + $1.packedBytesMax }
         let event = WatchEvent.Changes(revision: last, changes: part, coalesced: coalesced)
         let frame = self.frame(for: &sink, .changes(event))
         let work = WatchWork.encoding(bytes: bytes)

@@ -40,14 +40,14 @@ extension WatchHub {
         var count = changes.count - start
         var work = WatchWork.visit
         if self.slots[environment] != nil {
-            count = FrameBudget.count(
+            let size = FrameBudget.part(
                 of: changes,
                 from: start,
                 max: ReplicaLimits.flagsPerFrameMax,
                 size: \.packedBytesMax
             )
+            count = size.count
             let part = Array(changes[start..<start + count])
-            let bytes = part.reduce(0) { $0 + $1.packedBytesMax }
             let last = part[count - 1].revision
             let event = WatchEvent.changes(WatchEvent.Changes(revision: last, changes: part))
             fanOut.prepared(
@@ -56,10 +56,10 @@ extension WatchHub {
                     first: part[0].revision,
                     last: last,
                     frame: self.frame(for: &sink, event),
-                    bytes: bytes
+                    bytes: size.bytes
                 )
             )
-            work += WatchWork.encoding(bytes: bytes)
+            work += WatchWork.encoding(bytes: size.bytes)
         } else {
             fanOut.prepared(count, as: nil)
         }
