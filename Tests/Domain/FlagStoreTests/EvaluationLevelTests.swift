@@ -156,6 +156,18 @@ struct EvaluationLevelTests {
         #expect(self.log.flag("pay")?.targeting.hashing == Self.unleash)
     }
 
+    @Test mutating func aReleaseRefusesAChangeOfHashing() throws {
+        let plan = ReleasePlan(steps: [ReleaseStep(rollout: .all, approvals: 1)])
+        self.log.apply(.startRelease(Log.production, "pay", plan))
+        let changes: [Value] = [["hashing": .null], ["weights_hashing": Self.unleash.document]]
+        for change in changes {
+            let refusal = Self.refusal(try Self.update(change), in: self.log)
+            #expect(refusal.contains("decides who gets flag pay"), "\(change)")
+        }
+        let same = try Self.update(["hashing": Self.unleash.document, "description": "Payments"])
+        #expect(Self.refusal(same, in: self.log).isEmpty)
+    }
+
     @Test mutating func aRollbackRestoresTheHashing() throws {
         let before = try #require(self.log.flag("pay"))
         self.log.apply(try Self.update(["hashing": .null]))
