@@ -170,6 +170,7 @@ struct RoleTableSamples {
         },
         "flag stale": { [.staleFlags(StaleFlagsRequest(environment: $0, days: 30))] },
         "flag references": Self.list,
+        "flag types": Self.list,
         "flag scans list": { [.codeScans(CodeScansRequest(environment: $0))] },
         "flag removal-list": { [.removalList(RemovalListRequest(environment: $0, days: 30))] },
         "flag watch": { [.watch(WatchRequest(environment: $0))] },

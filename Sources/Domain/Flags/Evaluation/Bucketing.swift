@@ -38,13 +38,8 @@ struct Bucketing: ~Copyable, Sendable {
 
     /// The context's bucket; `nil` when the context does not have the unit.
     func bucket(_ context: borrowing EvaluationContext) -> Bucket? {
-        let value = self.unit.value(in: context)
-        if let hashing = self.hashing { return value?.unitText.flatMap { hashing.bucket(of: $0) } }
-        return switch value {
-        case .string(let text): self.bucket(text: text)
-        case .number(let number): self.bucket(number: number)
-        case .null, .bool, .array, .object, nil: nil
-        }
+        guard self.hashing == nil else { return self.importedBucket(context) }
+        return self.bucket(value: self.unit.value(in: context))
     }
 
     /// The text that is hashed for the context; `nil` when the context does not have the unit.
@@ -54,6 +49,20 @@ struct Bucketing: ~Copyable, Sendable {
 
     fileprivate static func whole(_ number: Double) -> Int64? {
         number.magnitude <= Value.wholeNumberMax ? Int64(exactly: number) : nil
+    }
+
+    /// Not inlined: its copies of the unit would slow Bandera's own hash.
+    @inline(never) private func importedBucket(_ context: borrowing EvaluationContext) -> Bucket? {
+        guard let unit = self.unitText(context) else { return nil }
+        return self.hashing?.bucket(of: unit)
+    }
+
+    private func bucket(value: Value?) -> Bucket? {
+        switch value {
+        case .string(let text): self.bucket(text: text)
+        case .number(let number): self.bucket(number: number)
+        case .null, .bool, .array, .object, nil: nil
+        }
     }
 
     private func bucket(text: String) -> Bucket? {
