@@ -148,9 +148,9 @@ func (r *reporter) deliverFirst(ctx context.Context) (failure *Error) {
 		return nil
 	}
 	for _, url := range r.client.view.Load().urls {
-		err := r.client.nodes.Report(ctx, url, report.Body)
+		dropped, err := r.client.nodes.Report(ctx, url, report.Body)
 		if err == nil {
-			r.outbox.RemoveFirst(0)
+			r.outbox.RemoveFirst(dropped)
 			r.isFailing.Store(false)
 			return nil
 		}

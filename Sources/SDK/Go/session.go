@@ -22,6 +22,7 @@ type session struct {
 	snapshots uint64
 
 	receiver *stream.Receiver // Nil until the stream carries the client's flags.
+	id       string
 	isCutOff bool
 	expiry   int64
 

@@ -40,7 +40,7 @@ const (
 type Event struct {
 	// Name is that of a built-in event, such as [EventClick], or of a metric, such as "order_value".
 	Name string
-	// Flag is the key of the flag that a built-in event belongs to.
+	// Flag is the key of the flag that the event belongs to. Only built-in events need one.
 	Flag string
 	// Variant is the variation that the user had. If it is empty, the flag is evaluated again.
 	Variant string
@@ -62,7 +62,8 @@ func EventOf(name string, value float64, attributes map[string]any) Event {
 }
 
 // Track counts an event, and never waits. A built-in event counts for its flag, and for the flag's
-// experiment or guardrails. Another event counts for all experiments and guardrails that measure it.
+// experiment or guardrails. Another event counts for all experiments and guardrails that measure it,
+// or only for those of its flag if it has one.
 //
 // An event of an unknown flag is ignored. One with an invalid value, or a built-in event without a
 // flag, counts in [Status.Dropped].
@@ -84,7 +85,9 @@ func (c *Client) Track(event Event, user EvaluationContext) {
 		w.trackBuiltIn(event, ruleset)
 	default:
 		for _, flag := range ruleset.Measured() {
-			w.trackOutcome(flag, event.Name, event.thousandths(), w.Clock)
+			if event.Flag == "" || event.Flag == flag.Key {
+				w.trackOutcome(flag, event.Name, event.thousandths(), w.Clock)
+			}
 		}
 	}
 }
@@ -112,7 +115,7 @@ func (e *Event) isValid() bool {
 	case e.isBuiltIn() && e.Flag == "":
 		return false
 	case e.Name == EventLatency:
-		return 0 <= e.Value && e.Value < latencyMillisecondsMax
+		return 0 <= e.Value && e.Value <= latencyMillisecondsMax
 	case e.Name == EventFeedback:
 		return 0 <= e.Value && e.Value <= feedbackMax
 	default:

@@ -106,9 +106,12 @@ func (w *watcher) dial(url string) {
 }
 
 func (w *watcher) probe(url string) {
-	ctx := w.client.ctx
+	ctx, streamID := w.client.ctx, ""
+	if w.current != nil && w.current.url == url {
+		streamID = w.current.id
+	}
 	w.client.spawn(func() {
-		topology, roundTrip, err := w.client.nodes.Topology(ctx, url)
+		topology, roundTrip, err := w.client.nodes.Topology(ctx, url, streamID)
 		w.post(ctx, func() {
 			if err != nil {
 				w.plan.ProbeFailed(url)
@@ -167,7 +170,7 @@ func (w *watcher) adopt(s *session, hello stream.Status) bool {
 // hear handles a hello or a heartbeat.
 func (w *watcher) hear(s *session, message stream.Message) {
 	if message.Kind == stream.Hello {
-		s.expiry = message.Status.Expiry
+		s.id, s.expiry = message.Status.Stream, message.Status.Expiry
 	}
 	s.isCutOff = message.Status.IsStale
 	w.plan.SetCutOff(s.isCutOff)

@@ -91,6 +91,16 @@ def test_a_foreign_cache_is_left_alone(sdk, nowhere, tmp_path, content):
     assert path.read_bytes() == foreign
 
 
+def test_the_cache_of_another_language_is_left_alone(sdks, tmp_path):
+    for writer, other in zip(sdks, list(sdks)[1:] + list(sdks)[:1]):
+        if writer is not other:
+            path = tmp_path / f"{writer.language}.json"
+            write_cache(writer, path, "saved")
+            saved = path.read_bytes()
+            (error,) = write_cache(other, path, "live")
+            assert "SDK did not write it" in error["message"] and path.read_bytes() == saved, other
+
+
 def replace(path, text):
     draft = path.with_suffix(".draft")
     draft.write_text(text)

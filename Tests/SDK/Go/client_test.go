@@ -151,6 +151,17 @@ func TestANodeThatIsCutOffServesOnlyAClientWithoutFlags(t *testing.T) {
 	equal(t, next(t, notifications, bandera.Ready).Revision, 1)
 }
 
+func TestANodeThatIsCutOffLeadsToAnother(t *testing.T) {
+	first, second := newNode(t), newNode(t)
+	first.isCutOff.Store(true)
+	first.topology.Store(encode(object{"nodes": []object{{"id": 2, "web_url": second.URL}}}))
+	client := start(t, first.config())
+	receive(t, first.streams).text <- hello(`, "stale": true`)
+	receive(t, second.streams).text <- hello("") + snapshot(1, everybody)
+	state, err := client.WaitUntilReady(patiently(t))
+	equal(t, []any{state, err}, []any{bandera.StateLive, nil})
+}
+
 func TestAMoveHomeRepeatsNoOldValue(t *testing.T) {
 	away, home := newNode(t), newNode(t)
 	for id, n := range []*node{away, home} {

@@ -41,16 +41,18 @@ func TestAFlagFileCanHaveAnyUnicodeEncoding(t *testing.T) {
 
 func TestABrokenFlagFileNamesTheCause(t *testing.T) {
 	for text, cause := range map[string]string{
-		"":                                        "not a JSON object",
-		"values:\n  f: true":                      "not a JSON object",
-		"{\"values\": {\"f\": \"a\xf1o\"}}":       "UTF-8",
-		"{\n\"values\": {\"f\": true,}}":          "line 2",
-		`{"values": {}} {}`:                       "more text follows",
-		`{"values": {"f": tr`:                     "EOF",
-		`{"value": {}}`:                           `"value"`,
-		`{"values": []}`:                          "values cannot be this array",
-		`{"values": {"f": null}}`:                 `"f" is null`,
-		`{"flags": [1]}`:                          "flags[0]",
+		"":                                  "not a JSON object",
+		"values:\n  f: true":                "not a JSON object",
+		"{\"values\": {\"f\": \"a\xf1o\"}}": "UTF-8",
+		"{\n\"values\": {\"f\": true,}}":    "line 2",
+		`{"values": {}} {}`:                 "more text follows",
+		`{"values": {"f": tr`:               "EOF",
+		`{"value": {}}`:                     `"value"`,
+		`{"values": []}`:                    "values cannot be this array",
+		`{"values": {"f": null}}`:           `"f" is null`,
+		`{"flags": [{"key": "f", "status": "Active"}]}`:  "status must be",
+		`{"flags": [{"key": "f", "on_variation": "a"}]}`: "lacks its on",
+		`{"flags": [1]}`: "flags[0]",
 		`{"flags": [{"key": "f"}, {"key": "f"}]}`: "twice",
 		`{"flags": [{"key": "f", "enabled": 1}]}`: "enabled cannot be this number",
 	} {
@@ -60,11 +62,13 @@ func TestABrokenFlagFileNamesTheCause(t *testing.T) {
 }
 
 func TestAnExportCanHaveSeveralEnvironments(t *testing.T) {
-	config := fileConfig(t, `{"exported": {}, "environment": "acme/production", "flags": [`+
-		everybody+`,`+flag("f", `"environment": "acme/staging"`)+`]}`)
+	config := fileConfig(t, `{"exported": {}, "environment": "acme/production", "values": {"g": 1},
+		"environments": [{"id": "acme/empty"}], "flags": [`+everybody+`,`+flag("f", `"environment": "acme/staging"`)+`]}`)
 	equal(t, start(t, config).IsEnabled("f", ana), true)
 	config.Environment = "acme/staging"
 	equal(t, start(t, config).BoolValue("f", ana, true), false)
+	config.Environment = "acme/empty"
+	equal(t, start(t, config).BoolDetails("f", ana, true).ErrorCode, bandera.ErrFlagNotFound)
 	config.Environment = "acme/other"
 	_, err := bandera.New(config)
 	mentions(t, err, "acme/other")

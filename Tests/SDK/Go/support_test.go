@@ -125,6 +125,8 @@ type node struct {
 	acknowledgements chan object
 	status           atomic.Int32 // Of all responses, unless it is 0.
 	misdirections    atomic.Int32 // Acknowledgements that are still to get the status 421.
+	dropped          atomic.Int32 // Of each report.
+	isCutOff         atomic.Bool
 	topology         atomic.Value
 
 	mutex   sync.Mutex
@@ -152,11 +154,15 @@ func (n *node) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(status)
 		fmt.Fprint(w, encode(object{"detail": "not for " + r.Header.Get("Authorization")}))
 	case strings.HasSuffix(r.URL.Path, "/topology"):
+		if n.isCutOff.Load() && r.Header.Get("Bandera-Stream") != "s1" {
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
 		fmt.Fprint(w, n.topology.Load())
 	case strings.HasSuffix(r.URL.Path, "/reports"):
 		n.mutex.Lock()
 		defer n.mutex.Unlock()
 		n.reports = append(n.reports, decode[report](r.Body))
+		fmt.Fprint(w, encode(object{"dropped": n.dropped.Load()}))
 	case strings.HasSuffix(r.URL.Path, "/events"):
 		n.stream(w, r)
 	case n.misdirections.Add(-1) >= 0:

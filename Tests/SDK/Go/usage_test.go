@@ -59,6 +59,26 @@ func TestObservations(t *testing.T) {
 	})
 }
 
+func TestACustomEventWithAFlagCountsOnlyForIt(t *testing.T) {
+	n := newNode(t)
+	members := `"rollout_percentage": 100, ` + experiment
+	client, _ := n.serve(t, n.config(), flag("f", members), flag("g", members))
+	for _, key := range []string{"g", "unknown"} {
+		client.Track(bandera.Event{Name: "order", Flag: key}, ana)
+	}
+	rows := n.flush(t, client).Observations
+	equal(t, []any{len(rows), rows[0].Flag}, []any{1, "g"})
+}
+
+func TestEventsThatTheNodeDropsAreCounted(t *testing.T) {
+	n := newNode(t)
+	n.dropped.Store(1)
+	client, _ := n.serve(t, n.config(), everybody)
+	client.IsEnabled("f", ana)
+	n.flush(t, client)
+	equal(t, client.Status().Dropped, 1)
+}
+
 func TestAFailedFlushKeepsTheCounts(t *testing.T) {
 	n := newNode(t)
 	client, _ := n.serve(t, n.config(), everybody)

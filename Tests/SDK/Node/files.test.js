@@ -4,7 +4,7 @@ const assert = require("node:assert/strict");
 const { readFileSync, readdirSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { test } = require("node:test");
-const { FakeNode } = require("./support/fake-node");
+const { FakeNode, TOKEN } = require("./support/fake-node");
 const { PATIENCE, flag, flagWith, inFolder } = require("./support/fixtures");
 const { load } = require("./support/sdk");
 
@@ -56,6 +56,8 @@ test("an export has the flags of its own environment, or of the one that is name
   const file = { environment: "acme/production", flags: [flag("a"), flag("b", { environment: "acme/staging" })] };
   const keys = (environment) => open(folder, file, environment).allValues().flags.map(({ key }) => key);
   assert.deepEqual([keys(), keys("acme/production"), keys("acme/staging")], [["a"], ["a"], ["b"]]);
+  file.environments = [{ id: "acme/empty" }];
+  assert.deepEqual(keys("acme/empty"), []);
   assert.throws(() => keys("acme/test"), /no flags of the environment acme\/test/);
 }));
 
@@ -79,6 +81,13 @@ test("a cache file is JSON, and no cut or altered one is used", () => {
   assert.match(findOtherOwner(bytes, "acme/staging"), /flags of acme\/production/);
   assert.match(findOtherOwner(Buffer.from(String(bytes).replace(":1,", ":2,")), "acme/production"), /later version/);
 });
+
+test("a token file can be UTF-16, and no error has its path", () => inFolder((folder) => FakeNode.run(async (node) => {
+  const options = { token: undefined, tokenFile: join(folder, TOKEN) };
+  assert.throws(() => node.client(options), ({ message }) => /no such file/.test(message) && !message.includes(TOKEN));
+  writeFileSync(options.tokenFile, `\ufeff${TOKEN}\r\n`, "utf16le");
+  assert.equal(await node.client(options).waitUntilReady(PATIENCE), "live");
+})));
 
 test("clients can share a cache file", () => inFolder((folder) => FakeNode.run(async (node) => {
   node.flags = Array.from({ length: 1000 }, (_, number) => flag(`flag-${number}`));

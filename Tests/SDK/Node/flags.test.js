@@ -100,7 +100,7 @@ test("no context makes a method throw, and a kind of invalid one is told once", 
   assert.ok(flags.isEnabled("a", cycle));
   assert.equal(flags.details("a", null).reason, "STATIC");
   assert.equal(flags.bootstrap(cycle).flags.length, 1);
-  for (const context of ["ana", 7, [], throwing, { plan: "\ud800" }, { tags: ["\udc00"] }]) {
+  for (const context of ["ana", 7, [], throwing, { tags: ["\udc00"] }]) {
     assert.equal(flags.details("a", context).errorCode, "INVALID_CONTEXT");
     flags.track("click", context, { flag: "a" });
     flags.bootstrap(context);
@@ -165,4 +165,9 @@ test("the double records calls, follows its time, and refuses slips", () => {
   assert.deepEqual(flags.events, [{ ...common, event: "latency", value: 4 }]);
   assert.throws(() => flags.set("size", 3, ANA), /for everybody first/);
   assert.throws(() => flags.define(flag("a", { rollout_percentage: "50" })), /rollout_percentage must be a number/);
+});
+
+test("a typed flag without a value is enabled if its default says so", () => {
+  const flags = new InMemoryFlags();
+  assert.deepEqual([true, false].map((value) => flags.isEnabled({ key: "missing", default: value })), [true, false]);
 });

@@ -52,6 +52,7 @@ test("the error of an invalid setting names it, and quotes no secret", () => {
 test("proxy settings have the usual forms", () => {
   assert.deepEqual(parseProxyURL("shop:p%40ss@[::1]:3128"), { host: "::1", port: 3128, credentials: "shop:p@ss" });
   const hosts = ["acme.example", "mx.acme.example", "notacme.example", "::1"];
-  assert.deepEqual(hosts.map((host) => bypassesProxy(host, ".ACME.example, [::1],")), [true, true, false, true]);
-  assert.deepEqual(["*", ""].map((list) => bypassesProxy("a", list)), [true, false]);
+  const bypasses = (host, list) => bypassesProxy({ host, port: 443 }, list);
+  assert.deepEqual(hosts.map((host) => bypasses(host, ".ACME.example, [::1],")), [true, true, false, true]);
+  assert.deepEqual(["*", "", "a:443", "a:80"].map((list) => bypasses("a", list)), [true, false, true, false]);
 });

@@ -46,7 +46,24 @@ test("events add up by variant and fields, without unknown flags and invalid val
     { flag: "half", counts: { evaluations: 1 } },
     { flag: "a", variant: "off", counts: { evaluations: 0, errors: 1 } },
   ]);
-  assert.deepEqual([users, dropped, start], [[{ flag: "a", variant: "on", keys: ["ana"] }], 4, 1]);
+  assert.deepEqual([users, dropped, start], [[{ flag: "a", variant: "on", keys: ["ana"] }], 5, 1]);
+});
+
+test("invalid Unicode is an error only where a flag reads it, and is counted", () => {
+  const definitions = [measured("off", {}, { enabled: false }), flag("paid", { target_plans: ["PRO"] })];
+  const { flags, report } = recording(...definitions);
+  const context = { targetingKey: "\ud800", plan: "\udc00" };
+  const results = definitions.map(({ key }) => flags.details(key, context));
+  assert.deepEqual(results.map(({ variant, errorCode }) => variant ?? errorCode), ["off", "INVALID_CONTEXT"]);
+  const { usage, users } = report();
+  assert.deepEqual(usage.map(({ plan, counts }) => [plan, counts.evaluations]), [["(others)", 1], ["(others)", 1]]);
+  assert.deepEqual(users, []);
+});
+
+test("a custom event with a flag counts only for that flag", () => {
+  const { flags, report } = recording(...["a", "b"].map((key) => measured(key, { events: ["order"] })));
+  for (const key of ["b", "unknown"]) flags.track("order", ANA, { flag: key });
+  assert.deepEqual(report().observations.map(({ flag }) => flag), ["b"]);
 });
 
 test("outcomes keep their own times only in a phase with a window", () => {

@@ -4,7 +4,6 @@ import json
 import queue
 import ssl
 import threading
-from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 # The seconds after which a test gives up. Only a test that fails waits so long.
@@ -46,18 +45,21 @@ class FakeNode(ThreadingHTTPServer):
         self.neighbors = []
         self.token = TOKEN
         self.streams = []
+        self.has_lost_client = threading.Event()
         self.posts = {"reports": [], "acknowledgements": []}
         self.statuses = {"reports": [], "acknowledgements": []}
         self.changed = threading.Condition()
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
 
     def finish_request(self, request, address):
-        with suppress(OSError):
+        try:
             if self.tls is None:
                 super().finish_request(request, address)
             else:
                 with self.tls.wrap_socket(request, server_side=True) as secured:
                     super().finish_request(secured, address)
+        except OSError:
+            self.has_lost_client.set()
 
     def send(self, data):
         """Sends bytes on all streams. `None` ends them."""

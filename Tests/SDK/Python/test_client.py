@@ -11,7 +11,7 @@ import pytest
 import bandera
 from bandera._network.addresses import Proxy, parse_url
 from bandera._subscriptions import Subscription
-from fakes import PATIENCE, TOKEN, event, flag
+from fakes import PATIENCE, TOKEN, FakeNode, event, flag
 
 
 def next_event(client, kind):
@@ -67,7 +67,7 @@ def test_a_timeout_names_the_cause(node, connect):
 
 
 def test_an_unknown_authority_is_rejected(secure_node, connect):
-    with pytest.raises(bandera.ConfigurationError, match="not trusted"):
+    with pytest.raises(bandera.UnauthorizedError, match="not trusted"):
         connect(secure_node).wait_until_ready(PATIENCE)
 
 
@@ -143,6 +143,28 @@ def test_a_stale_node_leads_to_a_current_one(node, secure_node, certificate, con
     node.hello, node.neighbors = {"stale": True}, [{"id": 2, "web_url": secure_node.url}]
     client = connect(node, ca_file=certificate)
     assert (client.wait_until_ready(PATIENCE), client.node.url) == ("live", secure_node.url)
+
+
+def test_a_home_node_that_answers_late_does_not_take_the_client_back(node, connect):
+    home = FakeNode([flag("menu")])
+    home.hello = {"region": "CO"}
+    with home.changed:
+        client = connect(home, node, region="CO", home_stable_for=3600)
+        client.wait_until_ready(PATIENCE)
+        client.wait_for_revision(node.put(flag("menu", enabled=False)), PATIENCE)
+    # The node notices that the client has left its stream by sending to it.
+    home.wait(lambda: home.streams)
+    while not home.has_lost_client.wait(0.01):
+        home.send(b":\n")
+        assert client.revision == 2
+    assert (client.is_enabled("menu"), client.node.url) == (False, node.url)
+    home.stop()
+
+
+def test_an_error_does_not_name_the_token_file():
+    with pytest.raises(bandera.ConfigurationError, match="No such file") as error:
+        bandera.Client("http://127.0.0.1:1", environment="acme/production", token_file=TOKEN)
+    assert TOKEN not in str(error.value)
 
 
 def test_a_later_level_is_an_error_only_for_its_flag(node, connect):

@@ -140,9 +140,7 @@ def test_cycles_do_no_harm():
     assert flags_with("a", "in", "yes").is_enabled("f", context)
 
 
-@pytest.mark.parametrize(
-    "context", [{"a": "\ud800"}, {"a": ["\udfff"]}, {"plan": "\ud800"}, {"a": LocalProxy(lambda: 1 / 0)}, "ana"]
-)
+@pytest.mark.parametrize("context", [{"a": "\ud800"}, {"a": ["\udfff"]}, {"a": LocalProxy(lambda: 1 / 0)}, "ana"])
 def test_a_context_that_cannot_be_read_is_an_error(context):
     details = flags_with("a", "in", "yes").details("f", context, default=True)
     assert (details.value, details.error_code) == (True, "INVALID_CONTEXT")

@@ -49,6 +49,7 @@ def test_values_have_priority_over_an_environment_of_the_export(path):
         (b'{"values": []}', "'values' must be an object"),
         (b'{"values": ' + b"[" * 100_000, "nested too deeply"),
         (b'{"flags": [{"key": "a"}, {"key": "a"}]}', "twice"),
+        (b'{"flags": [{"key": "a", "status": "Active"}]}', "status of the flag 'a'"),
         (b'{"flags": [{"key": "a", "rollout_percentage": "5"}]}', "'a' is not valid: 'rollout_percentage'"),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
@@ -57,6 +58,12 @@ def test_an_invalid_file_names_the_cause(path, content, cause):
     path.write_bytes(content)
     with pytest.raises(bandera.ConfigurationError, match=f"flags.json: .*{cause}"):
         bandera.Client(flag_file=path)
+
+
+def test_a_later_level_is_an_error_only_for_its_flag(path):
+    path.write_text(json.dumps({"flags": [flag("a"), flag("b", level=3), flag("c", archived=True)]}))
+    flags = json.loads(InMemoryFlags(flag_file=path).all_values().json)["flags"]
+    assert [each.get("errorCode") or each["value"] for each in flags] == [True, "GENERAL"]
 
 
 def test_follows_a_file_and_keeps_its_last_flags(path):

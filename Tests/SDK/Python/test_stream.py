@@ -77,22 +77,22 @@ def test_gzip_expands_in_small_pieces():
 )
 def test_a_malformed_event_is_rejected(data):
     with pytest.raises(bandera.ProtocolError):
-        list(updates(Receiver(has_flags=False), data))
+        list(updates(Receiver("a/b", has_flags=False), data))
 
 
 def test_held_events_are_bounded():
     part = snapshot(1, flag("a"), first=False, last=False)
     with pytest.raises(bandera.ProtocolError, match="too large"):
-        list(updates(Receiver(has_flags=False, held_bytes_max=1000), snapshot(1, last=False), *[part] * 20))
+        list(updates(Receiver("a/b", has_flags=False, held_bytes_max=1000), snapshot(1, last=False), *[part] * 20))
 
 
 def test_a_new_stream_does_not_take_the_client_back():
     changes = [change(revision, flag("a", salt=str(revision))) for revision in range(4, 8)]
-    assert [update.revision for update in updates(Receiver(has_flags=True, floor=6), *changes)] == [6, 7]
+    assert [update.revision for update in updates(Receiver("a/b", has_flags=True, floor=6), *changes)] == [6, 7]
 
 
 def test_the_updates_of_a_stale_node_wait_for_its_recovery():
-    receiver = Receiver(has_flags=False)
+    receiver = Receiver("a/b", has_flags=False)
     assert [each.revision for each in updates(receiver, snapshot(1), change(2, flag("a")), is_stale=True)] == [1]
     assert list(receiver.take(is_stale=False).flags) == ["a"]
 
@@ -114,7 +114,7 @@ def affected(model, changed):
 
 @pytest.mark.parametrize("seed", range(5))
 def test_a_ruleset_follows_a_model(seed):
-    random, receiver, ruleset, model = Random(seed), Receiver(has_flags=True), Ruleset(), {}
+    random, receiver, ruleset, model = Random(seed), Receiver("a/b", has_flags=True), Ruleset(), {}
     keys = [*(f"f{number}" for number in range(6)), *(f"s{number}" for number in range(4))]
     for revision in range(1, 60):
         before, key, dice = dict(model), random.choice(keys), random.random()
@@ -146,3 +146,9 @@ def test_only_awaited_revisions_are_acknowledged_at_once():
     assert schedule.due == 11
     schedule.published(Update({"a": None}, revision=3, is_urgent=True), 10.5)
     assert (schedule.due, schedule.take(10.5)) == (10.5, {"revision": 3, "delay_ms": 250})
+
+
+def test_a_snapshot_of_another_environment_is_malformed():
+    data = event("snapshot", 1, revision=1, first=True, last=True, environment="a/other")
+    with pytest.raises(bandera.ProtocolError, match="another environment"):
+        list(updates(Receiver("a/b", has_flags=False), data))

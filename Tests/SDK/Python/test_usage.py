@@ -67,6 +67,28 @@ def test_a_report_has_usage_users_and_exposures():
     assert reports_of(recorder.drain()) == []
 
 
+def test_invalid_unicode_is_an_error_only_where_a_flag_reads_it():
+    recorder, key = Recorder(), {"targetingKey": "\ud800", "plan": "PRO"}
+    cases = [("plain", {"plan": "\udc00"}), ("released", key), ("released", {"plan": "\udc00"}), ("tested", key)]
+    outcomes = [evaluate(RULESET, name, context, 0, recorder) for name, context in cases]
+    assert [outcome.variant or outcome.error_code for outcome in outcomes] == ["on", "on", *["INVALID_CONTEXT"] * 2]
+    [report] = reports_of(recorder.drain())
+    assert [row["plan"] for row in report["usage"]] == ["(others)", "PRO", "(others)", "PRO"]
+    assert report.keys().isdisjoint({"users", "observations"})
+
+
+def test_a_custom_event_with_a_flag_counts_only_for_that_flag():
+    report = tracked(("order", ANA, "plain", 1), ("order", ANA, "tested", 2), ("$eligible_error", ANA, None, None))
+    assert [(row["flag"], row["sum"]) for row in report["observations"]] == [("tested", 2000)]
+
+
+def test_a_sum_that_would_lose_digits_goes_on_in_another_row():
+    buffer, phase = Buffer(), RULESET.flags["released"].compiled().phase
+    for _ in range(10):
+        buffer.observe(Observation(phase, "ana", "event", "order"), 10**15, 0)
+    assert sorted(row["sum"] for row in reports_of(buffer)[0]["observations"]) == [10**15, 9 * 10**15]
+
+
 def test_latencies_add_up():
     report = tracked(("latency", ANA, "released", 1.5), ("latency", ANA, "released", timedelta(seconds=1)))
     assert report["usage"][0]["counts"] == {"latencies": 2, "latency_microseconds": 1_001_500}
@@ -94,10 +116,9 @@ def test_outcomes_in_a_window_keep_their_times():
         ("order", ANA, None, float("nan")),
         ("order", ANA, None, 10**400),
         ("order", ANA, None, "much"),
-        ("order", {"targetingKey": "\ud800"}, None, 1),
         ([], ANA, None, 1),
     ],
-    ids=range(9),
+    ids=range(8),
 )
 def test_an_invalid_event_counts_as_dropped(event):
     assert tracked(event) == {"id": "0", "start": 0, "dropped": 1}
@@ -126,15 +147,12 @@ def test_long_keys_fill_a_buffer_sooner():
 def test_reports_fit_the_limits_of_a_node():
     buffer = Buffer()
     buffer.usage = {("f", "on", str(number), None, None, None): {"views": 1} for number in range(10_500)}
-    buffer.usage["g", None, None, None, None, None] = {"feedbacks": 2_500_000, "feedback_thousandths": 12_500_000_000}
     buffer.users = {("f", "on"): set(map(str, range(60_000))), ("g", None): {f"{n:\1>1024}" for n in range(300)}}
     assert all(len(report.body) <= 1 << 20 for report in encode_reports(buffer, itertools.repeat("x" * 128), 0))
     reports = reports_of(buffer)
     keys = [sum(len(row["keys"]) for row in report.get("users", [])) for report in reports]
     assert max(keys) <= 50_000 and sum(keys) == 60_300
     assert all(len(report.get("usage", [])) + len(report.get("users", [])) <= 10_000 for report in reports)
-    parts = [row["counts"] for report in reports for row in report.get("usage", []) if row["flag"] == "g"]
-    assert parts == [{"feedbacks": count, "feedback_thousandths": count * 5000} for count in (1_000_000, 1_000_000, 500_000)]
 
 
 def test_counts_are_exact_while_threads_evaluate_and_drain():

@@ -1,6 +1,5 @@
 "use strict";
 
-const { BanderaError } = require("./errors");
 const { Evaluation } = require("./evaluation/evaluation");
 const { FAILURES } = require("./evaluation/outcome");
 const { evaluateAll, toBootstrap, toFlagValues } = require("./front-end");
@@ -60,7 +59,7 @@ class Flags {
 
   /** @param {FlagKey} flag @param {Context} [context] */
   isEnabled(flag, context) {
-    return this.#evaluate(keyOf(flag), context).value === true;
+    return this.#value(flag, typeof flag !== "string" && flag?.default === true, context, IS.boolean);
   }
 
   /** @template T @param {import("../types").Flag<T>} flag @param {Context} [context] */
@@ -139,16 +138,9 @@ class Flags {
   track(name, context, options) {
     const { flag, value, variant } = options ?? {};
     const evaluation = this.#begin(context);
-    if (!BUILT_IN_EVENTS.has(name)) {
-      this.#recorder?.tracked({ name, value }, evaluation);
-    } else if (flag) {
-      const flagKey = keyOf(flag);
-      const outcome = this.#run(flagKey, evaluation);
-      this.#recorder?.tracked({ name, value, flagKey, variant: variant ?? outcome.variant, outcome }, evaluation);
-    } else {
-      const makeError = () => new BanderaError("invalidEvent", `track("${name}") needs the option flag`);
-      this.#store.notifier.begin("event without flag", makeError);
-    }
+    const flagKey = flag ? keyOf(flag) : undefined;
+    const outcome = flagKey !== undefined && BUILT_IN_EVENTS.has(name) ? this.#run(flagKey, evaluation) : undefined;
+    this.#recorder?.tracked({ name, value, flagKey, variant: variant ?? outcome?.variant, outcome }, evaluation);
   }
 
   waitUntilReady(timeout = TIMEOUT) {

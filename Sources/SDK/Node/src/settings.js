@@ -2,7 +2,7 @@
 
 const { readFileSync } = require("node:fs");
 const { NODES_MAX } = require("./connection/plan");
-const { parseToken } = require("./connection/token");
+const { parseToken, readTokenFile } = require("./connection/token");
 const { parseNodeURL, parseProxyURL } = require("./connection/urls");
 const { BanderaError, messageOf } = require("./errors");
 const { isObject } = require("./evaluation/values");
@@ -66,7 +66,7 @@ function withVariables(options, variables) {
   const merged = {};
   for (const [name, variable] of Object.entries(VARIABLES)) {
     const alternative = variable.endsWith("_PROXY") ? variables[variable.toLowerCase()] : undefined;
-    merged[name] = variables[variable] || alternative || undefined;
+    merged[name] = variables[variable]?.trim() || alternative?.trim() || undefined;
   }
   if (options.token !== undefined) delete merged.tokenFile;
   if (options.tokenFile !== undefined || merged.tokenFile) delete merged.token;
@@ -104,7 +104,7 @@ function clusterSettings(options) {
   if (token === undefined && tokenFile === undefined) throw invalid("token", "is missing: create one for server_sdk");
   if (token !== undefined && tokenFile !== undefined) throw invalid("token", "and tokenFile exclude each other");
   if (typeof token === "string") checked("token", () => parseToken(token));
-  if (tokenFile !== undefined) checked("tokenFile", () => parseToken(readFileSync(tokenFile, "utf8")));
+  if (tokenFile !== undefined) checked("tokenFile", () => parseToken(readTokenFile(tokenFile)));
 
   const usesTLS = urls.some((url) => url.startsWith("https:"));
   const authorities = usesTLS && caFile ? checked("caFile", () => readFileSync(caFile, "utf8")) : undefined;

@@ -108,7 +108,7 @@ export type BuiltInEvent = "view" | "click" | "error" | "conversion" | "latency"
 
 /** The particulars of an event. */
 export interface TrackOptions {
-  /** The flag of a built-in event. */
+  /** The flag of a built-in event. Another event with a flag counts only for that flag. */
   flag?: FlagKey;
   /** Milliseconds for `latency`, a score from 0 to 5 for `feedback`, or the amount of a custom event. */
   value?: number;
@@ -126,7 +126,7 @@ export interface Flags {
   /** The revision that evaluations include, or 0 without flags. */
   readonly revision: number;
 
-  /** Whether the flag's value is `true`. */
+  /** Whether a Boolean flag is on. Without a value, it is `false`, or the default of a typed flag. */
   isEnabled(flag: FlagKey, context?: Context): boolean;
   /** Returns the value of a typed flag, or its default if the flag has no value of the default's type. */
   value<T>(flag: Flag<T>, context?: Context): T;

@@ -77,7 +77,7 @@ declare module "node:fs/promises" {
     close(): Promise<void>;
   }
   function open(path: string, flags: string, mode?: number): Promise<FileHandle>;
-  function readFile(path: string, encoding: "utf8"): Promise<string>;
+  function realpath(path: string): Promise<string>;
   function rename(from: string, to: string): Promise<void>;
   function rm(path: string, options: { force: boolean }): Promise<void>;
   function stat(path: string): Promise<import("node:fs").Stats>;

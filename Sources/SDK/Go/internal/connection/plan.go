@@ -119,6 +119,11 @@ func (p *Plan) SetCutOff(isCutOff bool) { p.isLeaving = isCutOff }
 
 // Next returns the next action. Call it after each input, until it neither dials nor probes.
 func (p *Plan) Next(now time.Time) Action {
+	if p.current != nil && p.isLeaving && !p.isProbing && !now.Before(p.nextTopology) {
+		// The node that is cut off can be the only one that the client knows.
+		p.isProbing, p.nextTopology = true, now.Add(topologyInterval)
+		return Action{Probe: p.current.url}
+	}
 	if p.current == nil || p.isLeaving {
 		return p.nextDial(now)
 	}

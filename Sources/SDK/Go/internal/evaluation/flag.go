@@ -110,6 +110,29 @@ func ParseFlag(source []byte) (*Flag, error) {
 	return flag, nil
 }
 
+// Check finds the slips that would silently give other values, in a flag that no node has validated.
+func (f *Flag) Check() error {
+	if f.Level > Level {
+		return nil
+	}
+	d := readFlag(jsonread.New(f.Source))
+	d.applyDefaults()
+	if d.variation(d.OnVariation) == nil || d.variation(d.OffVariation) == nil {
+		return fmt.Errorf("flag %q lacks its on or its off variation", f.Key)
+	}
+	for _, variation := range d.Variations {
+		if variation.Value == nil {
+			return fmt.Errorf("a value of %q is null", f.Key)
+		}
+	}
+	switch d.Status {
+	case "draft", "active", "paused", "completed", "rolled_back":
+		return nil
+	default:
+		return fmt.Errorf("flag %q: status must be draft, active, paused, completed or rolled_back", f.Key)
+	}
+}
+
 func (d *flagDocument) applyDefaults() {
 	if len(d.Variations) == 0 {
 		d.Variations = []Variation{{"on", true}, {"off", false}}

@@ -14,12 +14,13 @@ const FlagFileBytesMax = 64 << 20
 
 // flagFile has all members of an export, so that a misspelled one is an error.
 type flagFile struct {
-	Environment string            `json:"environment"`
-	Flags       []json.RawMessage `json:"flags"`
-	Segments    []json.RawMessage `json:"segments"`
-	Values      map[string]any    `json:"values"`
+	Environment  string            `json:"environment"`
+	Flags        []json.RawMessage `json:"flags"`
+	Segments     []json.RawMessage `json:"segments"`
+	Values       map[string]any    `json:"values"`
+	Environments []map[string]any  `json:"environments"`
 
-	Exported, Organization, Organizations, Environments, Plans, Companies json.RawMessage
+	Exported, Organization, Organizations, Plans, Companies json.RawMessage
 }
 
 // ParseFlags returns the snapshot in a file of flags. Of an export with several environments, it
@@ -41,17 +42,19 @@ func ParseFlags(text []byte, environment string) (evaluation.Update, error) {
 	if err != nil {
 		return none, err
 	}
-	if len(flags) == 0 && len(file.Flags) > 0 && len(file.Values) == 0 {
+	if len(flags) == 0 && len(file.Flags) > 0 && !file.lists(environment) {
 		return none, fmt.Errorf("it has no flags of the environment %q", environment)
 	}
 	for key, value := range file.Values {
-		if value == nil {
-			return none, fmt.Errorf("the value of %q is null", key)
-		}
 		source, _ := json.Marshal(Constant(key, value)) // The value came from JSON.
 		flags = append(flags, source)
 	}
 	update, err := evaluation.ParseUpdate(flags, segments)
+	for _, flag := range update.Flags {
+		if err := flag.Check(); err != nil {
+			return none, err
+		}
+	}
 	update.IsSnapshot = true
 	return update, err
 }
@@ -83,6 +86,16 @@ func decodeFlagFile(text []byte) (*flagFile, error) {
 		return nil, fmt.Errorf("the JSON object ends in line %d, but more text follows", line(decoder.InputOffset()))
 	}
 	return &file, nil
+}
+
+// lists reports whether the file is the export of an organization with this environment.
+func (f *flagFile) lists(environment string) bool {
+	for _, entry := range f.Environments {
+		if entry["id"] == environment {
+			return true
+		}
+	}
+	return false
 }
 
 // selectDefinitions returns the flags or segments of an environment.

@@ -83,12 +83,14 @@ func (c *Client) Close() {
 	c.acknowledgements.CloseIdleConnections()
 }
 
-// Topology returns a node's view of the cluster, and the round trip without the handshakes.
-func (c *Client) Topology(ctx context.Context, node string) (connection.Topology, time.Duration, error) {
+// Topology returns a node's view of the cluster, and the round trip without the handshakes. A node
+// that is cut off answers only with the ID of a stream that it serves.
+func (c *Client) Topology(ctx context.Context, node, stream string) (connection.Topology, time.Duration, error) {
 	var topology connection.Topology
 	var start time.Time
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { start = time.Now() }}
-	answer, err := c.call(httptrace.WithClientTrace(ctx, trace), node+"/api/v1/cluster/topology", nil)
+	ctx = httptrace.WithClientTrace(ctx, trace)
+	answer, err := c.call(ctx, call{url: node + "/api/v1/cluster/topology", stream: stream})
 	if err != nil {
 		return topology, 0, err
 	}
@@ -97,31 +99,42 @@ func (c *Client) Topology(ctx context.Context, node string) (connection.Topology
 	return topology, roundTrip, err
 }
 
-// Report sends a report.
-func (c *Client) Report(ctx context.Context, node string, report []byte) error {
-	_, err := c.call(ctx, node+c.path+"/reports", report)
-	return err
+// Report sends a report, and returns the number of its events that the node could not use.
+func (c *Client) Report(ctx context.Context, node string, report []byte) (dropped uint64, err error) {
+	answer, err := c.call(ctx, call{url: node + c.path + "/reports", body: report})
+	var receipt struct{ Dropped uint64 }
+	_ = json.Unmarshal(answer, &receipt) // The status alone says whether the report has arrived.
+	return receipt.Dropped, err
 }
 
-func (c *Client) call(ctx context.Context, url string, body []byte) ([]byte, error) {
+// A call posts body, or gets url if body is nil.
+type call struct {
+	url    string
+	body   []byte
+	stream string // The header Bandera-Stream, if it is not empty.
+}
+
+func (c *Client) call(ctx context.Context, call call) ([]byte, error) {
 	token, err := c.tokens.current(ctx)
 	if err != nil {
 		return nil, err
 	}
-	answer, err := c.exchange(ctx, c.calls, url, token, body)
+	answer, err := c.exchange(ctx, c.calls, token, call)
 	if StatusOf(err) == http.StatusUnauthorized {
 		c.tokens.forget()
 	}
 	return answer, err
 }
 
-// exchange posts body, or gets url if body is nil.
-func (c *Client) exchange(ctx context.Context, via *http.Transport, url, token string, body []byte) ([]byte, error) {
+func (c *Client) exchange(ctx context.Context, via *http.Transport, token string, call call) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	request, err := c.newRequest(ctx, url, token, body)
+	request, err := c.newRequest(ctx, call.url, token, call.body)
 	if err != nil {
 		return nil, err
+	}
+	if call.stream != "" {
+		request.Header.Set("Bandera-Stream", call.stream)
 	}
 	response, err := via.RoundTrip(request)
 	if err != nil {

@@ -89,7 +89,7 @@ func (s *Stream) Acknowledge(ctx context.Context, id string, revision uint64, si
 			"stream": id, "revision": revision, "delay_ms": time.Since(since).Milliseconds(),
 		})
 		if err == nil {
-			_, err = s.client.exchange(ctx, via, url, s.token, body)
+			_, err = s.client.exchange(ctx, via, s.token, call{url: url, body: body})
 		}
 		if StatusOf(err) != http.StatusMisdirectedRequest || attempt == misdirectionsMax {
 			return err

@@ -64,7 +64,7 @@ type total struct {
 	sum   int64
 }
 
-// A Buffer adds up events between two reports. It is not safe for concurrent user.
+// A Buffer adds up events between two reports. It is not safe for concurrent use.
 type Buffer struct {
 	start        int64 // The time of the first event, or 0.
 	usage        table[Counts]

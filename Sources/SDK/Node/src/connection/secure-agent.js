@@ -37,7 +37,7 @@ class SecureAgent extends https.Agent {
   async #connect(options) {
     const { caFile, proxy, noProxy } = this.#settings;
     const ca = caFile === undefined ? undefined : readFileSync(caFile);
-    const socket = proxy && !bypassesProxy(options.host, noProxy) ? await tunnel(proxy, options) : undefined;
+    const socket = proxy && !bypassesProxy(options, noProxy) ? await tunnel(proxy, options) : undefined;
     return tls.connect({ ...options, ca, socket }).setNoDelay().unref();
   }
 }

@@ -1,7 +1,7 @@
 "use strict";
 
-const { readFile } = require("node:fs/promises");
 const { BanderaError, messageOf } = require("../errors");
+const { readText } = require("../files/read");
 const { unlessAborted } = require("../timers");
 
 const TOKEN = /^[\x21-\x7e]{1,8192}$/;
@@ -13,6 +13,15 @@ function parseToken(text) {
   return token;
 }
 
+/** @param {string} path No error has it, because it can be a token in the wrong variable. */
+function readTokenFile(path) {
+  try {
+    return readText(path);
+  } catch (error) {
+    throw new Error(messageOf(error).replace(/, \w+ '.*/s, ""));
+  }
+}
+
 /** The client's token, which can change while the program runs. */
 class TokenSource {
   /** @type {() => unknown} */
@@ -22,7 +31,7 @@ class TokenSource {
 
   /** @param {Pick<import("../../types").Options, "token" | "tokenFile">} options */
   constructor({ token, tokenFile }) {
-    if (tokenFile !== undefined) this.#read = () => readFile(tokenFile, "utf8");
+    if (tokenFile !== undefined) this.#read = () => readTokenFile(tokenFile);
     else this.#read = typeof token === "function" ? token : () => token;
   }
 
@@ -46,4 +55,4 @@ class TokenSource {
   }
 }
 
-module.exports = { TokenSource, parseToken };
+module.exports = { TokenSource, parseToken, readTokenFile };

@@ -31,14 +31,14 @@ function parseProxyURL(text) {
 }
 
 /**
- * Whether `NO_PROXY` names a host: by `*`, by its address, or by its domain or a parent of that.
+ * Whether `NO_PROXY` names a host: by `*`, by its address, or by its domain or a parent of that. A port is optional.
  *
- * @param {string} host
+ * @param {{ host: string, port: number }} node
  * @param {string} noProxy
  */
-function bypassesProxy(host, noProxy) {
+function bypassesProxy({ host, port }, noProxy) {
   return noProxy.toLowerCase().split(/[\s,]+/).some((entry) => {
-    const name = withoutBrackets(entry.replace(/^\*?\.+/, ""));
+    const name = withoutBrackets(entry.replace(/^\*?\.+/, "").replace(new RegExp(`:${port}$`), ""));
     return name === "*" || (name !== "" && (host === name || host.endsWith(`.${name}`)));
   });
 }

@@ -64,7 +64,7 @@ class Evaluation {
     }
   }
 
-  /** Reads the five fields. Throws if the context is invalid. */
+  /** Copies the five fields for counting, and throws if it cannot. A flag checks the Unicode of those that it reads. */
   readFields() {
     const { context } = this;
     if (!isObject(context)) throw FAILURES.unreadableContext;
@@ -100,7 +100,7 @@ class Evaluation {
 
 /** @param {unknown} value */
 function toField(value) {
-  return toText(normalize(value)) || undefined;
+  return (typeof value === "string" ? value : toText(normalize(value))) || undefined;
 }
 
 module.exports = { Evaluation };

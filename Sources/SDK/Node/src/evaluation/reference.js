@@ -6,11 +6,11 @@ const { isObject, member, normalize } = require("./values");
 
 /** @type {ReadonlyMap<string, Reader>} */
 const FIELDS = new Map([
-  ["targetingKey", (evaluation) => evaluation.targetingKey],
-  ["company", (evaluation) => evaluation.company],
-  ["plan", (evaluation) => evaluation.plan],
-  ["role", (evaluation) => evaluation.role],
-  ["region", (evaluation) => evaluation.region],
+  ["targetingKey", (evaluation) => normalize(evaluation.targetingKey)],
+  ["company", (evaluation) => normalize(evaluation.company)],
+  ["plan", (evaluation) => normalize(evaluation.plan)],
+  ["role", (evaluation) => normalize(evaluation.role)],
+  ["region", (evaluation) => normalize(evaluation.region)],
 ]);
 
 /**
@@ -22,7 +22,7 @@ const FIELDS = new Map([
 function compileReference(reference) {
   if (!reference?.startsWith("/")) return compileName(reference || "targetingKey");
   const [first, ...rest] = reference.slice(1).split("/").map(unescapeStep);
-  if (first === "" || /~(?![01])/.test(reference)) return () => undefined;
+  if (first === "" || /~(?![01])/.test(reference) || (rest.length > 0 && FIELDS.has(first))) return () => undefined;
   const read = compileName(first);
   return (evaluation) => {
     let value = read(evaluation);

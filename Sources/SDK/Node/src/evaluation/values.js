@@ -114,4 +114,4 @@ function exceeds(text, bytes) {
   return text.length > bytes || (text.length * 3 > bytes && Buffer.byteLength(text) > bytes);
 }
 
-module.exports = { containsUnit, exceeds, isObject, member, normalize, toNumber, toText, toUnit };
+module.exports = { containsUnit, exceeds, isObject, isWellFormed, member, normalize, toNumber, toText, toUnit };

@@ -1,7 +1,7 @@
 "use strict";
 
 const { randomUUID } = require("node:crypto");
-const { open, rename, rm, stat, writeFile } = require("node:fs/promises");
+const { open, realpath, rename, rm, stat, writeFile } = require("node:fs/promises");
 const { resolve } = require("node:path");
 const { BanderaError, messageOf } = require("../errors");
 const { after } = require("../timers");
@@ -68,7 +68,8 @@ class CacheFile {
   async #write() {
     const head = await readHead(this.#path);
     if (head) this.#checkOwner(head);
-    const draft = `${this.#path}.${randomUUID()}.tmp`;
+    const path = await realpath(this.#path).catch(() => this.#path);
+    const draft = `${path}.${randomUUID()}.tmp`;
     try {
       const file = await open(draft, "wx", 0o600);
       try {
@@ -77,7 +78,7 @@ class CacheFile {
       } finally {
         await file.close();
       }
-      await rename(draft, this.#path);
+      await rename(draft, path);
     } finally {
       await rm(draft, { force: true });
     }

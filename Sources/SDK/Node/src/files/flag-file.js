@@ -5,7 +5,7 @@ const { BanderaError, messageOf } = require("../errors");
 const { Ruleset } = require("../evaluation/ruleset");
 const { isObject } = require("../evaluation/values");
 const { checkFlag, checkSegment, constantFlag } = require("./definitions");
-const { readBounded } = require("./read");
+const { readText } = require("./read");
 
 const INTERVAL = 1000;
 const MEMBERS = [
@@ -63,25 +63,9 @@ function versionOf(path) {
  */
 function readFlagFile(path, environment) {
   try {
-    return parse(decode(readBounded(path)), environment);
+    return parse(readText(path), environment);
   } catch (error) {
     throw new Error(`${path}: ${messageOf(error)}`);
-  }
-}
-
-/**
- * Decodes UTF-8, or the UTF-16 that PowerShell writes. The first character of JSON is ASCII.
- *
- * @param {Buffer} bytes
- */
-function decode(bytes) {
-  let encoding = "utf-8";
-  if (bytes[0] === 0xff || bytes[1] === 0) encoding = "utf-16le";
-  if (bytes[0] === 0xfe || bytes[0] === 0) encoding = "utf-16be";
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    throw new Error("it is not a text in UTF-8 or UTF-16");
   }
 }
 
@@ -92,6 +76,7 @@ function parse(text, wanted) {
   const unknown = Object.keys(file).find((name) => !MEMBERS.includes(name));
   if (unknown !== undefined) throw new Error(`it has the member '${unknown}': put the values of flags into "values"`);
   if (!isObject(file.values ?? {})) throw new Error("values must be an object");
+  const environment = wanted ?? file.environment;
 
   /** @param {"flags" | "segments"} name */
   const select = (name) => {
@@ -99,7 +84,7 @@ function parse(text, wanted) {
     if (!Array.isArray(list)) throw new Error(`${name} must be a list`);
     const selected = list.filter((entry) => {
       const place = entry?.environment ?? file.environment;
-      return !place || place === (wanted ?? file.environment);
+      return !place || place === environment;
     });
     const keys = new Set();
     const twice = selected.find((entry) => keys.size === keys.add(entry?.key).size);
@@ -107,8 +92,9 @@ function parse(text, wanted) {
     return selected;
   };
   const flags = select("flags");
-  if (flags.length === 0 && file.flags?.length > 0 && !file.environments) {
-    throw new Error(`it has no flags of the environment ${wanted ?? file.environment}`);
+  const isListed = [file.environments].flat().some((entry) => entry && entry.id === environment);
+  if (flags.length === 0 && file.flags?.length > 0 && !isListed) {
+    throw new Error(`it has no flags of the environment ${environment ?? "(not set)"}`);
   }
   const values = Object.entries(file.values ?? {}).map(([key, value]) => constantFlag(key, value));
   return Ruleset.from({

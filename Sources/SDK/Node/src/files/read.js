@@ -5,7 +5,7 @@ const { readFileSync, statSync } = require("node:fs");
 const MEBIBYTES_MAX = 256;
 
 /**
- * Reads a file of flags. Refuses devices and pipes, which might never end.
+ * Reads a file. Refuses devices and pipes, which might never end.
  *
  * @param {string} path
  */
@@ -16,4 +16,21 @@ function readBounded(path) {
   return readFileSync(path);
 }
 
-module.exports = { readBounded };
+/**
+ * Reads UTF-8, or the UTF-16 that PowerShell writes. The first character must be ASCII.
+ *
+ * @param {string} path
+ */
+function readText(path) {
+  const bytes = readBounded(path);
+  let encoding = "utf-8";
+  if (bytes[0] === 0xff || bytes[1] === 0) encoding = "utf-16le";
+  if (bytes[0] === 0xfe || bytes[0] === 0) encoding = "utf-16be";
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    throw new Error("it is not a text in UTF-8 or UTF-16");
+  }
+}
+
+module.exports = { readBounded, readText };

@@ -1,6 +1,6 @@
 "use strict";
 
-const { exceeds } = require("../evaluation/values");
+const { exceeds, isWellFormed } = require("../evaluation/values");
 
 /** @typedef {Record<"company" | "plan" | "role" | "region", string | undefined>} Dimensions */
 /** @typedef {Record<string, number>} Counts */
@@ -81,7 +81,7 @@ class UsageCounts {
    */
   addUser({ keys }, key) {
     if (keys.has(key)) return true;
-    if (exceeds(key, STRING_BYTES_MAX)) return true;
+    if (!isReportable(key)) return true;
     if (this.#keyCount >= this.#limits.keys) return false;
     keys.add(key);
     this.#keyCount++;
@@ -108,9 +108,14 @@ function child(index, key) {
   return index.get(key);
 }
 
+/** @param {string} text */
+function isReportable(text) {
+  return !exceeds(text, STRING_BYTES_MAX) && isWellFormed(text);
+}
+
 /** @param {string | undefined} text */
 function shorten(text) {
-  return text !== undefined && exceeds(text, STRING_BYTES_MAX) ? OTHERS : text;
+  return text === undefined || isReportable(text) ? text : OTHERS;
 }
 
 /** @param {string | undefined} text */
@@ -118,4 +123,4 @@ function anonymize(text) {
   return text && OTHERS;
 }
 
-module.exports = { STRING_BYTES_MAX, UsageCounts };
+module.exports = { UsageCounts, isReportable };

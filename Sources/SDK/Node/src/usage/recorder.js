@@ -1,8 +1,7 @@
 "use strict";
 
 const { BanderaError } = require("../errors");
-const { exceeds } = require("../evaluation/values");
-const { STRING_BYTES_MAX, UsageCounts } = require("./counts");
+const { UsageCounts, isReportable } = require("./counts");
 const { BUILT_IN_EVENTS, toThousandths } = require("./events");
 const { Observations } = require("./observations");
 
@@ -44,7 +43,7 @@ class UsageRecorder {
   /** @param {string} _key @param {Evaluation} evaluation @param {Outcome} outcome */
   evaluated(_key, evaluation, outcome) {
     const { flag } = evaluation;
-    if (flag === undefined || outcome.errorCode === "INVALID_CONTEXT") return;
+    if (flag === undefined) return;
     const counts = this.#countsOf(flag.key, outcome.variant, evaluation);
     if (counts !== undefined) counts.evaluations++;
     const exposure = flag.phase?.exposureOf(evaluation, outcome);
@@ -52,19 +51,19 @@ class UsageRecorder {
   }
 
   /** @param {TrackedEvent} event @param {Evaluation} evaluation */
-  tracked({ name, value, variant, outcome }, evaluation) {
+  tracked({ name, value, flagKey, variant, outcome }, evaluation) {
     const builtIn = BUILT_IN_EVENTS.get(name);
     const sum = toThousandths(builtIn, value);
-    if (sum === undefined || (variant !== undefined && typeof variant !== "string")) {
+    if (sum === undefined || (builtIn && !outcome) || (variant !== undefined && typeof variant !== "string")) {
       this.#drop();
-      const message = `dropping '${String(name)}' events whose value or variant is invalid`;
+      const message = `dropping '${String(name)}' events whose flag is missing, or whose value or variant is invalid`;
       this.#notifier.begin("invalid event", () => new BanderaError("invalidEvent", message));
       return;
     }
-    if (!builtIn || !outcome) return this.#trackedCustom(name, sum, evaluation);
+    if (!builtIn || !outcome) return this.#trackedCustom(name, sum, flagKey, evaluation);
 
     const { flag } = evaluation;
-    if (flag === undefined || outcome.errorCode === "INVALID_CONTEXT") return;
+    if (flag === undefined) return;
     const counts = this.#countsOf(flag.key, variant, evaluation);
     if (counts) counts[builtIn.count] = (counts[builtIn.count] ?? 0) + 1;
     if (counts && builtIn.sum) counts[builtIn.sum] = (counts[builtIn.sum] ?? 0) + sum;
@@ -75,8 +74,8 @@ class UsageRecorder {
     }
   }
 
-  /** @param {string} name @param {number} sum @param {Evaluation} evaluation */
-  #trackedCustom(name, sum, evaluation) {
+  /** @param {string} name @param {number} sum @param {string | undefined} flagKey @param {Evaluation} evaluation */
+  #trackedCustom(name, sum, flagKey, evaluation) {
     // A phase lists these names too, but only the client records them.
     if (name === "evaluation" || name === ELIGIBLE_ERROR) return;
     try {
@@ -84,7 +83,9 @@ class UsageRecorder {
     } catch {
       return this.#drop();
     }
-    for (const phase of evaluation.ruleset.phases.values()) this.#observeOutcome(phase, name, sum, evaluation);
+    for (const phase of evaluation.ruleset.phases.values()) {
+      if (flagKey === undefined || phase.flag === flagKey) this.#observeOutcome(phase, name, sum, evaluation);
+    }
   }
 
   /** @param {string} flag @param {string | undefined} variant @param {Evaluation} evaluation */
@@ -108,7 +109,7 @@ class UsageRecorder {
   #observe(phase, kind, { time }, sum = 0) {
     const { batch } = this;
     batch.start ??= time;
-    const isTooLong = exceeds(kind.unit, STRING_BYTES_MAX);
+    const isTooLong = !isReportable(kind.unit);
     // A bypass is no event: it only qualifies the exposures of its unit.
     if ((!isTooLong && batch.observations.add(phase, kind, time, sum)) || kind.bypass !== undefined) return;
     batch.observations.drop(phase);

@@ -17,7 +17,7 @@ class ConfigurationError(Error, ValueError):
 
 
 class UnauthorizedError(Error):
-    """The cluster rejected the token, or the token may not read the environment."""
+    """The cluster rejected the token or its access to the environment, or the client a node's certificate."""
 
     code = "unauthorized"
 

@@ -78,7 +78,7 @@ class Flags(Getters):
             event: `view`, `click`, `error`, `conversion`, `latency` or `feedback`, which need a flag. Another name counts for
                 the experiments and guardrails that measure it.
             context: The user.
-            flag: The flag that the event is about.
+            flag: The flag that the event is about. A custom event with a flag counts only for that flag.
             value: The milliseconds of a latency, a feedback from 0 to 5, or the value of a custom event.
             variant: The variant that the user received, if not the one that the flag serves now.
         """

@@ -7,7 +7,6 @@ from typing import Any, TypeVar, overload
 
 from ._context import combine
 from ._evaluation.evaluator import evaluate
-from ._evaluation.flags import NOT_FOUND
 from ._evaluation.outcomes import Outcome, failure
 from ._store import Store, View
 from ._types import JSON, Context, Details, ErrorCode, Flag, Reason, State
@@ -108,8 +107,7 @@ class Getters(ABC):
         if ruleset is None:
             return Values({}, 0)
         keys = sorted(key for key, flag in ruleset.flags.items() if flag.is_client_side)
-        outcomes = {key: outcome for key in keys if (outcome := evaluate(ruleset, key, attributes, now)) is not NOT_FOUND}
-        return Values(outcomes, ruleset.revision)
+        return Values({key: evaluate(ruleset, key, attributes, now) for key in keys}, ruleset.revision)
 
     def _evaluate(self, key: str, context: Context | None) -> tuple[Outcome, View]:
         store = self._current_store()

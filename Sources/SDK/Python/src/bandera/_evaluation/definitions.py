@@ -74,7 +74,8 @@ class FlagDefinition(Definition[CompiledFlag]):
             document = {name: document.get(name) for name in ("key", "revision", "archived")}
         super().__init__(document)
         self.has_phase = self.is_supported and document.get("phase") is not None
-        self.is_client_side = document.get("client_side") is not False and document.get("status") not in (None, "draft")
+        is_hidden = document.get("archived") or document.get("status") in (None, "draft")
+        self.is_client_side = document.get("client_side") is not False and not is_hidden
 
     def _compile(self, document: Document) -> CompiledFlag:
         return CompiledFlag(document)

@@ -10,7 +10,7 @@ from .documents import Document, DocumentError, elements, member, optional
 from .operators import HOLDS
 from .outcomes import Outcome, failure
 from .phases import Phase
-from .scope import FIELD_NAMES, Scope, compile_reference
+from .scope import Scope, compile_reference
 from .serving import Rollout, Variations, compile_fallthrough, compile_serve
 from .times import time_of
 from .values import is_listed
@@ -53,7 +53,7 @@ class CompiledFlag:
             for target in elements(flag, "targets", dict)
         ]
         self._audiences = [
-            (FIELD_NAMES.index(field), frozenset(elements(flag, name, str)))
+            (compile_reference(field), frozenset(elements(flag, name, str)))
             for name, field in _AUDIENCES.items()
             if flag.get(name)
         ]
@@ -81,8 +81,8 @@ class CompiledFlag:
         for read, units, outcome in self._targets:
             if is_listed(read(scope), units):
                 return outcome
-        for field, audience in self._audiences:
-            if scope.fields[field] not in audience:
+        for read, audience in self._audiences:
+            if read(scope) not in audience:
                 return self._outside_audience
         for clauses, serve in self._rules:
             for clause in clauses:
@@ -117,7 +117,7 @@ class _Overrides:
                 outcome = variations.outcome(member(override, "variation", ""), Reason.TARGETING_MATCH)
                 levels[level].setdefault(subject, (outcome, member(override, "locked", False)))
         self._levels = [
-            (FIELD_NAMES.index(field) if field else None, levels[level])
+            (compile_reference(field) if field else None, levels[level])
             for level, field in _OVERRIDE_LEVELS.items()
             if levels[level]
         ]
@@ -125,8 +125,8 @@ class _Overrides:
     def find(self, scope: Scope) -> Outcome | None:
         """Returns the outcome of the highest locked override that applies, or else of the nearest."""
         outcome = None
-        for field, subjects in self._levels:
-            if found := subjects.get(None if field is None else scope.fields[field]):
+        for read, subjects in self._levels:
+            if found := subjects.get(None if read is None else read(scope)):
                 outcome, is_locked = found
                 if is_locked:
                     break

@@ -55,14 +55,21 @@ class Phase:
         if not outcome.is_fallthrough:
             return None
         if self._is_release:
-            return self._observe(scope, "arm", int(self._rollout.includes(scope)))
+            unit = self._unit(scope)
+            return None if unit is None else Observation(self, unit, "arm", int(self._rollout.includes(scope)))
         return self._observe(scope, "arm", self._arms.index(outcome.variant)) if outcome.variant in self._arms else None
 
     def _observe(self, scope: Scope, kind: str, detail: int | str) -> Observation | None:
-        unit = self._rollout.bucketing.unit(scope)
-        if unit is None or not (self._is_release or self._rollout.includes(scope)):
+        unit = self._unit(scope)
+        return None if unit is None else Observation(self, unit, kind, detail)
+
+    def _unit(self, scope: Scope) -> str | None:
+        try:
+            unit = self._rollout.bucketing.unit(scope)
+        except Exception:
+            # Measuring must not change the result of an evaluation that did not need the unit.
             return None
-        return Observation(self, unit, kind, detail)
+        return unit if unit is not None and (self._is_release or self._rollout.includes(scope)) else None
 
     def _is_bypass(self, outcome: Outcome, scope: Scope) -> bool:
         if self._is_release or not self.has_window:

@@ -64,7 +64,12 @@ def compile_reference(name: str) -> Reference:
             return lambda scope: None
     if first in FIELD_NAMES:
         index = FIELD_NAMES.index(first)
-        return lambda scope: scope.fields[index]
+
+        def read_field(scope: Scope) -> str | None:
+            text = scope.fields[index]
+            return text if text is None or text.isascii() else plain(text)
+
+        return read_field
     if not path:
         return lambda scope: plain(scope.attribute(first))
 

@@ -89,12 +89,16 @@ def text_of(value: Any) -> str | None:
 
 
 def field_of(value: Any) -> str | None:
-    """Converts the value of a built-in field, such as `company`. An empty string is missing."""
-    if value is None:
-        return None
-    if type(value) is str and value.isascii():
+    """Converts the value of a built-in field, such as `company`. An empty string is missing.
+
+    The result can be invalid Unicode, which is an error only for an evaluation that reads the field.
+    """
+    if value is None or type(value) is str:
         return value or None
-    return text_of(plain(value)) or None
+    try:
+        return text_of(plain(value)) or None
+    except UnicodeEncodeError:
+        return "\ud800"
 
 
 def unit_of(value: Any) -> str | None:

@@ -15,6 +15,7 @@ from .text import decode_text, read_bytes
 
 _BYTES_MAX = 256 << 20
 _NESTING_MAX = 64
+_STATUSES = ("draft", "active", "paused", "completed", "rolled_back")
 _MEMBERS = {"flags", "segments", "values", "environment"}
 _EXPORTED_MEMBERS = {"exported", "organization", "organizations", "environments", "plans", "companies"}
 
@@ -43,11 +44,15 @@ def constant_flag(key: str, value: Any) -> dict[str, Any]:
 def checked_definition(kind: type[_D], document: Document) -> _D:
     """Compiles a definition that no node has validated. Raises `ValueError` if it could never give a value."""
     definition = kind(document)
+    if not definition.is_supported:
+        return definition
     try:
         definition.compiled()
     except UnsupportedError as error:
         raise DocumentError(str(error)) from None
     if kind is FlagDefinition:
+        if member(document, "status", "draft") not in _STATUSES:
+            raise DocumentError(f"the status of the flag '{definition.key}' must be one of {', '.join(_STATUSES)}")
         if not Variations(document).is_complete:
             raise DocumentError(f"the flag '{definition.key}' lacks its on or off variation")
         for variation in elements(document, "variations", dict):

@@ -61,7 +61,7 @@ def foreign_cause(head: bytes, environment: str) -> str | None:
         return None
     format_member, environment_member = _FORMAT_MEMBER.match(head), _ENVIRONMENT_MEMBER.search(head)
     if format_member is None:
-        return "Bandera's Python SDK did not write it"
+        return "the Python SDK did not write it"
     if format_member[1] and int(format_member[1]) > _FORMAT:
         return "a later version of the SDK wrote it"
     if environment_member and environment_member[1].decode() != environment:

@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from http.client import HTTPException, HTTPResponse
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
-from .._errors import ConfigurationError, Error, NotFoundError, RefusedError, UnauthorizedError, UnavailableError
+from .._errors import Error, NotFoundError, RefusedError, UnauthorizedError, UnavailableError
 from .._evaluation.definitions import LEVEL
 from .._process import unforkable
 from .._version import VERSION
@@ -237,7 +237,7 @@ class Channel:
             if isinstance(error, Error):
                 raise
             if isinstance(error, ssl.SSLCertVerificationError):
-                raise ConfigurationError(f"the node's certificate is not trusted: {error.verify_message}") from None
+                raise UnauthorizedError(f"the node's certificate is not trusted: {error.verify_message}") from None
             if isinstance(error, OSError):
                 raise UnavailableError(error.strerror or str(error)) from error
             raise UnavailableError(f"the response is not valid HTTP ({type(error).__name__})") from None

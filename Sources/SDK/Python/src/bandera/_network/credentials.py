@@ -27,7 +27,8 @@ class TokenSource:
             try:
                 token = decode_text(read_bytes(self._path, 4 * _TOKEN_BYTES_MAX))
             except ValueError as error:
-                raise ConfigurationError(f"token_file: cannot read {self._path}: {error}") from None
+                # The path can be a token in the wrong variable.
+                raise ConfigurationError(f"token_file: cannot read the file: {error}") from None
         elif callable(token):
             try:
                 token = token()

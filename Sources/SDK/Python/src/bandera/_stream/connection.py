@@ -62,6 +62,7 @@ class Connection:
         self._trouble = Trouble()
         self._is_stopped = False
         self._has_stale_source = False
+        self._snapshots = 0
         self._malformed_after: int | None = None
         """The revision at which a malformed event was told, until the stream has got past it."""
         self._days_told: int | None = None
@@ -141,11 +142,11 @@ class Connection:
                 self._condition.notify()
 
     def _follow(self, url: str) -> None:
-        ruleset = self._store.view.ruleset
+        snapshots, ruleset = self._snapshots, self._store.view.ruleset
         stream = Stream(self._network, url, ruleset.event_id if ruleset else None)
         cause: Error = UnavailableError("the node ended the stream")
         try:
-            self._read(stream)
+            self._read(stream, snapshots)
         except Error as error:
             cause = error
         except Exception as error:
@@ -157,10 +158,10 @@ class Connection:
                 self._ended(stream, cause)
                 self._condition.notify()
 
-    def _read(self, stream: Stream) -> None:
+    def _read(self, stream: Stream, snapshots: int) -> None:
         hello, events = stream.open()
         with self._condition:
-            receiver = self._adopt(stream, hello)
+            receiver = self._adopt(stream, hello, snapshots)
             self._condition.notify()
         if receiver is None:
             return
@@ -180,8 +181,8 @@ class Connection:
                 elif stream.has_published and not stream.is_stale:
                     self._mark_current(self._store.view.state)
 
-    def _adopt(self, stream: Stream, hello: Heartbeat) -> Receiver | None:
-        """Makes a stream that has answered the current one, if it is wanted."""
+    def _adopt(self, stream: Stream, hello: Heartbeat, snapshots: int) -> Receiver | None:
+        """Makes a stream that has answered the current one, if it is wanted. `snapshots` is their number at the dial."""
         stream.has_answered = True
         if self._is_stopped:
             return None
@@ -190,6 +191,10 @@ class Connection:
             self._plan.identified(stream.node)
         if stream.is_stale:
             self._plan.failed(url, now)
+        elif snapshots != self._snapshots:
+            # Another stream has won the race, and the snapshot of this one can be older.
+            self._plan.abandoned(url)
+            return None
         ruleset = self._store.view.ruleset
         if stream.is_stale and (ruleset is not None or self._stream is not None):
             self._failed(url, _CUT_OFF)
@@ -200,7 +205,8 @@ class Connection:
         self._heard(stream, hello)
         log(logging.INFO, "Connected to %s", url)
         has_advanced = ruleset is not None and ruleset.event_id != stream.last_event_id
-        return Receiver(has_flags=ruleset is not None, floor=ruleset.revision if ruleset and has_advanced else 0)
+        floor = ruleset.revision if ruleset and has_advanced else 0
+        return Receiver(self._settings.environment, has_flags=ruleset is not None, floor=floor)
 
     def _heard(self, stream: Stream, heartbeat: Heartbeat) -> None:
         if heartbeat.time:
@@ -232,6 +238,7 @@ class Connection:
         state = self._store.view.state
         if self._store.publish(update, State.STALE if stream.is_stale else State.LIVE):
             self._on_change()
+        self._snapshots += update.is_snapshot
         stream.has_published = True
         if stream.is_stale:
             self._has_stale_source = True

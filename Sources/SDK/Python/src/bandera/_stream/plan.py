@@ -21,7 +21,7 @@ _REMEASURE_INTERVAL = 300.0
 
 @dataclass(frozen=True)
 class Dial:
-    """Open a stream, and then call `connected` or `failed`."""
+    """Open a stream, and then call `connected`, `abandoned` or `failed`."""
 
     url: str
 
@@ -86,16 +86,22 @@ class Plan:
         """A node that is up to date answered. Returns whether its stream replaces the current one."""
         candidate = self._candidates.setdefault(url, Candidate(Node(url)))
         is_better = self._is_home(candidate) or self._move == url
-        self._end_dial(url)
+        self.abandoned(url)
         if self._current and (self._is_home(self._current) or not is_better):
             return False
         self._current, self._connected_at = candidate, now
         self._next_home_probe, self._next_topology = now + _HOME_PROBE_INTERVAL, now
         return True
 
+    def abandoned(self, url: str) -> None:
+        """A dial ended through no fault of its node."""
+        self._dialing.discard(url)
+        if self._move == url:
+            self._move = None
+
     def failed(self, url: str, now: float, retry_after: float = 0) -> None:
         """A dial failed."""
-        self._end_dial(url)
+        self.abandoned(url)
         self._next_race = now
         if candidate := self._candidates.get(url):
             self._punish(candidate, now, retry_after)
@@ -228,11 +234,6 @@ class Plan:
             and each.health != "lagging"
             and (each.health != "unreachable" or each.distance.shortest is not None)
         ]
-
-    def _end_dial(self, url: str) -> None:
-        self._dialing.discard(url)
-        if self._move == url:
-            self._move = None
 
     def _punish(self, candidate: Candidate, now: float, retry_after: float = 0) -> None:
         candidate.failures += 1

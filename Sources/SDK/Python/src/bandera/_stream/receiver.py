@@ -50,11 +50,13 @@ class Receiver:
     """Holds events until they are complete, and until they would not take the client back in time.
 
     Args:
+        environment: The environment that snapshots must be of.
         has_flags: Whether the client has a ruleset that changes can apply to.
         floor: The revision that another stream has reached since this one was requested, or 0.
     """
 
-    def __init__(self, *, has_flags: bool, floor: int = 0, held_bytes_max: int = _HELD_BYTES_MAX) -> None:
+    def __init__(self, environment: str, *, has_flags: bool, floor: int = 0, held_bytes_max: int = _HELD_BYTES_MAX) -> None:
+        self._environment = environment
         self._has_flags = has_flags
         self._floor = floor
         self._held_bytes_max = held_bytes_max
@@ -96,6 +98,8 @@ class Receiver:
             case "snapshot":
                 if not self._is_inside_snapshot:
                     raise DocumentError("the first part is missing")
+                if member(data, "environment", self._environment) != self._environment:
+                    raise DocumentError("it is of another environment")
                 update.add_all(data)
                 self._is_inside_snapshot = not member(data, "last", False)
             case "change":

@@ -8,7 +8,6 @@ from .._evaluation.phases import Observation
 from .._evaluation.scope import Fields
 from .._evaluation.values import exceeds
 
-STRING_BYTES_MAX = 1024
 OTHERS = "(others)"
 
 # Flag, variant, company, plan, role and region.
@@ -16,10 +15,20 @@ UsageKey = tuple[str, str | None, str | None, str | None, str | None, str | None
 # Flag, phase, unit, kind, detail, and the time if rows of different times must stay apart.
 ObservationKey = tuple[str, int, str, str, int | str, int | None]
 
+_STRING_BYTES_MAX = 1024
+_SUM_MAX = 2**53 - 1
 _USAGE_ROWS_MAX = 20_000
 _USER_KEYS_MAX = 200_000
 _OBSERVATIONS_MAX = 200_000
 _CHARACTERS_MAX = 16 << 20
+
+
+def is_reportable(text: str) -> bool:
+    """Returns whether a text is short enough for a report, and valid Unicode."""
+    try:
+        return not exceeds(text, _STRING_BYTES_MAX)
+    except UnicodeEncodeError:
+        return False
 
 
 class Buffer:
@@ -68,9 +77,13 @@ class Buffer:
         """Adds an exposure, a bypass or an outcome."""
         phase, unit, kind, detail = observation
         key = phase.flag, phase.id, unit, kind, detail, now if phase.has_window and kind != "arm" else None
-        if row := self.observations.get(key):
+        row = self.observations.get(key)
+        if row and abs(row[2] + thousandths) <= _SUM_MAX:
             self.observations[key] = min(row[0], now), row[1] + 1, row[2] + thousandths
-        elif len(self.observations) < self._observations_max and self._has_room() and not exceeds(unit, STRING_BYTES_MAX):
+        elif len(self.observations) < self._observations_max and self._has_room() and is_reportable(unit):
+            if row:
+                # Its sum would not be exact in JSON, so the row moves to a time that no event has.
+                self.observations[phase.flag, phase.id, unit, kind, detail, -len(self.observations)] = row
             self.observations[key] = now, 1, thousandths
             self._characters += len(unit)
             if self.start is None:
@@ -86,7 +99,7 @@ class Buffer:
     def _add_row(self, flag: str, variant: str | None, fields: Fields, now: int) -> dict[str, int] | None:
         if self.start is None:
             self.start = now
-        company, plan, role, region = (OTHERS if field and exceeds(field, STRING_BYTES_MAX) else field for field in fields[1:])
+        company, plan, role, region = (OTHERS if field and not is_reportable(field) else field for field in fields[1:])
         key: UsageKey = flag, variant, company, plan, role, region
         if key not in self.usage and (len(self.usage) >= self._usage_rows_max or not self._has_room()):
             key = flag, variant, OTHERS, OTHERS, OTHERS, OTHERS
@@ -98,7 +111,7 @@ class Buffer:
         return self.usage[key]
 
     def _add_user(self, flag: str, variant: str | None, user: str) -> None:
-        if exceeds(user, STRING_BYTES_MAX):
+        if not is_reportable(user):
             return
         if self._user_keys < self._user_keys_max and self._characters < self._characters_max:
             self.users.setdefault((flag, variant), set()).add(user)

@@ -12,13 +12,12 @@ from .tracking import BUILT_IN_EVENTS
 BYTES_MAX = 1 << 20
 ROWS_MAX = 10_000
 KEYS_MAX = 50_000
-COUNT_MAX = 1_000_000
 
 _HEAD_BYTES_MAX = 512
 # Even if each byte of these keys is escaped, their row fits a report.
 _KEYS_PER_ROW = 128
 _USAGE_MEMBERS = ("flag", "variant", "company", "plan", "role", "region")
-_COUNTS_OF_SUMS = {event.sum_name: event.count_name for event in BUILT_IN_EVENTS.values() if event.sum_name}
+_SUMS = {event.sum_name for event in BUILT_IN_EVENTS.values()}
 _encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
 
 
@@ -60,27 +59,14 @@ def _report(head: dict[str, Any], tables: dict[str, list[str]], events: int) -> 
 def _rows(buffer: Buffer) -> Iterator[_Row]:
     # Guardrails wait for observations, so they come first.
     for (flag, phase, unit, kind, detail, _), (time, count, total) in buffer.observations.items():
-        for part in _parts({"count": count, "sum": total}, {"sum": "count"}):
-            yield _Row("observations", {"flag": flag, "phase": phase, "unit": unit, kind: detail, "time": time, **part})
+        row = {"flag": flag, "phase": phase, "unit": unit, kind: detail, "time": time, "count": count}
+        yield _Row("observations", row | {"sum": total} if total else row)
     for (flag, phase), count in buffer.dropped_observations.items():
         yield _Row("observations", {"flag": flag, "phase": phase, "dropped": count})
     for key, counts in buffer.usage.items():
         members = {name: text for name, text in zip(_USAGE_MEMBERS, key, strict=True) if text is not None}
-        for part in _parts(counts, _COUNTS_OF_SUMS):
-            yield _Row("usage", {**members, "counts": part}, sum(part[name] for name in part if name not in _COUNTS_OF_SUMS))
+        yield _Row("usage", {**members, "counts": counts}, sum(counts[name] for name in counts if name not in _SUMS))
     for (flag, variant), users in buffer.users.items():
         members, keys = {"flag": flag} | ({} if variant is None else {"variant": variant}), list(users)
         for start in range(0, len(keys), _KEYS_PER_ROW):
             yield _Row("users", {**members, "keys": keys[start : start + _KEYS_PER_ROW]})
-
-
-def _parts(amounts: dict[str, int], counts_of_sums: dict[str, str]) -> Iterator[dict[str, int]]:
-    """Divides counts that are too large for one row, and their sums in proportion. Leaves out zeros."""
-    rest = {name: amount for name, amount in amounts.items() if amount}
-    while rest:
-        part = {name: min(amount, COUNT_MAX) for name, amount in rest.items() if name not in counts_of_sums}
-        for name, count in counts_of_sums.items():
-            if name in rest:
-                part[name] = rest[name] * part[count] // rest[count]
-        yield part
-        rest = {name: amount - part[name] for name, amount in rest.items() if amount != part[name]}

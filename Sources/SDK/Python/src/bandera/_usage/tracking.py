@@ -14,11 +14,13 @@ from .._evaluation.outcomes import UnsupportedError
 from .._evaluation.phases import Phase
 from .._evaluation.ruleset import Ruleset
 from .._evaluation.scope import Attributes, Scope
-from .._evaluation.values import exceeds, field_of
-from .buffer import OTHERS, STRING_BYTES_MAX
+from .._evaluation.values import field_of
+from .buffer import OTHERS, is_reportable
 from .recorder import Recorder
 
 _VALUE_MAX = 1e12
+# Phases list these names too, but only the client records them.
+_RESERVED_EVENTS = ("evaluation", "$eligible_error")
 
 
 class BuiltInEvent(NamedTuple):
@@ -34,7 +36,7 @@ BUILT_IN_EVENTS = {
     "click": BuiltInEvent("clicks"),
     "error": BuiltInEvent("errors"),
     "conversion": BuiltInEvent("conversions"),
-    "latency": BuiltInEvent("latencies", "latency_microseconds", 3_600_000),
+    "latency": BuiltInEvent("latencies", "latency_microseconds", 30 * 86_400_000),
     "feedback": BuiltInEvent("feedbacks", "feedback_thousandths", 5),
 }
 
@@ -51,9 +53,11 @@ def track(
 ) -> None:
     """Records an event, or counts it as dropped if it is invalid. Never raises."""
     try:
+        if event in _RESERVED_EVENTS:
+            return
         built_in = BUILT_IN_EVENTS.get(event)
         amount = _amount(value, built_in)
-        if amount is None or (built_in and key is None) or event == "evaluation":
+        if amount is None or (built_in and key is None):
             recorder.drop()
             return
         scope, outcome = Scope(ruleset, context, now), None
@@ -63,7 +67,7 @@ def track(
                 return
             amounts = {built_in.count_name: 1} | ({built_in.sum_name: amount} if built_in.sum_name else {})
             name = field_of(variant) or outcome.variant
-            recorder.count_event(key, OTHERS if name and exceeds(name, STRING_BYTES_MAX) else name, scope.fields, amounts, now)
+            recorder.count_event(key, OTHERS if name and not is_reportable(name) else name, scope.fields, amounts, now)
         for phase in _phases(ruleset, key):
             recorder.observe(phase.observe_event(event, scope, outcome), amount, now)
     except Exception:
@@ -73,11 +77,12 @@ def track(
 
 def _amount(value: float | timedelta | None, built_in: BuiltInEvent | None) -> int | None:
     """Returns the value of an event in thousandths, or `None` if it is not valid."""
-    needs_value = built_in is not None and built_in.sum_name is not None
+    if built_in and built_in.sum_name is None:
+        return 0
     if value is None:
-        return None if needs_value else 0
+        return None if built_in else 0
     number = value / timedelta(milliseconds=1) if isinstance(value, timedelta) else float(value)
-    is_valid = 0 <= number <= built_in.value_max if built_in and needs_value else abs(number) <= _VALUE_MAX
+    is_valid = 0 <= number <= built_in.value_max if built_in else abs(number) <= _VALUE_MAX
     return thousandths(number) if is_valid else None
 
 
