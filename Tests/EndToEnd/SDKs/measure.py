@@ -161,7 +161,7 @@ def snapshot_sizes(organization, client):
     headers = {"Bandera-Level": "2", "Accept-Encoding": "gzip"}
     text, compressed, decompressor = bytearray(), 0, zlib.decompressobj(wbits=31)
     with client.get(f"{organization.environment}/events", headers=headers, stream=True) as response:
-        for chunk in response.raw.read_chunked(decode_content=False):
+        while chunk := response.raw.read1(1 << 16, decode_content=False):
             compressed += len(chunk)
             text += decompressor.decompress(chunk)
             if text.endswith(b"\n\n") and b"\nid: " in text:
