@@ -73,7 +73,7 @@ class Round(Organization):
         for sdk, results in zip(self.sdks, answers):
             for (key, context), wanted, result in zip(cases, expected, results, strict=True):
                 got = [result.get("value"), result.get("variant") or None, result["reason"], result.get("error") or None]
-                if comparable(got) != comparable(wanted):
+                if got != wanted or comparable(got[0]) != comparable(wanted[0]):
                     differences.append((sdk, key, context, got, wanted))
         assert not differences, self.describe(differences)
         return Counter(error or reason for _, _, reason, error in expected)
