@@ -14,7 +14,8 @@ export type ValueOf<T> = T extends boolean
 
 /** The user that flags are evaluated for. */
 export interface Context {
-  targetingKey?: string;
+  /** A number becomes its text. */
+  targetingKey?: string | number;
   [attribute: string]: unknown;
 }
 

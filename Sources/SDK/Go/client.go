@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"bandera.example/sdk/internal/evaluation"
-	"bandera.example/sdk/internal/files"
 	"bandera.example/sdk/internal/transport"
 )
 
@@ -78,7 +77,7 @@ func (c *Client) connect(config Config) (err error) {
 	}
 	c.update(func(v *view) { v.urls = config.URLs })
 	if config.CacheFile != "" {
-		c.keeper = newKeeper(c, files.Cache{Path: config.CacheFile, Environment: config.Environment})
+		c.keeper = newKeeper(c, config)
 		c.spawn(c.keeper.run)
 	}
 	if !config.DisableUsage {

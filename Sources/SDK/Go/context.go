@@ -20,10 +20,8 @@ type EvaluationContext struct {
 	Region string
 	// Attributes has everything else that rules compare. It cannot set the five fields.
 	//
-	// A value is a string, a Boolean or a number of any type, a [time.Time], a json.Number, an
-	// encoding.TextMarshaler such as a UUID or an IP address, a slice, a map with string keys, or a
-	// pointer to one of these. The client neither copies nor changes the map, and reads it only
-	// during a call.
+	// A value means what its form in encoding/json means, and a [time.Time] is RFC 3339 in UTC with
+	// milliseconds. The client neither copies nor changes the map, and reads it only during a call.
 	Attributes map[string]any
 }
 

@@ -44,6 +44,8 @@ const (
 	ErrProtocol ErrorCode = "PROTOCOL_VIOLATION"
 	// ErrOutdated means that some flags need a later version of this SDK.
 	ErrOutdated ErrorCode = "OUTDATED"
+	// ErrPattern means that some flags or segments have a regular expression without a program.
+	ErrPattern ErrorCode = "PATTERN"
 	// ErrExpiring means that the token expires within 14 days.
 	ErrExpiring ErrorCode = "EXPIRING"
 	// ErrCache means that the last-known-good file cannot be read or written.

@@ -53,6 +53,7 @@ func (m *InMemory) Set(key string, value any) {
 
 // SetFor gives a value to the users who have all fields and attributes of match. The latest call
 // wins. Other users keep their value; for a new flag, that is false, "", 0 or an empty object.
+// Among the attributes, a slice means any of its elements, and a map or a struct all its members.
 func (m *InMemory) SetFor(key string, match EvaluationContext, value any) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
@@ -81,6 +82,7 @@ func (m *InMemory) Define(text string) {
 	defer m.mutex.Unlock()
 	update, err := files.ParseFlags([]byte(text), "")
 	must(err)
+	must(update.CheckPrograms())
 	update.IsSnapshot = false
 	m.apply(update)
 }
@@ -182,7 +184,9 @@ func zeroLike(value any) any {
 func clausesOf(match EvaluationContext) []any {
 	var clauses []any
 	add := func(attribute string, value any) {
-		clauses = append(clauses, map[string]any{"attribute": attribute, "operator": "in", "values": []any{value}})
+		more, err := evaluation.ClausesFor(attribute, value)
+		must(err)
+		clauses = append(clauses, more...)
 	}
 	fields := map[string]string{
 		"targetingKey": match.TargetingKey,

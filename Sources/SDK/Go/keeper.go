@@ -3,6 +3,7 @@ package bandera
 import (
 	"errors"
 	"io/fs"
+	"strings"
 	"time"
 
 	"bandera.example/sdk/internal/files"
@@ -14,26 +15,40 @@ const saveDelay = time.Second
 type keeper struct {
 	client *Client
 	cache  files.Cache
-	// Of the view in the file.
-	edition uint64
-	eventID string
+	saved  version
 }
 
-// newKeeper gives the client the flags of the file, if it is valid.
-func newKeeper(c *Client, cache files.Cache) *keeper {
-	if update, eventID, err := cache.Load(); err == nil {
-		c.publish(update, eventID, StateCached)
+// A version tells whether a view differs from the file.
+type version struct {
+	edition uint64
+	eventID string
+	nodes   string
+}
+
+// newKeeper gives the client the flags and the nodes of the file, if it is valid.
+func newKeeper(c *Client, config Config) *keeper {
+	k := &keeper{client: c, cache: files.Cache{Path: config.CacheFile, Environment: config.Environment, URLs: config.URLs}}
+	if content, err := k.cache.Load(); err == nil {
+		c.publish(content.Update, content.EventID, StateCached)
+		if !config.DisableDiscovery {
+			c.update(func(v *view) { v.urls = append(append([]string(nil), config.URLs...), content.Nodes...) })
+		}
 	} else if !errors.Is(err, fs.ErrNotExist) {
-		c.tell(Warning, newError(ErrCache, "cannot use the last-known-good file "+cache.Path, err))
+		c.tell(Warning, newError(ErrCache, "cannot use the last-known-good file "+k.cache.Path, err))
 	}
-	v := c.view.Load()
-	return &keeper{c, cache, v.edition, v.eventID}
+	k.saved = k.versionOf(c.view.Load())
+	return k
+}
+
+func (k *keeper) versionOf(v *view) version {
+	return version{v.edition, v.eventID, strings.Join(k.cache.Discovered(v.urls), " ")}
 }
 
 func (k *keeper) run() {
 	ctx := k.client.ctx
-	for attempted := k.edition; ctx.Err() == nil; {
-		if v := k.client.view.Load(); v.edition == attempted {
+	for attempted := k.saved; ctx.Err() == nil; {
+		v := k.client.view.Load()
+		if current := k.versionOf(v); current.edition == attempted.edition && current.nodes == attempted.nodes {
 			select {
 			case <-v.superseded:
 			case <-ctx.Done():
@@ -44,17 +59,18 @@ func (k *keeper) run() {
 	}
 }
 
-// save writes the current flags unless the file has them, and returns their edition.
-func (k *keeper) save() uint64 {
+// save writes the current flags and nodes unless the file has them, and returns their version.
+func (k *keeper) save() version {
 	v := k.client.view.Load()
-	if v.edition == k.edition && v.eventID == k.eventID {
-		return v.edition
+	current := k.versionOf(v)
+	if v.ruleset == nil || current == k.saved {
+		return current
 	}
-	if err := k.cache.Save(v.ruleset, v.eventID); err != nil {
+	if err := k.cache.Save(v.ruleset, v.eventID, v.urls...); err != nil {
 		k.client.tell(Warning, newError(ErrCache, "cannot write the last-known-good file "+k.cache.Path, err))
 	} else {
-		k.edition, k.eventID = v.edition, v.eventID
+		k.saved = current
 		k.client.resolve(ErrCache)
 	}
-	return v.edition
+	return current
 }

@@ -77,11 +77,13 @@ func (s *session) runAcknowledger(events *transport.Stream, id string) {
 
 		err := events.Acknowledge(s.ctx, id, revision, oldest)
 		status := transport.StatusOf(err)
+		s.mutex.Lock()
 		if err != nil && (status/100 != 4 || status == http.StatusMisdirectedRequest) {
-			s.mutex.Lock()
 			s.acknowledgements.Retry(oldest)
-			s.mutex.Unlock()
+		} else {
+			s.acknowledgements.Answered()
 		}
+		s.mutex.Unlock()
 	}
 }
 

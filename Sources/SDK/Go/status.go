@@ -167,7 +167,15 @@ func (c *Client) publish(update evaluation.Update, eventID string, state State) 
 		c.notifier.send(Notification{Kind: Changed, Flags: changed})
 	}
 	isOutdated := c.store.HasLaterLevel()
+	lacksPrograms, news := c.store.MissingPrograms()
 	c.mutex.Unlock()
+
+	if news != nil || !lacksPrograms {
+		c.resolve(ErrPattern)
+	}
+	if news != nil {
+		c.tell(Warning, newError(ErrPattern, news.Error(), nil))
+	}
 
 	if isOutdated {
 		const message = "some flags need a later version of this SDK, and return their defaults"

@@ -43,6 +43,7 @@ type watcher struct {
 func newWatcher(c *Client, config Config) *watcher {
 	settings := connection.Settings{
 		URLs:          config.URLs,
+		Remembered:    c.view.Load().urls,
 		Region:        config.Region,
 		Discovers:     !config.DisableDiscovery,
 		HomeStableFor: config.HomeStableFor,
@@ -175,7 +176,7 @@ func (w *watcher) hear(s *session, message stream.Message) {
 	s.isCutOff = message.Status.IsStale
 	w.plan.SetCutOff(s.isCutOff)
 	if !s.isCutOff {
-		w.client.clock.correct(message.Status.Time)
+		w.client.clock.correct(message.Status.Time, message.Kind == stream.Hello)
 	}
 	w.checkExpiry(s.expiry)
 	if w.isInSync() {

@@ -54,8 +54,8 @@ class Stream:
         with self.lock, contextlib.suppress(OSError):
             self.connection.sendall(data)
 
-    def refuse(self, status):
-        self.write(f"HTTP/1.1 {status} Refused\r\nContent-Length: 0\r\nConnection: close\r\n\r\n".encode())
+    def refuse(self, status, headers=""):
+        self.write(f"HTTP/1.1 {status} Refused\r\n{headers}Content-Length: 0\r\nConnection: close\r\n\r\n".encode())
         self.shut_down()
 
     def open(self, gzip=False):
@@ -112,6 +112,8 @@ class Handler(BaseHTTPRequestHandler):
     disable_nagle_algorithm = True
 
     def do_GET(self):
+        if self.path.endswith("/topology") and self.server.topology:
+            return self.answer(200, json.dumps(self.server.topology).encode())
         if not self.path.endswith("/events"):
             return self.answer(404)
         stream = Stream(self.connection, self.headers)
@@ -123,7 +125,8 @@ class Handler(BaseHTTPRequestHandler):
         size = int(self.headers["Content-Length"])
         body = self.rfile.read(size)
         if not self.path.endswith("/reports") or len(body) < size:
-            return self.answer(204)
+            self.server.acknowledged_at.append(time.monotonic())
+            return self.answer(self.server.acknowledgement_status)
         status = self.server.report_status
         self.server.reports.append((status, body))
         self.answer(status, b'{"dropped": 0}')
@@ -150,6 +153,9 @@ class ScriptedNode(ThreadingHTTPServer):
         self.url = f"http://{HOST}:{self.server_port}"
         self.settings = {"urls": [self.url], "environment": ENVIRONMENT, "token": TOKEN, "discover": False}
         self.streams = queue.SimpleQueue()
+        self.topology = None
+        self.acknowledgement_status = 204
+        self.acknowledged_at = []
         self.report_status = 200
         # The status and the body of each request.
         self.reports = []

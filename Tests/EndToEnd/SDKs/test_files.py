@@ -1,5 +1,6 @@
 """The last-known-good file, and flags from a file."""
 
+import hashlib
 import json
 import socket
 
@@ -91,14 +92,53 @@ def test_a_foreign_cache_is_left_alone(sdk, nowhere, tmp_path, content):
     assert path.read_bytes() == foreign
 
 
-def test_the_cache_of_another_language_is_left_alone(sdks, tmp_path):
-    for writer, other in zip(sdks, list(sdks)[1:] + list(sdks)[:1]):
-        if writer is not other:
-            path = tmp_path / f"{writer.language}.json"
-            write_cache(writer, path, "saved")
-            saved = path.read_bytes()
-            (error,) = write_cache(other, path, "live")
-            assert "SDK did not write it" in error["message"] and path.read_bytes() == saved, other
+def test_languages_share_a_cache(sdks, nowhere, tmp_path):
+    for writer in sdks:
+        path = tmp_path / f"{writer.language}.json"
+        write_cache(writer, path, "año")
+        assert path.read_bytes() == sealed(path.read_bytes().rpartition(b'"sha256"')[0])
+        for reader in sdks:
+            assert cached_value(reader, path, nowhere) == "año", (writer, reader)
+    for writer in sdks:
+        assert write_cache(writer, path, writer.language) == []
+        assert f'"{writer.language}"' in path.read_text()
+
+
+def sealed(body):
+    return body + b'"sha256":"%b"}\n' % hashlib.sha256(body).hexdigest().encode()
+
+
+def test_a_restart_finds_the_nodes_that_were_discovered(sdk, node, tmp_path):
+    path = tmp_path / "flags.json"
+    with ScriptedNode() as other:
+        nodes = [{"id": id, "region": "MX", "health": "healthy", "web_url": each.url} for id, each in [(1, node), (2, other)]]
+        node.topology = {"answered_by": 1, "nodes": nodes}
+        node.serve(sdk, flag("a"), cache=str(path), discover=True)
+        eventually(lambda: path.exists() and json.loads(path.read_bytes())["nodes"] == [other.url])
+        sdk.call("close")
+        # The configured node now answers no request for events.
+        sdk.start(**node.settings | {"discover": True}, cache=str(path))
+        other.accept().open().send(hello() + change(2, flag("a", "pushed")))
+        assert (sdk.ready(), sdk.status()["url"], sdk.value("a")) == ("live", other.url, "pushed")
+        sdk.call("close")
+
+
+@pytest.mark.parametrize("cause", [None, "discover", "urls", "https", "mode"])
+def test_remembered_nodes_are_used_only_if_that_is_safe(sdk, node, nowhere, tmp_path, cause):
+    urls = [url.replace("http:", "https:") if cause == "https" else url for url in nowhere["urls"]]
+    members = {"urls": urls + [node.url] * (cause == "urls"), "nodes": [node.url], "revision": 1, "event_id": None}
+    head = '{"bandera_last_known_good":1,"environment":"acme/production",\n'
+    path = tmp_path / "flags.json"
+    path.write_bytes(sealed(f"{head}{json.dumps(members | {'flags': [flag('a')], 'segments': []})[1:-1]},\n".encode()))
+    path.chmod(0o666 if cause == "mode" else 0o600)
+    sdk.start(**nowhere | {"urls": urls, "discover": cause != "discover"}, cache=str(path))
+    if cause:
+        # No node is reachable, which is told after all were tried.
+        eventually(lambda: sdk.events("error"))
+        assert node.streams.empty()
+    else:
+        node.accept()
+    assert sdk.value("a") == "kept"
 
 
 def replace(path, text):

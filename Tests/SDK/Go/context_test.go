@@ -3,7 +3,9 @@ package tests
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"math"
+	"math/big"
 	"net"
 	"net/netip"
 	"strconv"
@@ -45,14 +47,14 @@ var nativeAttributes = map[string][]any{
 		seats(42), json.Number("42"), json.Number("4.2e1"), pointer(42), pointer(pointer(seats(42))),
 		[]int{1, 42}, [2]seats{1, 42}, []any{"a", nil, 42}, []*int{nil, pointer(42)}, &[]float64{42},
 	},
-	is("x", "in", `0.1`):                    {0.1, float32(0.1)},
-	is("x", "in", `true`):                   {true, toggle(true), []bool{false, true}},
-	is("x", "in", `"gold"`):                 {"gold", tier("gold"), pointer("gold"), []string{"a", "gold"}, []tier{"gold"}},
-	is("x", "in", `"-9007199254740993"`):    {-9007199254740993, json.Number("-9007199254740993"), []int64{-9007199254740993}},
-	is("x", "in", `"18446744073709551615"`): {uint64(math.MaxUint64)},
-	is("x", "number_greater", `1e18`):       {int64(math.MaxInt64)},
-	is("x", "in", `1767247200000`):          {newYear, &newYear, []time.Time{newYear}, []any{newYear}},
-	is("x", "after", `"2026-01-01"`):        {newYear, "2026-01-01T00:00:00.001Z"},
+	is("x", "in", `0.1`):                        {0.1, float32(0.1)},
+	is("x", "in", `true`):                       {true, toggle(true), []bool{false, true}},
+	is("x", "in", `"gold"`):                     {"gold", tier("gold"), pointer("gold"), []string{"a", "gold"}, []tier{"gold"}},
+	is("x", "in", `"-9007199254740993"`):        {-9007199254740993, json.Number("-9007199254740993"), []int64{-9007199254740993}},
+	is("x", "in", `"18446744073709551615"`):     {uint64(math.MaxUint64)},
+	is("x", "number_greater", `1e18`):           {int64(math.MaxInt64)},
+	is("x", "in", `"2026-01-01T06:00:00.000Z"`): {newYear, &newYear, []time.Time{newYear}, []any{newYear}},
+	is("x", "after", `"2026-01-01"`):            {newYear, &newYear, []time.Time{newYear}, "2026-01-01T00:00:00.001Z"},
 	is("/x/a", "in", `"b", 1, true`): {
 		object{"a": "b"}, settings{"a": tier("b")},
 		map[string]string{"a": "b"}, map[string]int{"a": 1}, map[string]float64{"a": 1}, map[string]bool{"a": true},
@@ -131,5 +133,64 @@ func TestTheDefaultContextFillsGaps(t *testing.T) {
 
 	equal(t, client.IsEnabled("f", ana), true)
 	equal(t, client.IsEnabled("f", user{Region: "CO"}), false)
-	equal(t, client.IsEnabled("f", user{Attributes: object{"x": nil}}), false)
+	equal(t, client.IsEnabled("f", user{Attributes: object{"x": nil}}), true)
+	equal(t, client.IsEnabled("f", user{Attributes: object{"x": (*int)(nil)}}), true)
+}
+
+type (
+	identifier [2]byte
+	level      int
+	base       struct{ Seats int }
+	account    struct {
+		*base
+		Tier   string `json:"tier"`
+		Note   string `json:"note,omitempty"`
+		Secret string `json:"-"`
+		Since  time.Time
+		hidden string
+	}
+)
+
+func (i identifier) MarshalText() ([]byte, error) { return fmt.Appendf(nil, "%x", i[:]), nil }
+func (level) MarshalJSON() ([]byte, error)        { return []byte(`"high"`), nil }
+
+func TestAValueMeansItsJSONForm(t *testing.T) {
+	acme := account{&base{5}, "gold", "", "s", newYear, "h"}
+	for clause, values := range map[string][]any{
+		is("x", "in", `"01ff"`):                 {identifier{1, 255}, []identifier{{1, 255}}},
+		is("x", "in", `"high"`):                 {level(3), []level{3}, json.RawMessage(`["low", "high"]`)},
+		is("x", "in", `7`):                      {big.NewInt(7), time.Duration(7)},
+		is("x", "in", `"YQ=="`):                 {[]byte("a")},
+		is("/x/tier", "in", `"gold"`):           {acme, &acme, account{Tier: "gold"}, json.RawMessage(`{"tier": "gold"}`)},
+		is("/x/Seats", "in", `5`):               {acme, &acme},
+		is("/x/Since", "starts_with", `"2026"`): {acme, &acme},
+	} {
+		for _, x := range values {
+			if !meets(clause, x) {
+				t.Errorf("%#v does not meet %s", x, clause)
+			}
+		}
+	}
+	for _, name := range []string{"Tier", "note", "Secret", "-", "hidden", "base"} {
+		equal(t, meets(is("/x/"+name, "exists", ``), acme), false)
+	}
+	equal(t, meets(is("/x/Seats", "exists", ``), account{}), false)
+	equal(t, meets(is("x", "number_greater", `10`), newYear), false)
+}
+
+func TestTheDoubleMatchesNestedValuesAndRefusesWhatCannotMatch(t *testing.T) {
+	flags := bandera.NewInMemory()
+	flags.SetFor("f", user{Attributes: object{"o/rg": object{"tier": []string{"g", "h"}, "at": newYear}}}, true)
+	equal(t, flags.IsEnabled("f", user{Attributes: object{"o/rg": object{"tier": "g", "at": newYear, "more": 1}}}), true)
+	equal(t, flags.IsEnabled("f", user{Attributes: object{"o/rg": object{"tier": "x", "at": newYear}}}), false)
+
+	refusal := func(call func()) (err error) {
+		defer func() { err, _ = recover().(error) }()
+		call()
+		return nil
+	}
+	for _, x := range []any{nil, []int{}, object{}, []any{object{"a": 1}}} {
+		mentions(t, refusal(func() { flags.SetFor("f", user{Attributes: object{"x": x}}, true) }), "no context can match 'x'")
+	}
+	mentions(t, refusal(func() { flags.Define(`{"flags": [` + flag("f", rule(is("x", "matches", `"a"`))) + `]}`) }), "--compiled")
 }

@@ -91,12 +91,12 @@ func TestACacheThatIsCutAnywhereIsReplaced(t *testing.T) {
 	equal(t, json.Valid(data), true)
 	for size := 0; size < len(data); size++ {
 		check(t, os.WriteFile(cache.Path, data[:size], 0o600))
-		_, _, err := cache.Load()
+		_, err := cache.Load()
 		mentions(t, err, "damaged")
 	}
 	check(t, cache.Save(ruleset, "1-01"))
-	update, id, err := cache.Load()
-	equal(t, []any{update.Size(), id, err}, []any{2, "1-01", nil})
+	content, err := cache.Load()
+	equal(t, []any{content.Size(), content.EventID, err}, []any{2, "1-01", nil})
 }
 
 func TestAForeignFileIsNeverReplaced(t *testing.T) {
@@ -121,7 +121,7 @@ func TestWritersOfOneCacheLeaveAWholeFile(t *testing.T) {
 		go func(id string) {
 			defer group.Done()
 			saveError := cache.Save(ruleset, id)
-			if _, _, err := cache.Load(); saveError != nil || err != nil {
+			if _, err := cache.Load(); saveError != nil || err != nil {
 				t.Error(saveError, err)
 			}
 		}(id)
@@ -145,8 +145,8 @@ func FuzzCache(f *testing.F) {
 	cache, ruleset := newCache(f)
 	f.Add(cache.Encode(ruleset, "1-01"))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		if update, id, err := cache.Decode(data); err == nil {
-			equal(t, []any{update.Size(), id}, []any{2, "1-01"})
+		if content, err := cache.Decode(data); err == nil {
+			equal(t, []any{content.Size(), content.EventID}, []any{2, "1-01"})
 		}
 	})
 }

@@ -69,7 +69,7 @@ test("the error of a pattern without a program names the remedy", () => inFolder
 test("a cache file is JSON, and no cut or altered one is used", () => {
   const write = (flags) => Buffer.from([...encode(Ruleset.from({ flags }), "acme/production")].join(""));
   const many = write(Array.from({ length: 250 }, (_, number) => flag(`é${number}`)));
-  assert.deepEqual([JSON.parse(many).flags.length, decode(many).flags.size], [250, 250]);
+  assert.deepEqual([JSON.parse(many).flags.length, decode(many).ruleset.flags.size], [250, 250]);
 
   const bytes = write([flag("a")]);
   for (let at = 0; at < bytes.length; at++) {
@@ -95,6 +95,6 @@ test("clients can share a cache file", () => inFolder((folder) => FakeNode.run(a
   const clients = Array.from({ length: 4 }, () => node.client({ cacheFile }));
   await Promise.all(clients.map((client) => client.waitUntilReady(PATIENCE).then(() => client.close())));
   assert.deepEqual(readdirSync(folder), ["cache.json"]);
-  assert.equal(decode(readFileSync(cacheFile)).flags.size, 1000);
+  assert.equal(decode(readFileSync(cacheFile)).ruleset.flags.size, 1000);
   assert.equal(node.client({ cacheFile }).details("flag-7").reason, "CACHED");
 })));

@@ -171,3 +171,30 @@ test("a typed flag without a value is enabled if its default says so", () => {
   const flags = new InMemoryFlags();
   assert.deepEqual([true, false].map((value) => flags.isEnabled({ key: "missing", default: value })), [true, false]);
 });
+
+test("a value means what its JSON form means", () => {
+  const meets = (attribute, operator, value, context) =>
+    new InMemoryFlags().define(flagWith("a", { attribute, operator, values: [value] })).isEnabled("a", context);
+  const id = { toJSON: () => "65af" };
+  const at = new Date("2026-01-01T01:00:00+01:00");
+  assert.ok(meets("targetingKey", "in", "65af", { targetingKey: id }));
+  assert.ok(meets("x", "in", "65af", { x: new Set([id]) }));
+  assert.ok(meets("x", "in", "a", { x: Object("a") }));
+  assert.ok(meets("x", "ends_with", "/shop", { x: new URL("https://example.com/shop") }));
+  assert.ok(meets("/x/a/b", "in", 1, { x: new Map([["a", { toJSON: () => ({ b: 1 }) }]]) }));
+  assert.ok(meets("x", "in", "2026-01-01T00:00:00.000Z", { x: at }));
+  assert.ok(meets("/x/a", "after", "2025-01-01", { x: { a: [at] } }));
+  assert.ok(!meets("x", "number_greater", 10, { x: at }));
+  assert.ok(!meets("x", "exists", "", { x: new Date(NaN) }));
+});
+
+test("the double matches nested values, and refuses what cannot match", () => {
+  const flags = new InMemoryFlags().set("a", true, { "o/rg": { tier: ["g", "h"] } });
+  assert.deepEqual(["g", "x"].map((tier) => flags.isEnabled("a", { "o/rg": { tier, more: 1 } })), [true, false]);
+  for (const plan of [null, "", [], {}, [{ a: 1 }], { a: 1 }]) {
+    assert.throws(() => flags.set("a", true, { plan }), /no context can match 'plan'/);
+  }
+  const clause = { operator: "matches", values: ["^a"] };
+  assert.throws(() => flags.define(flagWith("a", clause)), /--compiled/);
+  assert.throws(() => flags.defineSegment({ key: "s", rules: [{ clauses: [clause] }] }), /--compiled/);
+});

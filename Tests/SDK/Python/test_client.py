@@ -2,13 +2,13 @@
 
 import asyncio
 import logging
+import queue
 import socket
 import threading
 from contextlib import suppress
 
-import pytest
-
 import bandera
+import pytest
 from bandera._network.addresses import Proxy, parse_url
 from bandera._subscriptions import Subscription
 from fakes import PATIENCE, TOKEN, FakeNode, event, flag
@@ -226,3 +226,15 @@ def test_asyncio(node, connect):
         return await kinds
 
     assert asyncio.run(main()) == ["ready", "changed"]
+
+
+def test_changes_cannot_add_flags_without_a_limit(node, connect, monkeypatch):
+    monkeypatch.setattr("bandera._stream.connection._DEFINITIONS_MAX", 0)
+    client = connect(node)
+    client.wait_until_ready(PATIENCE)
+    events = queue.SimpleQueue()
+    client.add_listener(events.put)
+    node.put(flag("more"))
+    while (event := events.get(timeout=PATIENCE)).error is None:
+        pass
+    assert "more than 0 flags" in str(event.error)

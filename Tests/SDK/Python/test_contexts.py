@@ -6,6 +6,7 @@ import ipaddress
 import uuid
 from collections import ChainMap, UserString, defaultdict, deque
 from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
 from fractions import Fraction
@@ -55,9 +56,9 @@ def lazy(value):
         (Decimal("9007199254740993"), "9007199254740993"),
         (Fraction(1, 4), 0.25),
         (10**5000, "1" + "0" * 5000),
-        (date(1970, 1, 2), 86_400_000),
-        (datetime(1970, 1, 1, 1, 0, 0, 1999, timezone(timedelta(hours=1))), 1),
-        (datetime.fromtimestamp(86_400), 86_400_000),
+        (date(1970, 1, 2), "1970-01-02"),
+        (datetime(1970, 1, 1, 1, 0, 0, 1999, timezone(timedelta(hours=1))), "1970-01-01T00:00:00.001Z"),
+        (datetime.fromtimestamp(86_400), "1970-01-02T00:00:00.000Z"),
         (("a", "b"), "b"),
         ({Plan.PREMIUM}, "premium"),
         (frozenset([1]), 1),
@@ -68,8 +69,8 @@ def lazy(value):
         (lazy(1.5), 1.5),
         (lazy(True), True),
         (lazy(["a"]), "a"),
-        (lazy(date(1970, 1, 1)), 0),
-        (lazy(datetime(1970, 1, 1, tzinfo=timezone.utc)), 0),
+        (lazy(date(1970, 1, 1)), "1970-01-01"),
+        (lazy(datetime(1970, 1, 1, tzinfo=timezone.utc)), "1970-01-01T00:00:00.000Z"),
     ],
     ids=lambda value: type(value).__name__,
 )
@@ -85,6 +86,7 @@ def test_converts_native_values(value, equal):
         (0.0, "in", False),
         (True, "number_equal", 1),
         (True, "after", 0),
+        (datetime(2026, 1, 1), "number_greater", 10),
         (b"a", "in", "a"),
         (object(), "contains", "object"),
         (lazy(None), "exists", ""),
@@ -167,3 +169,21 @@ def test_each_task_has_its_own_context():
         return await asyncio.gather(handle("ana"), handle("luis"))
 
     assert asyncio.run(serve()) == [True, False]
+
+
+def test_paths_lead_into_dataclasses():
+    @dataclass
+    class Account:
+        since: object
+
+    for since in (datetime(2026, 1, 2), [datetime(2026, 1, 2)], date(2026, 1, 2)):
+        assert flags_with("/a/since", "after", "2025-01-01").is_enabled("f", {"a": Account(since)})
+        assert flags_with("/a/since", "starts_with", "2026").is_enabled("f", {"a": Account(since)})
+    assert not flags_with("/a/__doc__", "exists", "").is_enabled("f", {"a": Account(1)})
+
+
+def test_an_empty_field_does_not_hide_the_default_context():
+    flags = InMemoryFlags(context={"plan": "PREMIUM", "note": "a"})
+    flags.set("f", True, where={"plan": "PREMIUM", "note": ""})
+    assert flags.is_enabled("f", {"plan": "", "note": ""})
+    assert flags.evaluations[0].context == {"plan": "PREMIUM", "note": ""}

@@ -85,7 +85,7 @@ def test_follows_a_file_and_keeps_its_last_flags(path):
 
 def test_no_damage_goes_unnoticed():
     data, random = encode(ruleset_of({"flags": [flag("a")]}), "acme/production"), Random(1)
-    assert list(decode(data, "acme/production").flags) == ["a"] and json.loads(data)
+    assert list(decode(data).update.flags) == ["a"] and json.loads(data)
     for position in range(len(data) - 1):
         assert foreign_cause(data[:position], "acme/production") is None
         for damaged in (
@@ -93,7 +93,7 @@ def test_no_damage_goes_unnoticed():
             data[:position] + bytes([data[position] ^ 1 << random.randrange(8)]) + data[position + 1 :],
         ):
             with pytest.raises(ValueError):
-                decode(damaged, "acme/production")
+                decode(damaged)
 
 
 def test_a_client_starts_from_the_file_of_an_earlier_one(node, connect, path):

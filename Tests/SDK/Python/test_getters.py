@@ -106,8 +106,20 @@ def test_the_double_rejects_invalid_flags(members):
 
 def test_a_pattern_without_a_program_says_what_to_do():
     flags = InMemoryFlags()
-    flags.define_flag(flag("f", rules=[rule("a", "matches", "^a")]))
-    assert "--compiled" in flags.details("f", {"a": "a"}).error_message
+    with pytest.raises(ValueError, match=r"flag 'f'.*--compiled"):
+        flags.define_flag(flag("f", rules=[rule("a", "matches", "^a")]))
+
+
+def test_where_matches_nested_values():
+    flags = InMemoryFlags()
+    flags.set("f", True, where={"o/rg": {"tier": ["g", "h"]}})
+    assert [flags.is_enabled("f", {"o/rg": {"tier": tier, "more": 1}}) for tier in "gx"] == [True, False]
+
+
+@pytest.mark.parametrize("where", [{"a": None}, {"a": []}, {"a": {}}, {"a": [{"b": 1}]}, {"plan": ""}, {"plan": {"a": 1}}])
+def test_where_refuses_what_cannot_match(where):
+    with pytest.raises(ValueError, match="no context can match"):
+        InMemoryFlags().set("f", True, where=where)
 
 
 def test_the_package_has_the_version_of_the_module():

@@ -50,10 +50,10 @@ class Client extends Flags {
     }
 
     const settings = clusterSettings(options);
-    this.#cache = cacheFile ? new CacheFile(cacheFile, settings.environment, store) : undefined;
+    this.#cache = cacheFile ? new CacheFile(cacheFile, settings, store) : undefined;
     this.#cache?.load();
     this.#transport = new Transport(settings);
-    this.#connection = new Connection(settings, this.#transport, store, clock, () => this.#cache?.saveSoon());
+    this.#connection = new Connection(settings, this.#transport, store, clock, this.#cache);
     this.#reporter = recorder && new Reporter(recorder, this.#transport, this.#connection, store.notifier);
     this.#stopWatching = beforeExit(() => {
       // Only news counts, so that a report that keeps failing does not keep the process alive.

@@ -1,6 +1,7 @@
 "use strict";
 
 const { BanderaError } = require("./errors");
+const { lacksProgram } = require("./evaluation/clause");
 const { isSupported } = require("./evaluation/compilation");
 const { FAILURES } = require("./evaluation/outcome");
 const { Ruleset } = require("./evaluation/ruleset");
@@ -8,6 +9,9 @@ const { within } = require("./timers");
 
 /** @typedef {import("../types").State} State */
 /** @typedef {import("./evaluation/outcome").Outcome} Outcome */
+/** @typedef {Iterable<[string, { definition: Parameters<typeof lacksProgram>[0] } | undefined]>} Arrivals */
+
+const NAMES_TOLD_MAX = 10;
 
 /** The ruleset that evaluations read, with its state. It announces changes to listeners and to callers that wait. */
 class Store {
@@ -21,6 +25,8 @@ class Store {
   #isClosed = false;
   /** @type {Set<() => void>} */
   #waiters = new Set();
+  /** @type {Set<string>} The flags and segments of which it was told that they lack a program. */
+  #uncompiled = new Set();
 
   /**
    * @param {import("./notifier").Notifier} notifier
@@ -43,6 +49,9 @@ class Store {
   replace(ruleset) {
     const changed = this.hasFlags ? ruleset.differencesFrom(this.ruleset) : [];
     this.ruleset = ruleset;
+    const told = this.#uncompiled;
+    this.#uncompiled = new Set();
+    this.#checkPrograms(told, ruleset.flags, ruleset.segments);
     this.#announce(changed, [...ruleset.flags.values(), ...ruleset.segments.values()]);
   }
 
@@ -53,6 +62,11 @@ class Store {
   apply(changes, revision) {
     const changed = this.ruleset.apply(changes);
     this.ruleset.revision = revision;
+    this.#checkPrograms(
+      this.#uncompiled,
+      changes.flatMap((change) => (change.kind === "flag" ? [[change.key, change.flag]] : [])),
+      changes.flatMap((change) => (change.kind === "segment" ? [[change.key, change.segment]] : [])),
+    );
     this.#announce(changed, changes.map((change) => (change.kind === "flag" ? change.flag : change.segment)));
   }
 
@@ -81,6 +95,7 @@ class Store {
    */
   complain(key, outcome) {
     if (outcome.errorCode !== "GENERAL" && outcome.errorCode !== "INVALID_CONTEXT") return;
+    if (outcome === FAILURES.missingProgram) return; // That was told when the pattern arrived.
     const code = outcome.errorCode === "GENERAL" ? "unsupported" : "invalidContext";
     this.notifier.begin(outcome, () => new BanderaError(code, `cannot evaluate '${key}': ${outcome.errorMessage}`));
   }
@@ -125,6 +140,31 @@ class Store {
   /** @param {string} subject @param {number} timeout */
   #timedOut(subject, timeout) {
     return new BanderaError("timedOut", `no ${subject} within ${timeout} ms${this.causes && `: ${this.causes}`}`);
+  }
+
+  /**
+   * Tells of the flags and segments that have begun to lack a program.
+   *
+   * @param {ReadonlySet<string>} told
+   * @param {Arrivals} flags
+   * @param {Arrivals} segments
+   */
+  #checkPrograms(told, flags, segments) {
+    const names = [];
+    for (const [kind, arrivals] of Object.entries({ flag: flags, segment: segments })) {
+      for (const [key, arrival] of arrivals) {
+        const name = `the ${kind} '${key}'`;
+        if (arrival && lacksProgram(arrival.definition)) {
+          if (!told.has(name)) names.push(name);
+          this.#uncompiled.add(name);
+        } else {
+          this.#uncompiled.delete(name);
+        }
+      }
+    }
+    if (names.length === 0) return;
+    const list = names.sort().slice(0, NAMES_TOLD_MAX).join(", ") + (names.length > NAMES_TOLD_MAX ? " and more" : "");
+    this.notifier.fail(new BanderaError("unsupported", `in ${list}, ${FAILURES.missingProgram.errorMessage}`));
   }
 
   #wake() {

@@ -1,8 +1,11 @@
 "use strict";
 
 const { BanderaError, messageOf } = require("./errors");
+const { lacksProgram } = require("./evaluation/clause");
+const { FAILURES } = require("./evaluation/outcome");
 const { FIELDS } = require("./evaluation/reference");
 const { flagChange, segmentChange } = require("./evaluation/ruleset");
+const { isObject, normalize, toText } = require("./evaluation/values");
 const { Variations } = require("./evaluation/variations");
 const { checkFlag, checkSegment, constantFlag } = require("./files/definitions");
 const { readFlagFile } = require("./files/flag-file");
@@ -55,12 +58,12 @@ class InMemoryFlags extends Flags {
 
   /** @param {import("../types").FlagDefinition} flag */
   define(flag) {
-    return this.#apply(() => flagChange(checkFlag(copy(flag))));
+    return this.#apply(() => flagChange(checkPrograms(checkFlag(copy(flag)))));
   }
 
   /** @param {import("../types").SegmentDefinition} segment */
   defineSegment(segment) {
-    return this.#apply(() => segmentChange(checkSegment(copy(segment))));
+    return this.#apply(() => segmentChange(checkPrograms(checkSegment(copy(segment)))));
   }
 
   /** @param {FlagKey} flag */
@@ -111,8 +114,7 @@ function valueOfOthers(flag, value) {
 function withFirstRule(flag, value, audience) {
   const { list, on, off } = new Variations(flag);
   const variation = `value-${list.length + 1}`;
-  const clauses = Object.entries(audience).map(([attribute, values]) =>
-    ({ attribute, operator: "in", values: [values].flat(), lenient: FIELDS.has(attribute) }));
+  const clauses = Object.entries(audience).flatMap(([attribute, wanted]) => clausesOf(attribute, wanted));
   return {
     ...flag,
     variations: [...list, { name: variation, value }],
@@ -120,6 +122,35 @@ function withFirstRule(flag, value, audience) {
     off_variation: off,
     rules: [{ clauses, serve: { variation } }, ...(flag.rules ?? [])],
   };
+}
+
+/** @type {(attribute: string, wanted: unknown) => import("../types").Clause[]} */
+function clausesOf(attribute, wanted) {
+  const value = normalize(wanted);
+  const members = value instanceof Map ? [...value] : isObject(value) ? Object.entries(value) : [];
+  if (members.length > 0 && !FIELDS.has(attribute)) {
+    const path = attribute.startsWith("/") ? attribute : step(attribute);
+    return members.flatMap(([name, member]) => clausesOf(path + step(String(name)), member));
+  }
+  const values = /** @type {JSONValue[]} */ (Array.isArray(value) ? value.map(normalize) : [value]);
+  if (values.length === 0 || values.some((one) => toText(one) === undefined || (one === "" && FIELDS.has(attribute)))) {
+    const message = `no context can match '${attribute}': give a string, a number, a Boolean or a list of them`;
+    throw new BanderaError("invalidConfiguration", message);
+  }
+  return [{ attribute, operator: "in", values, lenient: FIELDS.has(attribute) }];
+}
+
+/** @param {string} name */
+function step(name) {
+  return `/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`;
+}
+
+/** @type {<T extends { key: string }>(definition: T) => T} */
+function checkPrograms(definition) {
+  if (lacksProgram(/** @type {object} */ (definition))) {
+    throw new Error(`in '${definition.key}', ${FAILURES.missingProgram.errorMessage}`);
+  }
+  return definition;
 }
 
 /** @type {<T>(value: T) => T} The ruleset freezes its values, so it must not share them with the test. */

@@ -1,4 +1,4 @@
-// The JSON of a ruleset, as `bandera export -o json` writes it. The SDK specification describes each member.
+// The JSON of a ruleset, as `bandera export -o json --compiled` writes it. The SDK specification describes it.
 
 /** A value of a flag. Objects and lists that a client returns are frozen. */
 export type JSONValue = null | boolean | number | string | readonly JSONValue[] | { readonly [name: string]: JSONValue };

@@ -12,12 +12,13 @@ export interface Flag<T> {
 export type FlagKey = string | Flag<unknown>;
 
 /** The value of a built-in field. A number or a Boolean becomes its text. */
-export type Field = string | number | bigint | boolean | null | undefined;
+export type Field = string | number | bigint | boolean | { toJSON(): unknown } | null | undefined;
 
 /**
  * The user that a flag is evaluated for: five built-in fields, and attributes of your own.
  *
- * Only own properties count. A `Date` is its time, and a `bigint` keeps its digits.
+ * Only own properties count. A value means what its JSON form means, so `toJSON` applies. A `Set` is a list, a `Map` is
+ * an object, and a `bigint` keeps its digits.
  */
 export interface Context {
   readonly targetingKey?: Field;
@@ -127,7 +128,7 @@ export interface Flags {
   readonly revision: number;
 
   /** Whether a Boolean flag is on. Without a value, it is `false`, or the default of a typed flag. */
-  isEnabled(flag: FlagKey, context?: Context): boolean;
+  isEnabled(flag: string | Flag<boolean>, context?: Context): boolean;
   /** Returns the value of a typed flag, or its default if the flag has no value of the default's type. */
   value<T>(flag: Flag<T>, context?: Context): T;
   /** Returns the value of a typed flag with its variant and reason. */

@@ -2,8 +2,9 @@ import type {
   Context, ErrorCode, FlagDefinition, FlagKey, Flags, JSONValue, Reason, SegmentDefinition, State,
 } from "./index.js";
 
-/** The users whose fields and attributes all have the given value, or one of the given values. */
-export type Audience = Record<string, string | number | boolean | (string | number | boolean)[]>;
+/** The users whose fields and attributes all have the given value, or one of the given values. Objects can nest. */
+export type Audience = { readonly [attribute: string]: Wanted | readonly Wanted[] | Audience };
+type Wanted = string | number | bigint | boolean | { toJSON(): unknown };
 
 /** An evaluation that a client would have counted, or that of an unknown flag. */
 export interface RecordedEvaluation {

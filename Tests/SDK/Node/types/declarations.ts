@@ -3,6 +3,7 @@
 import * as index from "../../../../Sources/SDK/Node/src/index";
 import * as openfeature from "../../../../Sources/SDK/Node/src/openfeature";
 import * as testing from "../../../../Sources/SDK/Node/src/testing";
+import type * as Browser from "../../../../Sources/SDK/Browser/bandera";
 import type * as Index from "../../../../Sources/SDK/Node/types/index";
 import type * as OpenFeature from "../../../../Sources/SDK/Node/types/openfeature";
 import type * as Testing from "../../../../Sources/SDK/Node/types/testing";
@@ -20,6 +21,8 @@ declares<Index.BanderaError>()(index.BanderaError.prototype);
 declares<OpenFeature.BanderaProvider>()(openfeature.BanderaProvider.prototype);
 declares<Testing.InMemoryFlags>()(testing.InMemoryFlags.prototype);
 
+export const browserContext: Browser.Context = { targetingKey: 42 };
+
 interface Account {
   targetingKey: bigint;
   joined: Date;
@@ -34,6 +37,9 @@ export function use(flags: Index.Flags, account: Account): ["light" | "dark", nu
   flags.value("theme");
   // @ts-expect-error: a field is no object.
   flags.isEnabled("a", { company: { id: 1 } });
+  // @ts-expect-error: the flag is no Boolean.
+  flags.isEnabled(theme);
+  flags.isEnabled({ key: "menu", default: false }, { targetingKey: new Date() });
   // @ts-expect-error: there is no such event.
   flags.on("change", () => {});
   return [flags.details(theme, account).value, flags.details("seats", {}, { default: 5 }).value, flags.details("a").value];

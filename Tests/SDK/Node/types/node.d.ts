@@ -29,6 +29,7 @@ declare const console: { warn(message: string): void };
 declare const performance: { now(): number };
 declare const process: {
   env: Record<string, string | undefined>;
+  platform: string;
   on(event: "beforeExit", listener: () => void): void;
   off(event: "beforeExit", listener: () => void): void;
 };
@@ -62,7 +63,7 @@ declare module "node:crypto" {
 }
 
 declare module "node:fs" {
-  interface Stats extends Record<"ino" | "size" | "ctimeMs" | "mtimeMs", number> {
+  interface Stats extends Record<"ino" | "mode" | "size" | "ctimeMs" | "mtimeMs", number> {
     isFile(): boolean;
   }
   function readFileSync(path: string): Buffer;
@@ -158,7 +159,12 @@ declare module "node:tls" {
 }
 
 declare module "node:util" {
-  const types: { isDate(value: unknown): value is Date };
+  const types: {
+    isBoxedPrimitive(value: unknown): boolean;
+    isDate(value: unknown): value is Date;
+    isMap(value: unknown): value is Map<unknown, unknown>;
+    isSet(value: unknown): value is Set<unknown>;
+  };
 }
 
 declare module "node:zlib" {

@@ -19,8 +19,10 @@ const (
 
 // Settings configure a plan.
 type Settings struct {
-	URLs   []string
-	Region string
+	URLs []string
+	// Remembered has URLs that an earlier client has discovered. The next topology replaces them.
+	Remembered []string
+	Region     string
 	// Discovers is whether the plan adds the nodes of the topology to URLs.
 	Discovers bool
 	// HomeStableFor is how long a node must be healthy before the client returns to it.
@@ -64,6 +66,11 @@ func NewPlan(settings Settings, random *rand.Rand) *Plan {
 	for _, url := range settings.URLs {
 		if p.find(url) == nil {
 			p.candidates = append(p.candidates, &candidate{url: url, isConfigured: true})
+		}
+	}
+	for _, url := range settings.Remembered {
+		if p.find(url) == nil && len(p.candidates) < URLsMax {
+			p.candidates = append(p.candidates, &candidate{url: url})
 		}
 	}
 	return p

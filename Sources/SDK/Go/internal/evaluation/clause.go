@@ -43,6 +43,8 @@ func (d *Definition) compileClauses(documents []clauseDocument) []clause {
 	for i := range documents {
 		document, c := &documents[i], &clauses[i]
 		c.attribute, c.met = parseReference(document.Attribute), verdictOf(!document.Negate)
+		c.attribute.readsTime = document.Operator == "before" || document.Operator == "after"
+		d.lacksProgram = d.lacksProgram || document.lacksProgram()
 		switch document.Operator {
 		case "exists":
 			c.isExists = true

@@ -38,6 +38,7 @@ type Evaluator struct {
 	now            int64
 	hasNow         bool
 	reachedRollout bool
+	readsTime      bool // As in the reference that was looked up last.
 
 	list    any      // The slice or array that was converted last, possibly behind pointers.
 	digits  [32]byte // The text of the number that is being compared.

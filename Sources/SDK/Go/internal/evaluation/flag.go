@@ -43,6 +43,7 @@ type Definition struct {
 	Source []byte
 
 	dependencies []name
+	lacksProgram bool
 }
 
 // A Variation is a named value, in the types of encoding/json.

@@ -1,7 +1,7 @@
 package evaluation
 
 import (
-	"encoding"
+	"encoding/base64"
 	"encoding/json"
 	"math"
 	"reflect"
@@ -14,13 +14,13 @@ import (
 const indirectionsMax = 8
 
 var (
-	timeType          = reflect.TypeOf(time.Time{})
-	jsonNumberType    = reflect.TypeOf(json.Number(""))
-	objectType        = reflect.TypeOf(map[string]any(nil))
-	textMarshalerType = reflect.TypeOf((*encoding.TextMarshaler)(nil)).Elem()
+	byteType       = reflect.TypeOf(byte(0))
+	timeType       = reflect.TypeOf(time.Time{})
+	jsonNumberType = reflect.TypeOf(json.Number(""))
+	objectType     = reflect.TypeOf(map[string]any(nil))
 )
 
-// convert returns the value of an attribute. It does not look into lists and objects, so their
+// convert returns the JSON form of an attribute. It does not look into lists and objects, so their
 // size and their cycles cost nothing.
 func (e *Evaluator) convert(native any) value {
 	switch typed := native.(type) {
@@ -32,24 +32,31 @@ func (e *Evaluator) convert(native any) value {
 		return booleanValue(typed)
 	case int:
 		return e.convertInteger(int64(typed))
+	case int64:
+		return e.convertInteger(typed)
 	case float64:
 		return numberValue(typed)
+	case time.Time:
+		return e.convertTime(typed)
 	case []any, []string:
 		e.list = native
 		return value{kind: kindList}
 	}
-	v := e.convertReflected(reflect.ValueOf(native))
-	if v.kind == kindList {
-		e.list = native
-	}
-	return v
+	e.list = native
+	return e.convertReflected(reflect.ValueOf(native))
 }
 
-// convertReflected does not set e.list.
+// convertReflected sets e.list only to the result of a marshaler.
 func (e *Evaluator) convertReflected(v reflect.Value) value {
 	switch v = indirect(v); {
 	case !v.IsValid():
 		return value{}
+	case v.Type() == timeType && v.CanAddr(): // Interface would copy it to the heap.
+		return e.convertTime(*v.Addr().Interface().(*time.Time))
+	case v.Type() == timeType:
+		return e.convertTime(v.Interface().(time.Time))
+	case isMarshaler(v):
+		return e.convert(marshaled(v))
 	case v.Kind() == reflect.Bool:
 		return booleanValue(v.Bool())
 	case v.CanInt():
@@ -68,12 +75,8 @@ func (e *Evaluator) convertReflected(v reflect.Value) value {
 		return convertJSONNumber(v.String())
 	case v.Kind() == reflect.String:
 		return e.convertString(v.String())
-	case v.Type() == timeType && v.CanAddr(): // Interface would copy it to the heap.
-		return numberValue(float64(v.Addr().Interface().(*time.Time).UnixMilli()))
-	case v.Type() == timeType:
-		return numberValue(float64(v.Interface().(time.Time).UnixMilli()))
-	case v.Type().Implements(textMarshalerType):
-		return e.convertMarshaler(v.Interface().(encoding.TextMarshaler))
+	case v.Kind() == reflect.Slice && v.Type().Elem() == byteType:
+		return stringValue(base64.StdEncoding.EncodeToString(v.Bytes()))
 	case v.Kind() == reflect.Slice || v.Kind() == reflect.Array:
 		return value{kind: kindList}
 	default:
@@ -107,14 +110,11 @@ func convertJSONNumber(text string) value {
 	return numberValue(number)
 }
 
-// convertMarshaler returns the text of a value such as a UUID or an IP address. The value is
-// missing if its method fails or panics.
-func (e *Evaluator) convertMarshaler(marshaler encoding.TextMarshaler) (v value) {
-	defer func() { _ = recover() }()
-	if text, err := marshaler.MarshalText(); err == nil {
-		v = e.convertString(string(text))
+func (e *Evaluator) convertTime(t time.Time) value {
+	if e.readsTime {
+		return numberValue(float64(t.UnixMilli()))
 	}
-	return v
+	return stringValue(borrow(t.UTC().AppendFormat(e.digits[:0], "2006-01-02T15:04:05.000Z")))
 }
 
 // convertMember returns the value of an object's member. The cases avoid the allocations of
@@ -143,12 +143,18 @@ func (e *Evaluator) convertMember(object any, key string) value {
 	return value{}
 }
 
-// member returns the element of a map with string keys, or nil.
+// member returns the element of a map with string keys, the field of a struct, or nil.
 func member(object any, key string) any {
 	if object, ok := object.(map[string]any); ok {
 		return object[key]
 	}
 	v := indirect(reflect.ValueOf(object))
+	switch {
+	case v.IsValid() && isMarshaler(v):
+		return member(marshaled(v), key)
+	case v.Kind() == reflect.Struct:
+		return structMember(v, key)
+	}
 	if v.Kind() != reflect.Map || v.Type().Key().Kind() != reflect.String {
 		return nil
 	}
@@ -159,6 +165,12 @@ func member(object any, key string) any {
 		return element.Interface()
 	}
 	return nil
+}
+
+// isNil reports whether an attribute is null in JSON. A nil slice or map is only empty.
+func isNil(native any) bool {
+	v := reflect.ValueOf(native)
+	return native == nil || v.Kind() == reflect.Pointer && v.IsNil()
 }
 
 // indirect follows pointers and interfaces. Its result is invalid if they lead nowhere.

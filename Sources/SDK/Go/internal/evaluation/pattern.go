@@ -45,6 +45,19 @@ type class struct {
 	ranges []rune // Sorted pairs of the first and the last.
 }
 
+// lacksProgram reports whether the clause has a pattern without a program.
+func (d *clauseDocument) lacksProgram() bool {
+	if d.Operator != "matches" {
+		return false
+	}
+	for i, decoded := range d.Values {
+		if _, isString := decoded.(string); isString && (i >= len(d.Programs) || d.Programs[i] == nil) {
+			return true
+		}
+	}
+	return false
+}
+
 func compilePatterns(d *clauseDocument) matcher {
 	m := &patterns{textOptions: textOptions{isLenient: d.Lenient}}
 	for i, decoded := range d.Values {

@@ -26,6 +26,8 @@ type reference struct {
 	field     field
 	attribute string
 	path      []string
+	// readsTime saves writing and parsing the text of a time.Time, for operators that read a time.
+	readsTime bool
 }
 
 var pointerEscapes = strings.NewReplacer("~1", "/", "~0", "~")
@@ -84,8 +86,9 @@ func (e *Evaluator) lookUp(r *reference) value {
 		}
 		return value{}
 	}
-	native, ok := e.Context.Attributes[r.attribute]
-	if !ok {
+	e.readsTime = r.readsTime
+	native := e.Context.Attributes[r.attribute]
+	if e.Defaults != nil && isNil(native) {
 		native = e.Defaults[r.attribute]
 	}
 	if len(r.path) == 0 {

@@ -2,7 +2,9 @@ package evaluation
 
 import (
 	"bytes"
+	"fmt"
 	"sort"
+	"strings"
 )
 
 // A name identifies a flag or a segment.
@@ -15,13 +17,54 @@ type name struct {
 // the cost depends on the size of the update. The zero value is empty. A store is not safe for
 // concurrent use, but its rulesets are.
 type Store struct {
-	ruleset    *Ruleset
-	dependents map[name]set[name]
-	laterLevel int
+	ruleset         *Ruleset
+	dependents      map[name]set[name]
+	laterLevel      int
+	uncompiled      int
+	newlyUncompiled []name
 }
 
 // HasLaterLevel reports whether a flag or a segment needs a later evaluation level.
 func (s *Store) HasLaterLevel() bool { return s.laterLevel > 0 }
+
+// MissingPrograms reports whether any pattern lacks a program. The error names the flags and
+// segments for which that has begun with the last update, if there are any.
+func (s *Store) MissingPrograms() (bool, error) {
+	return s.uncompiled > 0, missingPrograms(s.newlyUncompiled)
+}
+
+// CheckPrograms fails if a pattern of the update lacks a program.
+func (u *Update) CheckPrograms() error {
+	var names []name
+	for key, flag := range u.Flags {
+		if flag != nil && flag.lacksProgram {
+			names = append(names, name{key: key})
+		}
+	}
+	for key, segment := range u.Segments {
+		if segment != nil && segment.lacksProgram {
+			names = append(names, name{key, true})
+		}
+	}
+	return missingPrograms(names)
+}
+
+func missingPrograms(names []name) error {
+	const namesMax = 10
+	if len(names) == 0 {
+		return nil
+	}
+	texts, more := make([]string, len(names)), ""
+	for i, n := range names {
+		if texts[i] = "the flag '" + n.key + "'"; n.isSegment {
+			texts[i] = "the segment '" + n.key + "'"
+		}
+	}
+	if sort.Strings(texts); len(texts) > namesMax {
+		texts, more = texts[:namesMax], " and more"
+	}
+	return fmt.Errorf("in %s%s, %s", strings.Join(texts, ", "), more, programMissing.Message)
+}
 
 // Apply returns the next ruleset, and the sorted keys of the flags whose results can have changed:
 // directly, or through segments and prerequisites.
@@ -30,6 +73,7 @@ func (s *Store) Apply(update Update) (*Ruleset, []string) {
 		s.ruleset, s.dependents = new(Ruleset), map[name]set[name]{}
 	}
 	old := s.ruleset
+	s.newlyUncompiled = nil
 	flags := differences(&old.flags, update.Flags, update.IsSnapshot)
 	segments := differences(&old.segments, update.Segments, update.IsSnapshot)
 	s.ruleset = &Ruleset{Revision: update.Revision, flags: old.flags.with(flags), segments: old.segments.with(segments)}
@@ -65,6 +109,9 @@ func (s *Store) replace(n name, before, after *Definition) {
 		if before.Level > Level {
 			s.laterLevel--
 		}
+		if before.lacksProgram {
+			s.uncompiled--
+		}
 	}
 	if after != nil {
 		for _, dependency := range after.dependencies {
@@ -75,6 +122,12 @@ func (s *Store) replace(n name, before, after *Definition) {
 		}
 		if after.Level > Level {
 			s.laterLevel++
+		}
+		if after.lacksProgram {
+			s.uncompiled++
+			if before == nil || !before.lacksProgram {
+				s.newlyUncompiled = append(s.newlyUncompiled, n)
+			}
 		}
 	}
 }

@@ -2,7 +2,10 @@ package stream
 
 import "time"
 
-const acknowledgementInterval = time.Second
+const (
+	acknowledgementInterval = time.Second
+	acknowledgementPauseMax = time.Minute
+)
 
 // Acknowledgements decides when to acknowledge revisions: urgent ones at once, and others at most
 // once a second. It performs no I/O and reads no clock. The zero value has nothing to send.
@@ -11,6 +14,7 @@ type Acknowledgements struct {
 	oldest    time.Time // Zero if nothing is pending.
 	isUrgent  bool
 	notBefore time.Time
+	delay     time.Duration // What the next failure adds to the interval.
 }
 
 // Add notes that evaluations include a revision since now.
@@ -36,5 +40,14 @@ func (a *Acknowledgements) Take(now time.Time) (revision uint64, oldest time.Tim
 	return a.revision, oldest
 }
 
-// Retry makes an acknowledgement that has failed pending again.
-func (a *Acknowledgements) Retry(oldest time.Time) { a.oldest = oldest }
+// Retry makes an acknowledgement that has failed pending again. Each failure in a row doubles the
+// pause.
+func (a *Acknowledgements) Retry(oldest time.Time) {
+	a.oldest, a.notBefore = oldest, a.notBefore.Add(a.delay)
+	if a.delay += a.delay + acknowledgementInterval; a.delay >= acknowledgementPauseMax {
+		a.delay = acknowledgementPauseMax - acknowledgementInterval
+	}
+}
+
+// Answered notes that the node has answered an acknowledgement.
+func (a *Acknowledgements) Answered() { a.delay = 0 }

@@ -8,9 +8,11 @@ const BACKOFF_MAX = 5000;
  *
  * @param {number} failures
  * @param {() => number} random
+ * @param {number} retryAfter The wait that the node has asked for.
  */
-function backoff(failures, random = Math.random) {
-  return Math.min(BACKOFF_MIN * 2 ** (failures - 1), BACKOFF_MAX) * (1 - random() / 2);
+function backoff(failures, random = Math.random, retryAfter = 0) {
+  const jitter = random() / 2;
+  return Math.max(Math.min(BACKOFF_MIN * 2 ** (failures - 1), BACKOFF_MAX) * (1 - jitter), retryAfter * (1 + jitter));
 }
 
 module.exports = { BACKOFF_MAX, BACKOFF_MIN, backoff };

@@ -29,10 +29,10 @@ class Candidate {
     this.isConfigured = isConfigured;
   }
 
-  /** @param {number} now @param {() => number} random */
-  failed(now, random) {
+  /** @param {number} now @param {() => number} random @param {number} retryAfter */
+  failed(now, random, retryAfter) {
     this.suspect();
-    this.notBefore = now + backoff(++this.failures, random);
+    this.notBefore = now + backoff(++this.failures, random, retryAfter);
   }
 
   suspect() {

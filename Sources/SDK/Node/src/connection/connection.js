@@ -6,7 +6,7 @@ const { Stream } = require("../stream/stream");
 const { after } = require("../timers");
 const { ConnectionPlan } = require("./plan");
 const { parseTopology } = require("./topology");
-const { toBanderaError } = require("./transport");
+const { Busy, toBanderaError } = require("./transport");
 const { Trouble } = require("./trouble");
 
 /** @typedef {import("../stream/receiver").Message} Message */
@@ -22,7 +22,7 @@ class Connection {
   #transport;
   #store;
   #clock;
-  #onChange;
+  #cache;
   #plan;
   #trouble = new Trouble();
   /** @type {Set<Stream>} The current stream, and those that have not answered yet. */
@@ -41,15 +41,16 @@ class Connection {
    * @param {import("./transport").Transport} transport
    * @param {import("../store").Store} store
    * @param {import("../clock").ClusterClock} clock
-   * @param {() => void} onChange
+   * @param {import("../files/cache-file").CacheFile} [cache]
    */
-  constructor(settings, transport, store, clock, onChange) {
+  constructor(settings, transport, store, clock, cache) {
     this.#settings = settings;
     this.#transport = transport;
     this.#store = store;
     this.#clock = clock;
-    this.#onChange = onChange;
+    this.#cache = cache;
     this.#plan = new ConnectionPlan(settings);
+    this.#plan.recall(cache?.nodes ?? []);
     this.#updateState();
     this.#advance();
   }
@@ -101,7 +102,7 @@ class Connection {
     const wasLive = this.#isLive;
     const wasCurrent = stream === this.#link?.stream;
     if (wasCurrent) this.#unlink();
-    this.#plan.failed(url, performance.now());
+    this.#plan.failed(url, performance.now(), failure instanceof Busy ? failure.retryAfter : 0);
     // Streams end when nodes restart, and a move that fails loses nothing.
     if (!wasLive || (wasCurrent && failure)) this.#complain(url, failure ?? unavailable("the stream has ended"));
     this.#updateState();
@@ -117,6 +118,7 @@ class Connection {
     // Behind a load balancer, another node than that of the stream may have answered.
     if (topology && !isCurrent) this.#plan.identified(url, { id: answer?.json.answered_by });
     if (topology) this.#plan.learned(topology);
+    this.#cache?.remember(this.#plan.preference);
     this.#plan.probed(url, topology ? answer?.roundTrip : undefined, performance.now());
     this.#advance();
   }
@@ -153,7 +155,7 @@ class Connection {
         return this.#transport.post(stream.url, "acknowledgements", body, stream.token);
       });
     }
-    this.#clock.correct(data.time_ms);
+    this.#clock.correct(data.time_ms, type === "hello");
     if (link.hello?.expires_ms) this.#warnOfExpiry(link.hello.expires_ms);
     if (this.#plan.isCutOff === (data.stale === true)) return;
     this.#plan.isCutOff = data.stale === true;
@@ -174,7 +176,7 @@ class Connection {
       if (snapshot) store.replace(snapshot);
       else store.apply(changes, revision);
       store.ruleset.eventId = id;
-      if (snapshot || changes.length > 0) this.#onChange();
+      if (snapshot || changes.length > 0) this.#cache?.saveSoon();
     }
     link.hasUpdate = true;
     link.acknowledger?.applied(update);

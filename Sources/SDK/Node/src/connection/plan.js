@@ -55,6 +55,14 @@ class ConnectionPlan {
     return this.#ranked().map(({ url }) => url);
   }
 
+  /** @param {string[]} urls Nodes that an earlier client has discovered. The next topology replaces them. */
+  recall(urls) {
+    for (const url of urls) {
+      if (this.#candidates.has(url) || this.#candidates.size >= NODES_MAX) continue;
+      this.#candidates.set(url, new Candidate(url, false));
+    }
+  }
+
   /**
    * A dial was answered. The caller closes all other streams.
    *
@@ -73,15 +81,15 @@ class ConnectionPlan {
   /**
    * A dial has failed, or the current stream has ended.
    *
-   * @param {string} url @param {number} now
+   * @param {string} url @param {number} now @param {number} retryAfter The wait that the node has asked for.
    */
-  failed(url, now) {
+  failed(url, now, retryAfter = 0) {
     const candidate = this.#get(url);
     if (candidate === this.current) {
       if (now - this.#connectedAt >= BACKOFF_MAX) candidate.failures = 0;
       this.current = undefined;
     }
-    candidate.failed(now, this.#random);
+    candidate.failed(now, this.#random, retryAfter);
     // Node.js cannot exit while a socket connects, so races with unreachable nodes must not overlap for ever.
     if (now - (this.#dials.get(candidate) ?? now) > RACE_DELAY) this.#stragglers.add(candidate);
     this.#dials.delete(candidate);

@@ -9,13 +9,23 @@ const { after, unlessAborted } = require("../timers");
 const { SecureAgent } = require("./secure-agent");
 const { TokenSource } = require("./token");
 
-/** @typedef {{ status: number, json: any, roundTrip: number, token: string }} Answer */
+/** @typedef {{ status: number, json: any, roundTrip: number, token: string, retryAfter: number }} Answer */
 
 const CALL_TIMEOUT = 5000;
+const RETRY_AFTER_MAX = 30_000;
 const ANSWER_BYTES_MAX = 2 ** 20;
 /** Nodes close idle connections after 75 seconds. */
 const AGENT_OPTIONS = { keepAlive: true, timeout: 20_000 };
 const UNTRUSTED = /CERT|SELF_SIGNED|UNABLE_TO_VERIFY/;
+
+/** An answer after which the same request can succeed later. */
+class Busy extends BanderaError {
+  /** @param {string} message @param {number} retryAfter The milliseconds that the node has asked to wait, or 0. */
+  constructor(message, retryAfter) {
+    super("unavailable", message);
+    this.retryAfter = retryAfter;
+  }
+}
 
 /** The HTTP requests of a client. They follow no redirects, and do not keep the process alive. */
 class Transport {
@@ -42,7 +52,10 @@ class Transport {
     if (eventId !== undefined) headers["last-event-id"] = eventId;
     const { response } = await this.#request(this.#inEnvironment(url, "events"), { token, headers, signal });
     const status = response.statusCode ?? 0;
-    if (status !== 200) throw errorOf({ status, json: await readJSON(response).catch(() => undefined), token });
+    if (status !== 200) {
+      const json = await readJSON(response).catch(() => undefined);
+      throw errorOf({ status, json, token, retryAfter: retryAfterOf(response) });
+    }
     if (!response.headers["content-type"]?.startsWith("text/event-stream")) {
       throw new BanderaError("protocolViolation", "the answer is not a stream of events");
     }
@@ -92,7 +105,7 @@ class Transport {
       token ??= await this.tokens.current(signal);
       const { response, roundTrip } = await this.#request(url, { token, headers, body, signal });
       const status = response.statusCode ?? 0;
-      const answer = { status, roundTrip, token };
+      const answer = { status, roundTrip, token, retryAfter: retryAfterOf(response) };
       if (status === 401) this.tokens.forget();
       if (status !== 421) return { ...answer, json: await readJSON(response) };
       // A load balancer may choose another node for a new connection.
@@ -156,17 +169,24 @@ async function readJSON(response) {
   }
 }
 
+/** @param {http.IncomingMessage} response */
+function retryAfterOf({ headers }) {
+  const seconds = String(headers["retry-after"]);
+  return /^[0-9]+$/.test(seconds) ? Math.min(Number(seconds) * 1000, RETRY_AFTER_MAX) : 0;
+}
+
 /**
  * Describes an answer that is no success.
  *
- * @param {Pick<Answer, "status" | "json" | "token">} answer
+ * @param {Pick<Answer, "status" | "json" | "token" | "retryAfter">} answer
  */
-function errorOf({ status, json, token }) {
+function errorOf({ status, json, token, retryAfter }) {
   const detail = typeof json?.detail === "string" ? `: ${json.detail.replaceAll(token, "…").slice(0, 500)}` : "";
   const message = `status ${status}${detail}`;
   if (status === 401 || status === 403) return new BanderaError("unauthorized", message);
   if (status === 404) return new BanderaError("notFound", message);
-  return new BanderaError(status >= 500 || [408, 409, 429].includes(status) ? "unavailable" : "refused", message);
+  if (status >= 500 || [408, 409, 429].includes(status)) return new Busy(message, retryAfter);
+  return new BanderaError("refused", message);
 }
 
 /**
@@ -183,4 +203,4 @@ function toBanderaError(error) {
   return new BanderaError(code.startsWith("Z_") ? "protocolViolation" : "unavailable", messageOf(error));
 }
 
-module.exports = { Transport, errorOf, toBanderaError };
+module.exports = { Busy, Transport, errorOf, toBanderaError };

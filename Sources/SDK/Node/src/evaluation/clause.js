@@ -1,8 +1,9 @@
 "use strict";
 
+const { isSupported } = require("./compilation");
 const { OPERATORS } = require("./operators");
 const { compileReference } = require("./reference");
-const { normalize } = require("./values");
+const { normalize, normalizeTime } = require("./values");
 const { FAILS, HOLDS, UNDECIDED, UNKNOWN, anyOf } = require("./verdict");
 
 /** @typedef {import("../../types").Clause} Clause */
@@ -28,14 +29,15 @@ function compileClause(clause) {
 /** @type {(clause: Clause) => Test | undefined} */
 function compileComparison(clause) {
   if (clause.operator === "segment") return compileMembership(segmentsOf(clause));
-  const read = compileReference(clause.attribute);
+  const convert = clause.operator === "before" || clause.operator === "after" ? normalizeTime : normalize;
+  const read = compileReference(clause.attribute, convert);
   if (clause.operator === "exists") return (evaluation) => (read(evaluation) === undefined ? FAILS : HOLDS);
   const compare = OPERATORS.get(clause.operator)?.(clause);
   return compare && ((evaluation) => {
     const value = read(evaluation);
     if (value === undefined) return UNDECIDED;
     if (!Array.isArray(value)) return compare(value, evaluation);
-    return anyOf(value, (element) => compare(normalize(element), evaluation));
+    return anyOf(value, (element) => compare(convert(element), evaluation));
   });
 }
 
@@ -66,4 +68,20 @@ function segmentsOfRules(rules) {
   return (rules ?? []).flatMap((rule) => (rule.clauses ?? []).flatMap(segmentsOf));
 }
 
-module.exports = { compileClause, segmentsOfRules };
+/**
+ * Whether a flag or a segment has a pattern without a program. The definition can be malformed.
+ *
+ * @param {{ level?: number, rules?: { clauses?: Clause[] }[] }} definition
+ */
+function lacksProgram(definition) {
+  const lacks = (/** @type {Clause} */ clause) => clause?.operator === "matches"
+    && some(clause.values, (value, index) => typeof value === "string" && !clause.programs?.[index]);
+  return isSupported(definition) && some(definition.rules, (rule) => some(rule?.clauses, lacks));
+}
+
+/** @type {<T>(list: T[] | undefined, test: (element: T, index: number) => boolean) => boolean} */
+function some(list, test) {
+  return Array.isArray(list) && list.some(test);
+}
+
+module.exports = { compileClause, lacksProgram, segmentsOfRules };

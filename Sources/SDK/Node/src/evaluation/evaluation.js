@@ -75,9 +75,9 @@ class Evaluation {
     this.region = this.#field("region", context.region);
   }
 
-  /** @param {string} name */
+  /** @param {string} name The result is not normalized. */
   attribute(name) {
-    return normalize(member(this.context, name) ?? (this.#defaults && member(this.#defaults, name)));
+    return member(this.context, name) ?? (this.#defaults && member(this.#defaults, name));
   }
 
   /**

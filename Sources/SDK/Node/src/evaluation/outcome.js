@@ -41,7 +41,7 @@ const FAILURES = {
   laterLevel: failure("GENERAL", `the flag needs an evaluation level above ${LEVEL}: upgrade @bandera/node`),
   missingProgram: failure(
     "GENERAL",
-    "a pattern has no program: it is not portable, or its file was not written by 'bandera export -o json --compiled'",
+    "a pattern has no program: make it portable, or take the definition from 'bandera export -o json --compiled'",
   ),
 };
 

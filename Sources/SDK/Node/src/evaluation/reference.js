@@ -1,6 +1,6 @@
 "use strict";
 
-const { isObject, member, normalize } = require("./values");
+const { child, normalize } = require("./values");
 
 /** @typedef {(evaluation: import("./evaluation").Evaluation) => unknown} Reader */
 
@@ -17,23 +17,24 @@ const FIELDS = new Map([
  * Compiles the name of a field or an attribute, or a path (RFC 6901).
  *
  * @param {string | undefined} reference
+ * @param {(value: unknown) => unknown} convert Normalizes the attribute.
  * @returns {Reader}
  */
-function compileReference(reference) {
-  if (!reference?.startsWith("/")) return compileName(reference || "targetingKey");
+function compileReference(reference, convert = normalize) {
+  if (!reference?.startsWith("/")) return compileName(reference || "targetingKey", convert);
   const [first, ...rest] = reference.slice(1).split("/").map(unescapeStep);
   if (first === "" || /~(?![01])/.test(reference) || (rest.length > 0 && FIELDS.has(first))) return () => undefined;
-  const read = compileName(first);
+  if (rest.length === 0) return compileName(first, convert);
   return (evaluation) => {
-    let value = read(evaluation);
-    for (const step of rest) value = isObject(value) ? normalize(member(value, step)) : undefined;
-    return value;
+    let value = evaluation.attribute(first);
+    for (const step of rest) value = child(normalize(value), step);
+    return convert(value);
   };
 }
 
-/** @type {(name: string) => Reader} */
-function compileName(name) {
-  return FIELDS.get(name) ?? ((evaluation) => evaluation.attribute(name));
+/** @type {(name: string, convert: (value: unknown) => unknown) => Reader} */
+function compileName(name, convert) {
+  return FIELDS.get(name) ?? ((evaluation) => convert(evaluation.attribute(name)));
 }
 
 /** @param {string} step */

@@ -1,6 +1,6 @@
 "use strict";
 
-const { isDate } = require("node:util").types;
+const { isBoxedPrimitive, isDate, isMap, isSet } = require("node:util").types;
 const { FAILURES } = require("./outcome");
 
 const LONG = 2 ** 53;
@@ -27,7 +27,21 @@ function normalize(value) {
   if (typeof value === "number" || typeof value === "boolean" || Array.isArray(value)) return value;
   if (typeof value === "bigint") return value > -LONG && value < LONG ? Number(value) : String(value);
   if (typeof value !== "object" || value === null) return undefined;
-  return isDate(value) ? value.getTime() : value;
+  return normalizeObject(value);
+}
+
+/** @type {(object: any) => unknown} As in `JSON.stringify`, the result of `toJSON` is not asked again. */
+function normalizeObject(object) {
+  const value = typeof object.toJSON === "function" ? object.toJSON() : object;
+  if (!isObject(value)) return normalize(value);
+  if (value.constructor === Object) return value;
+  if (isSet(value)) return [...value];
+  return isBoxedPrimitive(value) ? normalize(value.valueOf()) : value;
+}
+
+/** @type {(value: unknown) => unknown} For operators that read a time. It saves writing and parsing that of a date. */
+function normalizeTime(value) {
+  return typeof value === "object" && isDate(value) ? value.getTime() : normalize(value);
 }
 
 /**
@@ -47,6 +61,12 @@ function isObject(value) {
 function member(object, name) {
   const value = object[name];
   return value !== undefined && Object.hasOwn(object, name) ? value : undefined;
+}
+
+/** @type {(value: unknown, name: string) => unknown} Takes one step of a path, from a normalized value. */
+function child(value, name) {
+  if (!isObject(value)) return undefined;
+  return value.constructor !== Object && isMap(value) ? value.get(name) : member(value, name);
 }
 
 /**
@@ -114,4 +134,6 @@ function exceeds(text, bytes) {
   return text.length > bytes || (text.length * 3 > bytes && Buffer.byteLength(text) > bytes);
 }
 
-module.exports = { containsUnit, exceeds, isObject, isWellFormed, member, normalize, toNumber, toText, toUnit };
+module.exports = {
+  child, containsUnit, exceeds, isObject, isWellFormed, member, normalize, normalizeTime, toNumber, toText, toUnit,
+};

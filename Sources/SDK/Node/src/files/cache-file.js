@@ -1,8 +1,10 @@
 "use strict";
 
 const { randomUUID } = require("node:crypto");
+const { statSync } = require("node:fs");
 const { open, realpath, rename, rm, stat, writeFile } = require("node:fs/promises");
 const { resolve } = require("node:path");
+const { parseNodeURL } = require("../connection/urls");
 const { BanderaError, messageOf } = require("../errors");
 const { after } = require("../timers");
 const { HEAD_BYTES, decode, encode, findOtherOwner } = require("./cache-format");
@@ -12,8 +14,10 @@ const SAVE_DELAY = 1000;
 
 /** The last-known-good file. Several processes can share it: each writes a draft of its own, and renames that. */
 class CacheFile {
+  /** @type {string[]} The sorted addresses of the discovered nodes. */
+  nodes = [];
   #path;
-  #environment;
+  #settings;
   #store;
   /** @type {NodeJS.Timeout | undefined} Set while the store has changes that no write has begun with. */
   #timer;
@@ -21,12 +25,12 @@ class CacheFile {
 
   /**
    * @param {string} path
-   * @param {string} environment
+   * @param {import("../settings").ClusterSettings} settings
    * @param {import("../store").Store} store
    */
-  constructor(path, environment, store) {
+  constructor(path, settings, store) {
     this.#path = resolve(path);
-    this.#environment = environment;
+    this.#settings = settings;
     this.#store = store;
   }
 
@@ -39,16 +43,25 @@ class CacheFile {
     try {
       const bytes = readBounded(this.#path);
       this.#checkOwner(bytes);
-      const ruleset = decode(bytes);
-      if (!ruleset) {
+      const content = decode(bytes);
+      if (!content) {
         this.#store.notifier.fail(this.#error("it is damaged, and will be replaced"));
         return;
       }
-      this.#store.replace(ruleset);
+      this.#store.replace(content.ruleset);
       this.#store.setState("cached");
+      this.nodes = this.#usableNodes(content);
     } catch (error) {
       if (!isMissing(error)) this.#complain(error);
     }
+  }
+
+  /** @param {string[]} urls All addresses that the client knows. */
+  remember(urls) {
+    const nodes = urls.filter((url) => !this.#settings.urls.includes(url)).sort();
+    if (nodes.join() === this.nodes.join()) return;
+    this.nodes = nodes;
+    if (this.#store.hasFlags) this.saveSoon();
   }
 
   saveSoon() {
@@ -73,7 +86,8 @@ class CacheFile {
     try {
       const file = await open(draft, "wx", 0o600);
       try {
-        await writeFile(file, encode(this.#store.ruleset, this.#environment));
+        const { environment, urls } = this.#settings;
+        await writeFile(file, encode(this.#store.ruleset, environment, { urls, nodes: this.nodes }));
         await file.sync();
       } finally {
         await file.close();
@@ -85,9 +99,22 @@ class CacheFile {
     this.#store.notifier.end("cache file");
   }
 
+  /**
+   * These nodes get the token, so the file must be private, and of a client with the same addresses.
+   *
+   * @param {import("./cache-format").Addresses} saved
+   */
+  #usableNodes(saved) {
+    const { urls, discover } = this.#settings;
+    const isPrivate = process.platform === "win32" || (statSync(this.#path).mode & 0o077) === 0;
+    if (!discover || !isPrivate || parseAll(saved.urls).join() !== parseAll(urls).join()) return [];
+    const needsTLS = urls.some((url) => url.startsWith("https:"));
+    return parseAll(saved.nodes).filter((url) => !needsTLS || url.startsWith("https:"));
+  }
+
   /** @param {Buffer} bytes */
   #checkOwner(bytes) {
-    const reason = findOtherOwner(bytes, this.#environment);
+    const reason = findOtherOwner(bytes, this.#settings.environment);
     if (reason) throw new Error(`${reason}; choose another path`);
   }
 
@@ -100,6 +127,19 @@ class CacheFile {
   #error(reason) {
     return new BanderaError("badFile", `cannot use the last-known-good file ${this.#path}: ${reason}`);
   }
+}
+
+/** @type {(urls: string[]) => string[]} Returns the valid ones, sorted and each once. */
+function parseAll(urls) {
+  const parsed = new Set();
+  for (const url of urls) {
+    try {
+      parsed.add(parseNodeURL(url));
+    } catch {
+      // The SDK of another language accepts more.
+    }
+  }
+  return [...parsed].sort();
 }
 
 /** @param {string} path */

@@ -1,13 +1,15 @@
 "use strict";
 
-// The last-known-good file is JSON. Its first line says whose it is, and its last has a checksum of all others.
+// The last-known-good file of the SDK specification. Its first line says whose it is, and its last has a checksum.
 
 const { createHash } = require("node:crypto");
 const { Ruleset } = require("../evaluation/ruleset");
 
+/** @typedef {{ urls: string[], nodes: string[] }} Addresses Those that were configured, and those discovered. */
+
 const FORMAT = 1;
-const SIGNATURE = '{"last_known_good":"@bandera/node",';
-const FIRST_LINE = /^[^,]*,"format":(\d+),"environment":"([^"]*)",\n/;
+const SIGNATURE = '{"bandera_last_known_good":';
+const FIRST_LINE = /^[^:]*:(\d+),(?:"environment":"([^"]*)")?/;
 /** The first line is shorter than this. */
 const HEAD_BYTES = 1024;
 const DEFINITIONS_PER_PART = 100;
@@ -17,20 +19,22 @@ const DEFINITIONS_PER_PART = 100;
  *
  * @param {Ruleset} ruleset It may change after the first part.
  * @param {string} environment
+ * @param {Addresses} addresses
  */
-function* encode(ruleset, environment) {
+function* encode(ruleset, environment, addresses = { urls: [], nodes: [] }) {
   const hash = createHash("sha256");
-  for (const part of encodeContent(ruleset, environment)) {
+  for (const part of encodeContent(ruleset, environment, addresses)) {
     hash.update(part);
     yield part;
   }
   yield lastLine(hash.digest("hex"));
 }
 
-/** @param {Ruleset} ruleset @param {string} environment */
-function* encodeContent({ revision, eventId, flags, segments }, environment) {
+/** @param {Ruleset} ruleset @param {string} environment @param {Addresses} addresses */
+function* encodeContent({ revision, eventId, flags, segments }, environment, { urls, nodes }) {
   const lists = { flags: [...flags.values()], segments: [...segments.values()] };
-  yield `${SIGNATURE}"format":${FORMAT},"environment":${JSON.stringify(environment)},\n`;
+  yield `${SIGNATURE}${FORMAT},"environment":${JSON.stringify(environment)},\n`;
+  yield `"urls":${JSON.stringify(urls)},"nodes":${JSON.stringify(nodes)},\n`;
   yield `"revision":${revision},"event_id":${JSON.stringify(eventId ?? null)},\n`;
   for (const [name, list] of Object.entries(lists)) {
     yield `"${name}":[`;
@@ -55,14 +59,14 @@ function lastLine(checksum) {
  */
 function findOtherOwner(bytes, environment) {
   const head = bytes.toString("utf8", 0, HEAD_BYTES).replace(/\0+$/, "");
-  if (!SIGNATURE.startsWith(head.slice(0, SIGNATURE.length))) return "the Node.js SDK did not write it";
+  if (!SIGNATURE.startsWith(head.slice(0, SIGNATURE.length))) return "no SDK for Node.js, Python or Go wrote it";
   const [, format = FORMAT, owner = environment] = FIRST_LINE.exec(head) ?? [];
   if (Number(format) > FORMAT) return "a later version of this SDK wrote it";
   return owner === environment ? undefined : `it has the flags of ${owner}`;
 }
 
 /**
- * Returns the ruleset of a file, or `undefined` if the file is damaged.
+ * Returns the content of a file, or `undefined` if the file is damaged.
  *
  * @param {Buffer} bytes
  */
@@ -73,8 +77,8 @@ function decode(bytes) {
   const file = JSON.parse(bytes.toString("utf8"));
   const ruleset = Ruleset.from(file);
   ruleset.revision = file.revision;
-  ruleset.eventId = file.event_id ?? undefined;
-  return ruleset;
+  ruleset.eventId = file.event_id || undefined;
+  return { ruleset, urls: file.urls ?? [], nodes: file.nodes ?? [] };
 }
 
 module.exports = { HEAD_BYTES, decode, encode, findOtherOwner };

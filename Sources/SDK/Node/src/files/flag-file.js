@@ -71,7 +71,9 @@ function readFlagFile(path, environment) {
 
 /** @param {string} text @param {string | undefined} wanted */
 function parse(text, wanted) {
-  if (!text.trimStart().startsWith("{")) throw new Error("it is no JSON object: use 'bandera export -o json'");
+  if (!text.trimStart().startsWith("{")) {
+    throw new Error("it is no JSON object: use 'bandera export -o json --compiled'");
+  }
   const file = JSON.parse(text);
   const unknown = Object.keys(file).find((name) => !MEMBERS.includes(name));
   if (unknown !== undefined) throw new Error(`it has the member '${unknown}': put the values of flags into "values"`);

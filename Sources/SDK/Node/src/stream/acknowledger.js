@@ -3,6 +3,7 @@
 const { after } = require("../timers");
 
 const INTERVAL = 1000;
+const PAUSE_MAX = 60_000;
 /** Behind a load balancer, a request can reach other nodes than that of the stream. */
 const ATTEMPTS_MAX = 17;
 
@@ -15,6 +16,8 @@ class Acknowledger {
   #isSending = false;
   #isClosed = false;
   #sentAt = -Infinity;
+  /** Failures in a row. Each doubles the interval. */
+  #failures = 0;
   /** @type {number | undefined} The time of the oldest change that is not acknowledged. */
   #changedAt;
   /** @type {NodeJS.Timeout | undefined} */
@@ -42,7 +45,8 @@ class Acknowledger {
   #schedule() {
     clearTimeout(this.#timer);
     if (this.#isClosed || this.#isSending || this.#revision === this.#acknowledged) return;
-    const delay = this.#isPrompt ? 0 : this.#sentAt + INTERVAL - performance.now();
+    const pause = Math.min(INTERVAL * 2 ** Math.max(this.#failures - 1, 0), PAUSE_MAX);
+    const delay = this.#isPrompt ? 0 : this.#sentAt + pause - performance.now();
     // Building a request takes longer than calling the listeners of the change, so they go first.
     this.#timer = after(delay, () => this.#acknowledge());
   }
@@ -59,7 +63,8 @@ class Acknowledger {
       const delay = changedAt === undefined ? 0 : Math.floor(performance.now() - changedAt);
       ({ status } = await this.#send({ revision, delay_ms: delay }).catch(() => ({ status: 503 })));
     }
-    if (status !== 421 && status < 500) this.#acknowledged = revision;
+    this.#failures = status === 421 || status >= 500 ? this.#failures + 1 : 0;
+    if (this.#failures === 0) this.#acknowledged = revision;
     this.#isSending = false;
     this.#schedule();
   }

@@ -110,9 +110,12 @@ class Reporter {
       const answer = await this.#transport.post(url, "reports", report.body).catch(toBanderaError);
       if (!(answer instanceof BanderaError) && !isTransient(answer.status)) return this.#settle(report, url, answer);
       this.#cause = `: ${url}: ${(answer instanceof BanderaError ? answer : errorOf(answer)).message}`;
+      // The wish of one node does not delay the attempt at the next.
+      const isRoundOver = (failures + 1) % urls.length === 0;
+      const retryAfter = isRoundOver && !(answer instanceof BanderaError) ? answer.retryAfter : 0;
       await new Promise((resolve) => {
         this.#endPause = () => resolve(undefined);
-        after(backoff(failures + 1), this.#endPause);
+        after(backoff(failures + 1, Math.random, retryAfter), this.#endPause);
       });
     }
     return closed();

@@ -23,6 +23,7 @@ from ._errors import (
     UnauthorizedError,
     UnavailableError,
     UnsupportedLevelError,
+    UnsupportedPatternError,
     UsageError,
 )
 from ._flags import Flags
@@ -57,6 +58,7 @@ __all__ = [
     "UnauthorizedError",
     "UnavailableError",
     "UnsupportedLevelError",
+    "UnsupportedPatternError",
     "UsageError",
     "Values",
     "use_context",

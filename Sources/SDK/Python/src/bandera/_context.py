@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any
 
-from ._evaluation.scope import Attributes
+from ._evaluation.scope import FIELD_NAMES, Attributes
 from ._types import Context
 
 _EMPTY: Context = {}
@@ -42,7 +42,8 @@ def combine(call: Context | None, client: Context | None) -> Attributes:
 def flatten(context: Attributes) -> dict[str, object]:
     """Returns a copy of a combined context."""
     if isinstance(context, _Layers):
-        return flatten(context.lower) | {name: value for name, value in flatten(context.upper).items() if value is not None}
+        names = flatten(context.lower) | flatten(context.upper)
+        return {name: value for name in names if (value := context.get(name)) is not None}
     return dict(context) if isinstance(context, Mapping) else {}
 
 
@@ -57,4 +58,6 @@ class _Layers:
 
     def get(self, name: str, /) -> Any:
         value = self.upper.get(name)
-        return self.lower.get(name) if value is None else value
+        if value is None or (type(value) is str and not value and name in FIELD_NAMES):
+            return self.lower.get(name)
+        return value

@@ -52,6 +52,12 @@ class UnsupportedLevelError(Error):
     code = "unsupported_level"
 
 
+class UnsupportedPatternError(Error):
+    """Some flags or segments have a regular expression without a program. The others keep working."""
+
+    code = "unsupported_pattern"
+
+
 class ExpiringError(Error):
     """The token expires within 14 days. Nothing has failed yet."""
 

@@ -81,14 +81,15 @@ class ClusterSession(Session):
         super().__init__(Store(parent.store.view if parent else View(), recorder))
         self._settings = settings
         self._network: Network = Network(settings, parent._network if parent else None)
-        self._cache = LastKnownGood(settings.cache_file, settings.environment, self.store) if settings.cache_file else None
+        self._cache = LastKnownGood(settings.cache_file, settings, self.store) if settings.cache_file else None
         if parent:
             self.store.clock_offset = parent.store.clock_offset
+            if self._cache and parent._cache:
+                self._cache.inherit(parent._cache)
         elif self._cache:
             self._cache.load()
-        on_change = self._cache.schedule_save if self._cache else lambda: None
         self._connection: Connection = Connection(
-            settings, self._network, self.store, on_change, parent._connection if parent else None
+            settings, self._network, self.store, self._cache, parent._connection if parent else None
         )
         self._reporter = Reporter(settings, self._network, self.store, recorder, self._connection.urls) if recorder else None
 

@@ -9,7 +9,9 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import NamedTuple, TypeVar
 
-from ._errors import ClosedError, Error, TimedOutError, UnsupportedLevelError
+from ._errors import ClosedError, Error, TimedOutError, UnsupportedLevelError, UnsupportedPatternError
+from ._evaluation.definitions import Name
+from ._evaluation.outcomes import MISSING_PROGRAM
 from ._evaluation.ruleset import Ruleset, Update
 from ._process import log
 from ._subscriptions import Listener, Subscription
@@ -17,6 +19,7 @@ from ._types import Event, EventKind, State
 from ._usage.recorder import Recorder
 
 _T = TypeVar("_T")
+_NAMES_TOLD_MAX = 10
 
 
 class View(NamedTuple):
@@ -71,8 +74,9 @@ class Store:
                 self.report("level", UnsupportedLevelError(f"the {kind} '{key}' needs a later version of the SDK"))
             else:
                 self.resolve("level")
-            self._wake_all()
             old = before.ruleset
+            self._check_programs(ruleset.uncompiled, old.uncompiled if old else frozenset())
+            self._wake_all()
             return old is None or old.flags is not ruleset.flags or old.segments is not ruleset.segments
 
     def set_state(self, state: State) -> None:
@@ -174,6 +178,15 @@ class Store:
             causes = f": {self._causes}" if self._causes else ""
             raise TimedOutError(f"revision {revision} did not arrive in time; the client is at {view.revision}{causes}")
         return None
+
+    def _check_programs(self, lacking: frozenset[Name], told: frozenset[Name]) -> None:
+        """Tells of the flags and segments that have begun to lack a program."""
+        names = [f"the {kind} '{key}'" for kind, key in sorted(lacking - told)]
+        if names or not lacking:
+            self.resolve("pattern")
+        if names:
+            listed = ", ".join(names[:_NAMES_TOLD_MAX]) + (" and more" if len(names) > _NAMES_TOLD_MAX else "")
+            self.report("pattern", UnsupportedPatternError(f"in {listed}, {MISSING_PROGRAM}"))
 
     def _subscribe(self, subscription: Subscription, replay: bool) -> None:
         with self._lock:

@@ -5,17 +5,17 @@ from __future__ import annotations
 import json
 import os
 import threading
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
 from ._context import combine, flatten
-from ._evaluation.definitions import FlagDefinition, SegmentDefinition
-from ._evaluation.outcomes import Outcome
+from ._evaluation.definitions import Definition, FlagDefinition, SegmentDefinition
+from ._evaluation.outcomes import MISSING_PROGRAM, Outcome
 from ._evaluation.ruleset import Ruleset, Update
 from ._evaluation.scope import FIELD_NAMES
-from ._evaluation.values import field_of, plain
+from ._evaluation.values import child_of, field_of, member_names, plain, plain_time, text_of
 from ._files.flag_file import checked_definition, constant_flag, read_flag_file
 from ._flags import Flags
 from ._store import Store, View
@@ -81,8 +81,8 @@ class InMemoryFlags(Flags):
     def set(self, flag: str | Flag[object], value: object, *, where: Context | None = None) -> None:
         """Gives everybody a value, or only the contexts that have all attributes of `where`.
 
-        `where` adds a first rule to the flag; a list in it means any of its elements. If the flag does not exist, the other
-        contexts get the default of a `Flag`, or false.
+        `where` adds a first rule to the flag; a list in it means any of its elements, and a mapping names members of an
+        attribute. If the flag does not exist, the other contexts get the default of a `Flag`, or false.
         """
         key = flag.key if isinstance(flag, Flag) else flag
         if where is None:
@@ -100,11 +100,13 @@ class InMemoryFlags(Flags):
     def define_flag(self, definition: Mapping[str, object]) -> None:
         """Adds or replaces a flag, in the form of `bandera export -o json --compiled`."""
         flag = checked_definition(FlagDefinition, _document(definition))
+        _check_programs(flag)
         self._publish(Update(flags={flag.key: flag}))
 
     def define_segment(self, definition: Mapping[str, object]) -> None:
         """Adds or replaces a segment, in the form of `bandera export -o json --compiled`."""
         segment = checked_definition(SegmentDefinition, _document(definition))
+        _check_programs(segment)
         self._publish(Update(segments={segment.key: segment}))
 
     def remove(self, flag: str | Flag[object]) -> None:
@@ -155,7 +157,7 @@ class _Store(Store):
         self._flags = flags
 
     def now(self) -> int:
-        return super().now() if self._flags.time is None else int(plain(self._flags.time))
+        return super().now() if self._flags.time is None else int(plain_time(self._flags.time))
 
 
 def _document(definition: Mapping[str, object]) -> dict[str, Any]:
@@ -169,15 +171,35 @@ def _document(definition: Mapping[str, object]) -> dict[str, Any]:
     return document
 
 
+def _check_programs(definition: Definition[Any]) -> None:
+    if definition.lacks_program:
+        raise ValueError(f"in the {definition.kind} '{definition.key}', {MISSING_PROGRAM}")
+
+
+def _clauses(attribute: str, wanted: object) -> Iterator[dict[str, object]]:
+    wanted = plain(wanted)
+    if attribute not in FIELD_NAMES and (names := member_names(wanted)):
+        path = attribute if attribute.startswith("/") else _step(attribute)
+        for name in names:
+            yield from _clauses(path + _step(name), child_of(wanted, name))
+        return
+    convert = field_of if attribute in FIELD_NAMES else plain
+    values = [convert(each) for each in (wanted if isinstance(wanted, list) else [wanted])]
+    if not values or any(text_of(value) is None for value in values):
+        raise ValueError(f"no context can match '{attribute}': give a string, a number, a Boolean or a list of them")
+    yield {"attribute": attribute, "operator": "in", "values": values}
+
+
+def _step(name: object) -> str:
+    if not isinstance(name, str):
+        raise ValueError(f"no context can match the name {name!r}: give a string")
+    return "/" + name.replace("~", "~0").replace("/", "~1")
+
+
 def _with_first_rule(flag: dict[str, Any], value: object, where: Context) -> dict[str, Any]:
     variations = flag.get("variations") or [{"name": "on", "value": True}, {"name": "off", "value": False}]
     name = f"value-{len(variations) + 1}"
-    clauses = []
-    for attribute in where:
-        wanted = plain(where[attribute])
-        values = wanted if type(wanted) is list else [wanted]
-        convert = field_of if attribute in FIELD_NAMES else plain
-        clauses.append({"attribute": attribute, "operator": "in", "values": [convert(each) for each in values]})
+    clauses = [clause for attribute in where for clause in _clauses(attribute, where[attribute])]
     return flag | {
         "off_variation": flag.get("off_variation") or variations[-1]["name"],
         "variations": [*variations, {"name": name, "value": value}],

@@ -8,7 +8,7 @@ from typing import Any
 from .documents import Document, elements, member
 from .operators import FAILS, HOLDS, UNDECIDED, UNKNOWN, Comparison, compile_comparison
 from .scope import Scope, compile_reference
-from .values import is_listed, plain
+from .values import is_listed, plain, plain_time
 
 # Returns `HOLDS` if the clause is met, and otherwise `FAILS` or `UNKNOWN`.
 Clause = Callable[[Scope], int]
@@ -31,11 +31,21 @@ def segment_keys(clause: Document) -> list[str]:
     return [key for key in member(clause, "values", list[Any]()) if type(key) is str]
 
 
+def lacks_program(clause: Document) -> bool:
+    """Returns whether a clause has a pattern without a program."""
+    if clause.get("operator") != "matches":
+        return False
+    values, programs = clause.get("values"), clause.get("programs")
+    compiled = {index for index, program in enumerate(programs) if program} if isinstance(programs, list) else set()
+    return isinstance(values, list) and any(type(value) is str and index not in compiled for index, value in enumerate(values))
+
+
 def _compile_clause(clause: Document) -> Clause:
     results = _NEGATED_RESULTS if member(clause, "negate", False) else _RESULTS
     if keys := segment_keys(clause):
         return lambda scope: results[_any_segment(keys, scope)]
-    read = compile_reference(member(clause, "attribute", ""))
+    convert = plain_time if clause.get("operator") in ("before", "after") else plain
+    read = compile_reference(member(clause, "attribute", ""), convert)
     if clause.get("operator") == "exists":
         return lambda scope: results[FAILS if read(scope) is None else HOLDS]
     compare = compile_comparison(clause)
@@ -46,15 +56,15 @@ def _compile_clause(clause: Document) -> Clause:
         value = read(scope)
         if value is None:
             return FAILS
-        return results[_any_element(value, compare, scope) if type(value) is list else compare(value, scope)]
+        return results[_any_element(value, convert, compare, scope) if type(value) is list else compare(value, scope)]
 
     return check
 
 
-def _any_element(values: list[Any], compare: Comparison, scope: Scope) -> int:
+def _any_element(values: list[Any], convert: Callable[[Any], Any], compare: Comparison, scope: Scope) -> int:
     verdict = UNDECIDED if values else FAILS
     for value in values:
-        verdict = max(verdict, compare(plain(value), scope))
+        verdict = max(verdict, compare(convert(value), scope))
         if verdict == HOLDS:
             break
     return verdict

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import ClassVar, Generic, TypeVar
 
-from .clauses import CompiledSegment, segment_keys
+from .clauses import CompiledSegment, lacks_program, segment_keys
 from .documents import Document, elements, member, required
 from .flags import CompiledFlag
 from .outcomes import UnsupportedError
@@ -26,7 +26,7 @@ class Definition(Generic[_Compiled]):
     It is kept as JSON text, which takes a fraction of the memory of dictionaries, and no time of the garbage collector.
     """
 
-    __slots__ = ("_compiled", "dependencies", "is_supported", "key", "revision", "text")
+    __slots__ = ("_compiled", "dependencies", "is_supported", "key", "lacks_program", "revision", "text")
     kind: ClassVar[str]
 
     def __init__(self, document: Document) -> None:
@@ -34,7 +34,7 @@ class Definition(Generic[_Compiled]):
         self.revision = member(document, "revision", 0)
         self.is_supported = member(document, "level", 1) <= LEVEL
         # The members of a later level can have any form.
-        self.dependencies = _dependencies(document) if self.is_supported else ()
+        self.dependencies, self.lacks_program = _survey(document) if self.is_supported else ((), False)
         self.text = _encode(document)
         self._compiled: _Compiled | str | None = None
 
@@ -91,10 +91,13 @@ class SegmentDefinition(Definition[CompiledSegment]):
         return CompiledSegment(document)
 
 
-def _dependencies(document: Document) -> tuple[Name, ...]:
+def _survey(document: Document) -> tuple[tuple[Name, ...], bool]:
+    """Returns the dependencies of a definition, and whether one of its patterns has no program."""
+    is_lacking = False
     names = {("flag", member(prerequisite, "flag", "")) for prerequisite in elements(document, "prerequisites", dict)}
     for rule in elements(document, "rules", dict):
         for clause in elements(rule, "clauses", dict):
+            is_lacking = is_lacking or lacks_program(clause)
             for key in segment_keys(clause):
                 names.add(("segment", key))
-    return tuple(names)
+    return tuple(names), is_lacking

@@ -13,7 +13,7 @@ from .case_folding import fold
 from .documents import Document, buckets, member, optional
 from .hashing import BUCKETS, compile_hashing
 from .networks import address_of, network_of
-from .outcomes import UnsupportedError
+from .outcomes import MISSING_PROGRAM, UnsupportedError
 from .patterns import Pattern
 from .scope import Scope
 from .times import time_of
@@ -159,7 +159,7 @@ def _pattern(programs: list[Any], index: int) -> Pattern | str:
     """Returns a pattern, or the reason why it cannot be matched."""
     program = programs[index] if index < len(programs) else None
     if type(program) is not dict:
-        return "a regular expression has no program: it is not portable, or its file is not from 'bandera export --compiled'"
+        return MISSING_PROGRAM
     try:
         return Pattern(program)
     except (TypeError, ValueError):

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 
 from .._types import JSON, ErrorCode, Reason
 
+MISSING_PROGRAM = "a pattern has no program: make it portable, or take the definition from 'bandera export -o json --compiled'"
+
 
 @dataclass(frozen=True, slots=True)
 class Outcome:

@@ -44,6 +44,8 @@ class Ruleset:
     """The keys of the flags that have a phase."""
     unsupported: frozenset[Name] = frozenset()
     """The definitions of a later level."""
+    uncompiled: frozenset[Name] = frozenset()
+    """The definitions that have a pattern without a program."""
     dependents: Mapping[Name, frozenset[Name]] = field(default_factory=dict)
 
     def apply(self, update: Update) -> tuple[Ruleset, list[str]]:
@@ -59,6 +61,7 @@ class Ruleset:
             update.event_id,
             measured=self.measured - {flag.key for flag in old_flags} | {flag.key for flag in new_flags if flag.has_phase},
             unsupported=self.unsupported - _names(old) | _names(each for each in new if not each.is_supported),
+            uncompiled=self.uncompiled - _names(old) | _names(each for each in new if each.lacks_program),
             dependents=_relink(self.dependents, old, new),
         )
         return ruleset, ruleset._affected_flags(_names(old + new))

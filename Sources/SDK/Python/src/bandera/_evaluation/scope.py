@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Protocol
 
-from .values import field_of, plain
+from .values import child_of, field_of, plain
 
 if TYPE_CHECKING:
     from .ruleset import Ruleset
@@ -55,7 +55,7 @@ class Scope:
 Reference = Callable[[Scope], Any]
 
 
-def compile_reference(name: str) -> Reference:
+def compile_reference(name: str, convert: Callable[[Any], Any] = plain) -> Reference:
     """Returns the function that reads a field, an attribute or a path (RFC 6901)."""
     first, path = name or "targetingKey", []
     if name.startswith("/"):
@@ -71,14 +71,14 @@ def compile_reference(name: str) -> Reference:
 
         return read_field
     if not path:
-        return lambda scope: plain(scope.attribute(first))
+        return lambda scope: convert(scope.attribute(first))
 
     def follow_path(scope: Scope) -> Any:
         value = scope.attribute(first)
         for step in path:
-            if type(value) is not dict and not isinstance(value, Mapping):
+            if value is None:
                 return None
-            value = value.get(step)
-        return plain(value)
+            value = value.get(step) if type(value) is dict else child_of(value, step)
+        return convert(value)
 
     return follow_path

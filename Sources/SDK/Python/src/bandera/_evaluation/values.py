@@ -20,7 +20,7 @@ _MILLISECOND = timedelta(milliseconds=1)
 
 
 def plain(value: Any) -> Any:
-    """Converts a value of a context to `None` or an exact `str`, `bool`, `int`, `float` or `list`.
+    """Converts a value of a context to its JSON form: `None` or an exact `str`, `bool`, `int`, `float` or `list`.
 
     The elements of a list are not converted. Any other result stands for an object. Callers compare types with `is`,
     because `True == 1`.
@@ -57,10 +57,10 @@ def _converted(value: Any) -> Any:
     if isinstance(value, numbers.Real):
         return float(value)
     if isinstance(value, datetime):
-        return ((value.astimezone() if value.utcoffset() is None else value) - _EPOCH) // _MILLISECOND
+        return value.astimezone(timezone.utc).isoformat(timespec="milliseconds").replace("+00:00", "Z")
     if isinstance(value, date):
-        return (value.toordinal() - _EPOCH.toordinal()) * 86_400_000
-    if isinstance(value, Mapping | bytes | bytearray | memoryview):
+        return value.isoformat()
+    if isinstance(value, Mapping | bytes | bytearray | memoryview) or _field_names(value) is not None:
         return value
     if isinstance(value, Sequence | Set | ValuesView) and not isinstance(value, str | UserString):
         return list(value)
@@ -68,6 +68,31 @@ def _converted(value: Any) -> Any:
         # `str` can return an instance of a subclass.
         return plain(str.__str__(str(value)))
     return value
+
+
+def plain_time(value: Any) -> Any:
+    """Like `plain`, for operators that read a time. It saves writing and parsing the text of a `datetime`."""
+    if type(value) is not str and isinstance(value, datetime):
+        return ((value.astimezone() if value.utcoffset() is None else value) - _EPOCH) // _MILLISECOND
+    return plain(value)
+
+
+def child_of(value: Any, name: str) -> Any:
+    """Returns a member of a mapping, a dataclass or a Pydantic model, or `None`."""
+    if isinstance(value, Mapping):
+        return value.get(name)
+    return getattr(value, name, None) if name in (_field_names(value) or ()) else None
+
+
+def member_names(value: Any) -> list[str]:
+    """Returns the names for which `child_of` can have a value."""
+    return list(value if isinstance(value, Mapping) else _field_names(value) or ())
+
+
+def _field_names(value: Any) -> Collection[str] | None:
+    kind = value.__class__
+    names = getattr(kind, "__dataclass_fields__", None) or getattr(kind, "model_fields", None)
+    return names if isinstance(names, dict) else None
 
 
 def text_of(value: Any) -> str | None:

@@ -23,7 +23,7 @@ _D = TypeVar("_D", FlagDefinition, SegmentDefinition)
 
 
 def read_flag_file(path: str, environment: str | None) -> Update:
-    """Reads `values`, and `flags` and `segments` as `bandera export -o json` writes them.
+    """Reads `values`, and `flags` and `segments` as `bandera export -o json --compiled` writes them.
 
     Raises:
         ConfigurationError: The file cannot be used. The message names the cause.
@@ -68,7 +68,7 @@ def _is_nested_deeper(value: Any, levels: int) -> bool:
 
 def _parse(text: str) -> Document:
     if not text.lstrip().startswith("{"):
-        raise DocumentError("it is not a JSON object; write one, for example with 'bandera export -o json'")
+        raise DocumentError("it is not a JSON object; write one, for example with 'bandera export -o json --compiled'")
     try:
         document: Document = json.loads(text, object_pairs_hook=_object, parse_constant=_reject_constant)
     except json.JSONDecodeError as error:

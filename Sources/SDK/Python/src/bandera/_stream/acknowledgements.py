@@ -12,6 +12,7 @@ from .._evaluation.ruleset import Update
 from .._network.channel import Channel
 
 _INTERVAL = 1.0
+_PAUSE_MAX = 60.0
 _MISDIRECTED_REPEATS_MAX = 16
 
 
@@ -23,6 +24,7 @@ class Schedule:
         self._revision: int | None = None
         self._changed_at: float | None = None
         self._sent_at = -math.inf
+        self._pause = 0.0
 
     def published(self, update: Update, now: float) -> None:
         """Evaluations include an update."""
@@ -31,7 +33,7 @@ class Schedule:
         if self._changed_at is None and not update.is_snapshot and (update.flags or update.segments):
             self._changed_at = now
         is_awaited = self._revision is None or update.is_snapshot or update.is_urgent
-        self.due = min(self.due, now if is_awaited else max(now, self._sent_at + _INTERVAL))
+        self.due = min(self.due, now if is_awaited else max(now, self._sent_at + (self._pause or _INTERVAL)))
         self._revision = update.revision
 
     def take(self, now: float) -> dict[str, int]:
@@ -41,8 +43,14 @@ class Schedule:
         return {"revision": self._revision or 0, "delay_ms": int(delay * 1000)}
 
     def failed(self, now: float) -> None:
-        """The acknowledgement did not reach the node."""
-        self.due = min(self.due, now + _INTERVAL)
+        """The acknowledgement did not reach the node. Each failure in a row doubles the pause."""
+        self._pause = min(2 * self._pause or _INTERVAL, _PAUSE_MAX)
+        if self.due > now:
+            self.due = now + self._pause
+
+    def succeeded(self) -> None:
+        """The node has answered the acknowledgement."""
+        self._pause = 0.0
 
 
 class Acknowledger:
@@ -73,8 +81,11 @@ class Acknowledger:
     def run(self) -> None:
         """Acknowledges until the stream ends."""
         while members := self._wait():
-            if not self._send(json.dumps({"stream": self._stream, **members}).encode()):
-                with self._condition:
+            is_answered = self._send(json.dumps({"stream": self._stream, **members}).encode())
+            with self._condition:
+                if is_answered:
+                    self._schedule.succeeded()
+                else:
                     self._schedule.failed(time.monotonic())
         self._channel.close()
 
@@ -97,4 +108,4 @@ class Acknowledger:
                 return False
             if response.status != 421:
                 return not response.is_temporary
-        return True
+        return False

@@ -6,13 +6,14 @@ import logging
 import math
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import closing
 from functools import partial
 from random import Random
 
 from .._errors import Error, ExpiringError, ProtocolError, UnavailableError
 from .._evaluation.ruleset import Update
+from .._files.last_known_good import LastKnownGood
 from .._network.backoff import BACKOFF_MAX
 from .._network.channel import Channel, Network
 from .._network.transport import SILENCE_MAX
@@ -21,6 +22,7 @@ from .._settings import ClusterSettings
 from .._store import Store
 from .._types import Node, State
 from .candidates import parse_topology
+from .clock import Corrector
 from .plan import Dial, Plan, Probe, Wait
 from .receiver import Heartbeat, Receiver, heartbeat_of
 from .stream import Stream
@@ -29,7 +31,7 @@ from .trouble import Trouble
 # A child may be about to close all its file descriptors, as daemons do, or to run another program.
 _DELAY_AFTER_FORK = 0.1
 _WAIT_MAX = 60.0
-_CLOCK_TOLERANCE_MS = 250
+_DEFINITIONS_MAX = 250_000
 _DAY_MS = 86_400_000
 _EXPIRY_NOTICE_DAYS = 14
 _CUT_OFF = UnavailableError("the node is cut off from its cluster")
@@ -42,19 +44,20 @@ class Connection:
     """
 
     def __init__(
-        self, settings: ClusterSettings, network: Network, store: Store, on_change: Callable[[], None], parent: Connection | None
+        self, settings: ClusterSettings, network: Network, store: Store, cache: LastKnownGood | None, parent: Connection | None
     ) -> None:
         self._settings = settings
         self._network = network
         self._store = store
-        self._on_change = on_change
+        self._cache = cache
+        self._corrector = Corrector()
         self._plan = Plan(
             settings.urls,
             settings.region,
             discover=settings.discover,
             home_stable_for=settings.home_stable_for,
             random=Random(),
-            known=parent._nodes if parent else (),
+            known=parent._nodes if parent else map(Node, [*settings.urls, *(cache.nodes if cache else ())]),
         )
         self._nodes: list[Node] = self._plan.nodes
         self._condition = threading.Condition()
@@ -139,6 +142,8 @@ class Connection:
                 if topology is not None:
                     self._plan.learned(topology)
                     self._nodes = self._plan.nodes
+                    if self._cache:
+                        self._cache.remember(self.urls())
                 self._condition.notify()
 
     def _follow(self, url: str) -> None:
@@ -202,18 +207,16 @@ class Connection:
             return None
         self._replace_stream(stream)
         self._expires = hello.expires
-        self._heard(stream, hello)
+        self._heard(stream, hello, is_hello=True)
         log(logging.INFO, "Connected to %s", url)
         has_advanced = ruleset is not None and ruleset.event_id != stream.last_event_id
         floor = ruleset.revision if ruleset and has_advanced else 0
         return Receiver(self._settings.environment, has_flags=ruleset is not None, floor=floor)
 
-    def _heard(self, stream: Stream, heartbeat: Heartbeat) -> None:
+    def _heard(self, stream: Stream, heartbeat: Heartbeat, *, is_hello: bool = False) -> None:
         if heartbeat.time:
             error = heartbeat.time - self._store.now()
-            # A smaller difference can be the delay of the network.
-            if abs(error) > _CLOCK_TOLERANCE_MS:
-                self._store.clock_offset += error
+            self._store.clock_offset += self._corrector.correction(error, time.monotonic(), is_hello=is_hello)
         self._check_expiry()
         if heartbeat.is_stale == stream.is_stale:
             return
@@ -235,9 +238,11 @@ class Connection:
                 self._store.report("expiry", ExpiringError(f"the token expires in less than {days + 1} day(s); issue a new one"))
 
     def _publish(self, stream: Stream, update: Update) -> None:
-        state = self._store.view.state
-        if self._store.publish(update, State.STALE if stream.is_stale else State.LIVE):
-            self._on_change()
+        ruleset, state = self._store.view
+        if ruleset and not update.is_snapshot and len(ruleset.flags) + len(ruleset.segments) > _DEFINITIONS_MAX:
+            raise ProtocolError(f"there are more than {_DEFINITIONS_MAX} flags and segments")
+        if self._store.publish(update, State.STALE if stream.is_stale else State.LIVE) and self._cache:
+            self._cache.schedule_save()
         self._snapshots += update.is_snapshot
         stream.has_published = True
         if stream.is_stale:
