@@ -15,6 +15,7 @@ package struct ContextHint: Documented, Hashable, Sendable {
         case time
         case timeInSeconds = "time_in_seconds"
         case unit
+        case unportablePattern = "unportable_pattern"
     }
 
     /// The name of the inputs that are hints.
@@ -50,6 +51,7 @@ package struct ContextHint: Documented, Hashable, Sendable {
         case .time: .hintTime(attribute, found, suggestion)
         case .timeInSeconds: .hintSeconds(attribute, found, suggestion)
         case .unit: .hintUnit(attribute, found, suggestion)
+        case .unportablePattern: .hintUnportablePattern(attribute, found)
         }
     }
 

@@ -1,3 +1,5 @@
+internal import BanderaPatterns
+
 /// Finds the hints of one explanation: each once, and at most `hintsMax`.
 struct ContextReview {
     static let hintsMax = 10
@@ -10,6 +12,7 @@ struct ContextReview {
     private var hints: [ContextHint] = []
     private var takenCount = 0
     private var segments: Set<String> = []
+    private var compiler = PatternCompiler()
 
     init(_ context: EvaluationContext) {
         self.context = context
@@ -53,6 +56,7 @@ struct ContextReview {
         guard self.hints.count < Self.hintsMax else { return }
         guard clause.comparison == .segment else {
             guard var value = self.check(attribute: clause.attribute) else { return }
+            if clause.comparison == .matches { self.checkPatterns(of: clause) }
             // The first element stands for a list.
             if case .array(let elements) = value {
                 guard let first = elements.first else { return }
@@ -74,6 +78,15 @@ struct ContextReview {
                 self.check(attribute: segment.attribute)
             }
             for inner in segment.rules.joined() { self.check(inner, in: scope, depth: depth + 1) }
+        }
+    }
+
+    private mutating func checkPatterns(of clause: Clause) {
+        let name = Explainer.attribute(clause.attribute)
+        for case .string(let source) in clause.values {
+            let program = try? self.compiler.program(source, ignoresCase: clause.ignoresCase)
+            guard program == nil else { continue }
+            self.add(ContextHint(.unportablePattern, name, found: "\"\(source)\"", suggestion: ""))
         }
     }
 

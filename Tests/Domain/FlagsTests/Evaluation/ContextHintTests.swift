@@ -40,6 +40,8 @@ struct ContextHintTests {
         ("orgs.tier", .isIn, "gold", Self.list, Self.flatList),
         ("/orgs/0/tier", .isIn, "gold", Self.list, Self.flatList),
         ("orgs", .isIn, "gold", Self.list, Self.flatList),
+        ("mail", .matches, "^(?!test)", #"{"mail": "ana"}"#, "unportable_pattern "),
+        ("mail", .matches, "^test", #"{"mail": "ana"}"#, nil),
         ("app_version", .isIn, "1", #"{"appVersion": "1"}"#, "other_name app_version"),
         ("/company/id", .isIn, "7", #"{"company": {"id": 7}}"#, #"object_as_field "7""#),
         ("company", .isIn, 7, #"{"company": 7}"#, #"field_is_string "7""#),
