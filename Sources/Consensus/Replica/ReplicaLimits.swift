@@ -44,8 +44,6 @@ package enum ReplicaLimits {
     package static let valuesPerFrameMax = 4_096
     /// Urgent changes whose acknowledgements one client loop awaits.
     package static let urgentDeliveriesMax = 256
-    /// How long the acknowledgements of an urgent change are awaited.
-    package static let urgentAcknowledgementMilliseconds: Int64 = 10_000
     /// Bytes of one frame of a watch, unless a single flag is larger.
     package static let watchFrameBytesMax = 256 << 10
     /// Bytes of the frames of snapshots that one client loop keeps for the watches that are being sent

@@ -181,13 +181,13 @@ struct ValueWatchTests {
         }
         #expect(hub.takeDeliveries() == [])
         #expect(hub.hasDeliveries)
-        let wait = ReplicaLimits.urgentAcknowledgementMilliseconds
+        let wait = Int64(Alert.Delivery.waitMilliseconds)
         hub.now = Timestamp(milliseconds: 5_010 + wait)
         let deliveries = hub.takeDeliveries()
         #expect(deliveries.map(\.revision) == [revision])
         #expect(deliveries.map(\.watchers) == [3])
         #expect(deliveries.map(\.acknowledged) == [2])
-        #expect(deliveries.map(\.milliseconds) == [21])
+        #expect(deliveries.map(\.milliseconds) == [Alert.Delivery.waitMilliseconds])
         #expect(!hub.hasDeliveries)
     }
 

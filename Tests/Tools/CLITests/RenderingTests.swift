@@ -160,6 +160,26 @@ import Testing
         #expect(summary.warning == nil)
     }
 
+    @Test(arguments: [(UInt32(4), true), (Alert.Delivery.waitMilliseconds, false)])
+    func aSilentClientFailsTheWaitAndOneThatLeftDoesNot(milliseconds: UInt32, hasLeft: Bool) {
+        let delivery = Alert.Delivery(
+            region: "CO",
+            node: 2,
+            watchers: 5,
+            acknowledged: 4,
+            milliseconds: milliseconds
+        )
+        let summary = DeliverySummary(
+            revision: Revision(7),
+            deliveries: [delivery],
+            members: [Self.member(2, "CO")]
+        )
+        #expect(summary.isComplete == hasLeft)
+        #expect((summary.failure == nil) == hasLeft)
+        let text = hasLeft ? summary.warning : summary.failure?.what
+        #expect(text?.contains("1 of the clients of node 2") == true)
+    }
+
     private static let acme = EnvironmentID(organization: "acme", environment: "production")
     private static let found = GetFlagResponse(flag: makeFlag(), revision: Revision(50))
 

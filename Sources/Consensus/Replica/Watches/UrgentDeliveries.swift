@@ -9,6 +9,8 @@ package struct UrgentDelivery: Hashable, Sendable {
     /// How many of them said that they have it.
     package let acknowledged: UInt32
     /// From when the command was taken in to the last acknowledgement, or else to its arrival here.
+    ///
+    /// It is at least the whole wait if a watch stayed connected and did not acknowledge.
     package let milliseconds: UInt32
 }
 
@@ -42,7 +44,7 @@ struct UrgentDeliveries: Sendable {
         now: Timestamp
     ) {
         if self.open.count >= ReplicaLimits.urgentDeliveriesMax { self.close(0) }
-        let wait = ReplicaLimits.urgentAcknowledgementMilliseconds
+        let wait = Int64(Alert.Delivery.waitMilliseconds)
         let asked = asked ?? now
         self.open.append(
             Open(
@@ -83,6 +85,10 @@ struct UrgentDeliveries: Sendable {
     mutating func takeFinished(now: Timestamp) -> [UrgentDelivery] {
         for index in self.open.indices.reversed()
         where self.open[index].missing.isEmpty || self.open[index].until <= now {
+            if !self.open[index].missing.isEmpty {
+                let measured = self.open[index].milliseconds
+                self.open[index].milliseconds = max(measured, Alert.Delivery.waitMilliseconds)
+            }
             self.close(index)
         }
         defer { self.finished = [] }

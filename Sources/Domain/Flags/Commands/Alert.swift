@@ -13,3 +13,13 @@ extension Alert {
         public var isRollback: Bool { self != .releaseStopped }
     }
 }
+
+extension Alert.Delivery {
+    /// How long a node waits for its clients to acknowledge a rollback.
+    package static let waitMilliseconds: UInt32 = 10_000
+
+    /// Whether the node stopped waiting for clients that were still connected.
+    package var isTimedOut: Bool {
+        self.acknowledged < self.watchers && self.milliseconds >= Self.waitMilliseconds
+    }
+}

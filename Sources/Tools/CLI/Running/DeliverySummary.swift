@@ -17,7 +17,7 @@ struct DeliverySummary: Equatable, Sendable {
     let deliveries: [Alert.Delivery]
     /// The members of the cluster that have not confirmed the change, sorted by id.
     let missing: [TopologyNode]
-    /// Whether every member has confirmed it.
+    /// Whether every member has confirmed it, and every client that stayed connected.
     let isComplete: Bool
 
     /// Creates a summary; `members` is `nil` if no node reported them.
@@ -27,7 +27,8 @@ struct DeliverySummary: Equatable, Sendable {
         self.missing = (members ?? [])
             .filter { member in !deliveries.contains { $0.node == member.id } }
             .sorted { $0.id < $1.id }
-        self.isComplete = members != nil && self.missing.isEmpty
+        self.isComplete =
+            members != nil && self.missing.isEmpty && !deliveries.contains(where: \.isTimedOut)
     }
 
     /// In the order of the deliveries.
@@ -45,19 +46,26 @@ struct DeliverySummary: Equatable, Sendable {
         return regions
     }
 
-    /// Says how many clients their nodes have stopped waiting for; `nil` if all acknowledged.
+    /// Says how many clients disconnected before they acknowledged; `nil` if none did.
     var warning: String? {
-        let silent = self.deliveries.filter { $0.acknowledged < $0.watchers }
-        guard !silent.isEmpty else { return nil }
-        let count = silent.reduce(0) { $0 + UInt64($1.watchers - $1.acknowledged) }
-        return
-            "\(count) of the clients of \(Texts.nodes(silent.map(\.node))) disconnected, or did not "
-            + "acknowledge the change within 10 s, and may still use the old value"
+        let left = self.deliveries.filter { $0.acknowledged < $0.watchers && !$0.isTimedOut }
+        guard !left.isEmpty else { return nil }
+        return "\(Self.clients(missingFrom: left)) disconnected, and may use the old value until "
+            + "they connect again"
     }
 
-    /// The error of a command that waited; `nil` if every node confirmed the change.
+    /// The error of a command that waited; `nil` if the delivery is complete.
     var failure: CommandFailure? {
         guard !self.isComplete else { return nil }
+        let timedOut = self.deliveries.filter(\.isTimedOut)
+        guard timedOut.isEmpty || !self.missing.isEmpty else {
+            return CommandFailure(
+                .unavailable,
+                "the flag was rolled back, but \(Self.clients(missingFrom: timedOut)) did not "
+                    + "acknowledge the change within \(Self.wait)",
+                next: "they may still use the old value: look for frozen or overloaded programs"
+            )
+        }
         return CommandFailure(
             .unavailable,
             self.missing.isEmpty
@@ -65,9 +73,16 @@ struct DeliverySummary: Equatable, Sendable {
                 : "the flag was rolled back, but \(Texts.nodes(self.missing.map(\.id))) did not "
                     + "confirm the change in time",
             next:
-                "a node that runs waits up to 10 s for its clients to acknowledge the change, and "
+                "a node waits up to \(Self.wait) for its clients to acknowledge the change, and "
                 + "clients of an unconfirmed node may still use the old value: check the nodes "
                 + "with 'bandera cluster status', and later confirmations with 'bandera alert list'"
         )
+    }
+
+    private static let wait = "\(Alert.Delivery.waitMilliseconds / 1_000) s"
+
+    private static func clients(missingFrom deliveries: [Alert.Delivery]) -> String {
+        let count = deliveries.reduce(0) { $0 + UInt64($1.watchers - $1.acknowledged) }
+        return "\(count) of the clients of \(Texts.nodes(deliveries.map(\.node)))"
     }
 }
