@@ -1,4 +1,3 @@
-internal import BanderaUsage
 package import FlagStore
 package import Flags
 
@@ -76,47 +75,24 @@ package struct CompletionWatch: Sendable {
     }
 }
 
-/// The errors (`x`) and the evaluations (`y`) of a flag's off variation, and of all others.
-private struct ErrorUsage {
-    private var control = SIMD2<Double>.zero
-    private var feature = SIMD2<Double>.zero
-
-    /// Everything that was ever reported.
-    init(of experiment: Experiment, in store: FlagStore) {
-        let off = experiment.plan.variations.first?.variation
-        for variation in store.totals(experiment.environment, experiment.flag)?.variations ?? []
-        where !variation.name.isEmpty && variation.name != UsageRow.others {
-            let counts = SIMD2(
-                Double(variation.counts.errors),
-                Double(variation.counts.evaluations)
-            )
-            if variation.name == off { self.control += counts } else { self.feature += counts }
-        }
-    }
-
-    func since(_ start: ErrorUsage) -> ErrorUsage {
-        var usage = self
-        usage.control -= start.control
-        usage.feature -= start.feature
-        return usage
-    }
-
+extension ErrorUsage {
     /// The evidence that the feature clearly exceeds a guardrail on the error rate; `nil` if that is known.
-    func breach(of guardrail: Guardrail, in experiment: Experiment) -> GuardrailResult? {
-        let (errors, evaluations) = (self.feature.x, self.feature.y)
+    fileprivate func breach(of guardrail: Guardrail, in experiment: Experiment) -> GuardrailResult?
+    {
+        let feature = self.feature
         let isKnown = experiment.decisions.contains { decision in
             decision.phase == experiment.phase
                 && decision.evidence.contains {
                     $0.guardrail == guardrail && $0.status == .breached
                 }
         }
-        guard guardrail.metric == .errorRate, !isKnown, evaluations >= Double(Comparison.unitsMin),
+        guard guardrail.metric == .errorRate, !isKnown,
             let (limit, control) = self.limit(of: guardrail, in: experiment),
-            errors - limit * evaluations > MetricWindow.criticalValue * errors.squareRoot()
+            feature.exceeds(limit)
         else { return nil }
         var result = GuardrailResult(guardrail: guardrail, status: .breached)
-        (result.value, result.controlValue) = (errors / evaluations, control)
-        result.note(.errorsAfterEnd, found: errors, expected: evaluations)
+        (result.value, result.controlValue) = (feature.rate, control)
+        result.note(.errorsAfterEnd, found: feature.errors, expected: feature.evaluations)
         return result
     }
 
@@ -124,8 +100,7 @@ private struct ErrorUsage {
     ///
     /// A comparison keeps the tolerance and the control group with which it last passed.
     private func limit(of guardrail: Guardrail, in experiment: Experiment) -> (Double, Double?)? {
-        let recent =
-            self.control.y >= Double(Comparison.unitsMin) ? self.control.x / self.control.y : nil
+        let recent = self.control.rate
         if let threshold = guardrail.threshold { return (threshold, recent) }
         let passed = experiment.decisions.flatMap(\.evidence).last {
             $0.guardrail == guardrail && $0.status == .passed

@@ -11,6 +11,10 @@ extension Experiment {
     ) -> ExperimentResult {
         if var result = self.result {
             result.quality.lateEvents = data.lateEvents
+            let later = self.decisions.filter(\.reportsErrorsAfterEnd).flatMap(\.evidence)
+            result.guardrails = result.guardrails.map { stored in
+                later.first { $0.guardrail == stored.guardrail } ?? stored
+            }
             return result
         }
         let age = (self.stoppedAt ?? now).milliseconds(since: self.phaseStartedAt)

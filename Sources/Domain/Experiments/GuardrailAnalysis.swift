@@ -12,7 +12,8 @@ struct GuardrailAnalysis {
     private let summary: PhaseSummary
     private let signals: Signals
     private let test: SequentialTest
-    private let delay: ReportDelay
+    private let ageMilliseconds: Int64
+    private var delay: ReportDelay { ReportDelay(ageMilliseconds: self.ageMilliseconds) }
 
     /// Creates the analysis of a phase that has served users for `ageMilliseconds`.
     init(
@@ -22,7 +23,7 @@ struct GuardrailAnalysis {
         ageMilliseconds: Int64
     ) {
         self.experiment = experiment
-        self.delay = ReportDelay(ageMilliseconds: ageMilliseconds)
+        self.ageMilliseconds = ageMilliseconds
         self.summary = summary
         self.signals = signals
         // Bonferroni: the probability of a false alarm holds for the whole release.
@@ -85,7 +86,11 @@ struct GuardrailAnalysis {
                 result.hold(.overlap, units: excluded)
             }
         }
-        guard result.status != .predicted, result.status != .notApplicable else { return result }
+        if result.status == .notApplicable {
+            self.checkEarlierControl(&result, statistics, arm: arm)
+            return result
+        }
+        guard result.status != .predicted else { return result }
         if let warning = self.checkBusyUnits(result, statistics, arm: arm) { return warning }
         self.checkEvaluations(&result, statistics, arm: arm)
         guard result.status != .predicted else { return result }
@@ -93,7 +98,49 @@ struct GuardrailAnalysis {
         MissingValues(metric, self.summary, arm: arm, test: self.test, delay: self.delay)?
             .check(&result, in: self.experiment)
         self.checkUnexposedUnits(&result, statistics, arm: arm)
+        if result.status == .passed, metric == .errorRate {
+            let tolerance = result.tolerance
+            let limit = guardrail.threshold ?? ((result.controlValue ?? 0) + (tolerance ?? 0))
+            self.signals.usage?.check(
+                &result,
+                limit: limit,
+                tolerance: tolerance,
+                sums: statistics.sums
+            )
+        }
         return result
+    }
+
+    /// Without a control group, an earlier one can predict a breach, but cannot confirm it.
+    private func checkEarlierControl(
+        _ result: inout GuardrailResult,
+        _ statistics: MetricSummary,
+        arm: Int
+    ) {
+        let (guardrail, sums) = (result.guardrail, statistics.sums)
+        guard
+            let earlier = EarlierControl(
+                guardrail,
+                in: self.experiment,
+                ageMilliseconds: self.ageMilliseconds
+            )
+        else { return }
+        var maximum = guardrail
+        maximum.threshold = earlier.limit
+        let second = self.judge(maximum, statistics, arm: arm)
+        if second.status == .breached {
+            (result.status, result.value, result.cappedUnits) = (
+                .predicted, second.value, second.cappedUnits
+            )
+            result.hold(.worseThanEarlierControl, found: second.value ?? 0, expected: earlier.value)
+        } else if statistics.metric == .errorRate {
+            self.signals.usage?.check(
+                &result,
+                limit: earlier.limit,
+                tolerance: earlier.tolerance,
+                sums: sums
+            )
+        }
     }
 
     /// A guardrail must also pass if the errors or latencies of eligible units without an exposure are the feature's.

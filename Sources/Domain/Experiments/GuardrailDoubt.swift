@@ -17,6 +17,10 @@ enum GuardrailDoubt: String {
     case overlap = "units that got several variations may be harmed"
     case cap = "the cap may hide harm"
     case busyUnits = "a few busy units exceed the maximum"
+    case worseThanEarlierControl = "the value is worse than in the control group of an earlier step"
+    case failingVariation = "the errors of one variation exceed the limit"
+    case uncountedErrors = "the errors in the usage exceed the limit"
+    case errorsWithoutAttributes = "errors lack an attribute that the audience needs"
     case errorsAfterEnd = "the errors exceed the limit after the end of the release"
 }
 

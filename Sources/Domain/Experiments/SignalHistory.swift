@@ -12,14 +12,16 @@ package struct SignalHistory: Sendable {
     private static let window = Duration.milliseconds(Signals.windowMilliseconds)
 
     package let phase: Revision
+    private let usageAtStart: ErrorUsage?
     /// Oldest first.
     private var summaries: [(time: Duration, summary: PhaseSummary)]
     private var readings: [String: (askedAt: Duration, reading: Signals.Reading)] = [:]
     /// For each query whose last result is not a value, the first such result in a row.
     private var failingSince: [String: Duration] = [:]
 
-    /// Creates the history of a phase that began at `start`.
-    package init(_ experiment: Experiment, start: Duration) {
+    /// Creates the history of a phase that began at `start`, with the flag's usage so far.
+    package init(_ experiment: Experiment, start: Duration, usage: ErrorUsage? = nil) {
+        self.usageAtStart = usage
         self.phase = experiment.phase
         self.summaries = [(start, PhaseSummary(experiment.plan))]
     }
@@ -58,6 +60,7 @@ package struct SignalHistory: Sendable {
                     ? $0.reading : .problem("the last result is too old")
             }
         )
+        signals.usageAtStart = self.usageAtStart
         for (query, last) in self.readings {
             let failing = last.askedAt - (self.failingSince[query] ?? last.askedAt)
             if failing >= Self.readingLifetime || now - last.askedAt > Self.window {

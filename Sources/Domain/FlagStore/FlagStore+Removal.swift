@@ -140,6 +140,7 @@ extension FlagStore {
         self.tenants[id.organization]?.proposals.removeAll { $0.environment == id }
         for stored in self.experiments(in: id) {
             self.openExperimentHomes[stored.experiment.id] = nil
+            self.usageLackingFields[stored.experiment.id] = nil
         }
         self.tenants[id.organization]?.experiments.removeAll { $0.experiment.environment == id }
         self.noteApprovals(self.states[id]?.environment, nil)

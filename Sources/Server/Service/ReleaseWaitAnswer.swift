@@ -56,7 +56,7 @@ extension ReleaseWaitRequest: ServedRequest {
         }
     }
 
-    /// Why guardrails hold the release or have stopped it; empty if they do not.
+    /// Why guardrails hold the release or have stopped it, or their warning after its end; otherwise empty.
     private static func guardrailNote(
         on release: Release,
         in store: FlagStore,
@@ -70,6 +70,9 @@ extension ReleaseWaitRequest: ServedRequest {
             let causes = explains ? self.causes(holding: stored, in: store) : []
             return " and waits for its guardrails" + (causes.isEmpty ? "" : ". ")
                 + causes.joined(separator: " ")
+        }
+        if let warning = ExperimentWording(.english).warningAfterEnd(of: experiment) {
+            return ". " + warning
         }
         let stop = experiment.decisions.last {
             $0.phase == experiment.phase

@@ -64,6 +64,13 @@ extension FlagStore {
             experiment.plan.share ?? .all == .all && flag.audience.isEverybody
             && targeting.rules.isEmpty && targeting.targets.isEmpty && targeting.overrides.isEmpty
             && targeting.prerequisites.isEmpty
+        // Usage includes the reports of public tokens.
+        if self.cluster.format >= FormatLevel.events, experiment.isRelease, experiment.isRunning,
+            !experiment.plan.serversOnly || flag.isHiddenFromClients,
+            let start = signals.usageAtStart
+        {
+            signals.usage = ErrorUsage(of: experiment, in: self).since(start)
+        }
         return signals
     }
 }

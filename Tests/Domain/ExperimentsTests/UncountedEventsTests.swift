@@ -41,6 +41,9 @@ struct UncountedEventsTests {
         var step = try self.step(text, unexposed: 2_000, areEligible: !measuresEverybody)
         step.signals.measuresEverybody = measuresEverybody
         #expect(try self.obstacles(of: step).contains("2,000 units without an exposure"))
+        step.experiment.result = step.result
+        let checks = self.wording.trustChecks(step.experiment, now: step.now)
+        #expect(checks.first { $0.question.contains("accepted") }?.answer == .no)
     }
 
     @Test(arguments: [0, 20]) func usersOutsideTheAudienceSayNothing(errors: Int) throws {

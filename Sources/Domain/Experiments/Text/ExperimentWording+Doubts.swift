@@ -5,9 +5,8 @@ extension ExperimentWording {
     /// The reason why the figures cannot rule out harm.
     func explanation(_ doubt: GuardrailDoubt, _ result: GuardrailResult) -> String {
         let figures = result.doubtedFigures
-        let (found, expected) = (
-            self.amount(figures.found, .plain), self.amount(figures.expected, .plain)
-        )
+        let found = self.amount(figures.found, .plain)
+        let expected = self.amount(figures.expected, .plain)
         let (share, usual) = (self.percent(figures.found), self.percent(figures.expected))
         let text =
             switch doubt {
@@ -61,6 +60,10 @@ extension ExperimentWording {
                     "The maximum is far exceeded, but by too few busy units to prove that the feature is the cause. Check them now, and roll the flag back if it is.",
                     "El máximo se supera por mucho, pero en muy pocas unidades de gran actividad para probar que la causa es la funcionalidad. Revísalas ahora y, si lo es, haz rollback del flag."
                 )
+            case .worseThanEarlierControl: self.worseThanEarlierControl(result)
+            case .failingVariation: self.failingVariation(result)
+            case .uncountedErrors: self.uncountedErrors(result)
+            case .errorsWithoutAttributes: self.errorsWithoutAttributes(result)
             case .overlap: self.overlapExplanation(result)
             case .cap: self.capExplanation(result.guardrail)
             case .errorsAfterEnd: self.errorsAfterEnd(result)
@@ -83,17 +86,55 @@ extension ExperimentWording {
         )
     }
 
-    private func errorsAfterEnd(_ result: GuardrailResult) -> String {
-        let (figures, metric) = (result.doubtedFigures, result.guardrail.metric)
+    private func worseThanEarlierControl(_ result: GuardrailResult) -> String {
+        let control = self.value(result.doubtedFigures.expected, of: result.guardrail.metric)
+        return self.say(
+            "That is clearly worse than the \(control) of the control group in an earlier step. The comparison is not randomized, so the cause may be another one.",
+            "Es claramente peor que el valor de \(control) del grupo de control en un paso anterior. La comparación no es aleatoria, así que la causa puede ser otra."
+        )
+    }
+
+    private func failingVariation(_ result: GuardrailResult) -> String {
+        self.say(
+            "The variation \"\(result.variation)\" alone clearly exceeds the limit, with \(self.errors(result)).",
+            "La variación \"\(result.variation)\" por sí sola supera el límite con claridad, con \(self.errors(result))."
+        )
+    }
+
+    private func uncountedErrors(_ result: GuardrailResult) -> String {
+        self.say(
+            "The usage of the feature has \(self.errors(result)), more than the groups count. Check that errors have the targeting key and the attributes of their evaluations.",
+            "El uso de la funcionalidad tiene \(self.errors(result)), más de lo que cuentan los grupos. Verifica que los errores tengan la targeting key y los atributos de sus evaluaciones."
+        )
+    }
+
+    private func errorsWithoutAttributes(_ result: GuardrailResult) -> String {
+        self.say(
+            "Errors lack an attribute that the audience needs, although evaluations have it, and no group counts them. If they are the feature's, it has \(self.errors(result)). Give errors the targeting key and the attributes of their evaluations.",
+            "Hay errores sin un atributo que la audiencia necesita, aunque las evaluaciones lo tienen, y ningún grupo los cuenta. Si son de la funcionalidad, tiene \(self.errors(result)). Da a los errores la targeting key y los atributos de sus evaluaciones."
+        )
+    }
+
+    /// The figures of a doubt that comes from the usage.
+    private func errors(_ result: GuardrailResult) -> String {
+        let figures = result.doubtedFigures
         let counts = [figures.found, figures.expected].map { self.count(UInt64(exactly: $0) ?? 0) }
-        let rate = self.value(result.value, of: metric)
+        let rate = self.value(figures.found / max(1, figures.expected), of: result.guardrail.metric)
+        return self.say(
+            "\(counts[0]) errors in \(counts[1]) evaluations: \(rate)",
+            "\(counts[0]) errores en \(counts[1]) evaluaciones: \(rate)"
+        )
+    }
+
+    private func errorsAfterEnd(_ result: GuardrailResult) -> String {
+        let metric = result.guardrail.metric
         let control = result.controlValue.map {
             self.say(", against ", ", frente a ") + self.value($0, of: metric)
                 + self.say(" without it", " sin ella")
         }
         return self.say(
-            "Since the last minute of the release, the feature has \(counts[0]) errors in \(counts[1]) evaluations: \(rate)",
-            "Desde el último minuto del lanzamiento, la funcionalidad tiene \(counts[0]) errores en \(counts[1]) evaluaciones: \(rate)"
+            "Since the last minute of the release, the feature has \(self.errors(result))",
+            "Desde el último minuto del lanzamiento, la funcionalidad tiene \(self.errors(result))"
         ) + (control ?? "") + "."
     }
 
@@ -136,6 +177,16 @@ extension ExperimentWording {
             )
         case .unequalEvaluations:
             self.say("It needs more units or events.", "Necesita más unidades o eventos.")
+        case .worseThanEarlierControl, .failingVariation:
+            self.say(
+                "Roll the flag back, or skip the step if the feature is not the cause.",
+                "Haz rollback del flag, o salta el paso si la causa no es la funcionalidad."
+            )
+        case .uncountedErrors, .errorsWithoutAttributes:
+            self.say(
+                "If the feature does not cause these errors, skip the step.",
+                "Si la funcionalidad no causa estos errores, salta el paso."
+            )
         case .unexposedUnits:
             self.say(
                 "If these users do not have the feature, skip the step.",

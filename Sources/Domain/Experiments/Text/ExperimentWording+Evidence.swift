@@ -29,7 +29,14 @@ extension ExperimentWording {
     }
 
     private func untracked(_ metric: FlagMetric) -> String {
-        self.unreported(metric)
+        guard BuiltInEvent(rawValue: metric.event) == nil else {
+            return self.unreported(metric)
+                + self.say(
+                    " Check that the application tracks it. ",
+                    " Verifica que la aplicación lo registre. "
+                ) + self.crashAdvice
+        }
+        return self.unreported(metric)
             + self.say(
                 " Check its name, and that the application tracks it.",
                 " Verifica su nombre y que la aplicación lo registre."
@@ -189,12 +196,14 @@ extension ExperimentWording {
             )
         case .notApplicable:
             return self.say(
-                "Without a control group, only a threshold can stop the release.",
-                "Sin grupo de control, solo un umbral puede detener el lanzamiento."
+                "Without a control group, only a threshold can roll the flag back.",
+                "Sin grupo de control, solo un umbral puede hacer rollback del flag."
             )
         case .unknown
         where metric.aggregation == .mean && result.value ?? result.controlValue == nil:
             return self.untracked(metric)
+        case .unknown where result.units == 0 && result.controlUnits == 0:
+            return needs(Comparison.unitsMin) + " " + self.crashAdvice
         case .unknown where result.units < Comparison.unitsMin: return needs(Comparison.unitsMin)
         case .undecided
         where result.guardrail.threshold ?? result.guardrail.margin == nil

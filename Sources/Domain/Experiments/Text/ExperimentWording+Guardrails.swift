@@ -99,8 +99,8 @@ extension ExperimentWording {
         {
             advice.append(
                 self.say(
-                    "No guardrail checks 100 %: there is no control group. To check it, add a threshold and a hold time.",
-                    "Ningún guardrail revisa el 100 %: no hay grupo de control. Para revisarlo, agrega un umbral y un tiempo de espera."
+                    "No guardrail can roll back at 100 %: there is no control group. For that, add a threshold and a hold time.",
+                    "Ningún guardrail puede hacer rollback al 100 %: no hay grupo de control. Para eso, agrega un umbral y un tiempo de espera."
                 )
             )
         }
@@ -118,6 +118,13 @@ extension ExperimentWording {
             + warnings.map { "\($0.time.rfc3339): \(self.sentence($0, of: experiment))" }
     }
 
+    /// The warning that followed the end of a release; `nil` if there was none.
+    package func warningAfterEnd(of experiment: Experiment) -> String? {
+        experiment.decisions.last(where: \.reportsErrorsAfterEnd).map {
+            self.sentence($0, of: experiment)
+        }
+    }
+
     /// The state of a guardrail with its evidence.
     package func sentence(_ result: GuardrailResult, isRelease: Bool) -> String {
         "Guardrail \(self.name(result.guardrail)) (\(self.limit(result.guardrail))): \(self.name(result.status)). "
@@ -130,7 +137,14 @@ extension ExperimentWording {
             decision.cause == .brokenSplit
             ? [self.brokenSplit(decision.quality)]
             : decision.evidence.map { self.sentence($0, isRelease: experiment.isRelease) }
-        var lead = [self.action(decision, isRelease: experiment.isRelease)]
+        // Each step has its own phase, so only the last one passes without changing it.
+        let completes =
+            decision.cause == .passed && decision.phase == experiment.phase && !experiment.isRunning
+        var lead = [
+            completes
+                ? self.say("The release completed.", "El lanzamiento se completó.")
+                : self.action(decision, isRelease: experiment.isRelease)
+        ]
         if decision.isBlind {
             lead.append(
                 self.say(

@@ -14,7 +14,14 @@ extension ExperimentWording {
             + self.say(
                 "A batch is ignored if its \"start\" is before the experiment or step began.",
                 "Un lote se ignora si su \"start\" es anterior al inicio del experimento o del paso."
-            )
+            ) + " " + self.crashAdvice
+    }
+
+    var crashAdvice: String {
+        self.say(
+            "If the application has traffic, the feature may crash its process before it reports.",
+            "Si la aplicación tiene tráfico, puede que la funcionalidad haga caer su proceso antes de que reporte."
+        )
     }
 
     func dropCauses(_ plan: ExperimentPlan) -> String {

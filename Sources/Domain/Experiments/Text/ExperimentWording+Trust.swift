@@ -48,6 +48,9 @@ extension ExperimentWording {
             answer: quality.sampleRatioPValue == nil
                 ? .unknown : quality.hasBrokenSplit ? .no : .yes
         )
+        let missesErrors = result.guardrails.contains {
+            [.unexposedUnits, .uncountedErrors, .errorsWithoutAttributes].contains($0.doubt)
+        }
         let accepted = TrustCheck(
             question: self.say(
                 "Were all events accepted?",
@@ -58,7 +61,7 @@ extension ExperimentWording {
                 "Eventos descartados: \(lost[0]). Eventos tardíos: \(lost[1]). Unidades sin exposición: \(lost[2])."
             ) + (quality.droppedEvents > 0 ? " " + self.dropCauses(experiment.plan) : "")
                 + (biases + self.uncountedEnd(experiment)).map { " " + $0 }.joined(),
-            answer: quality.droppedEvents > 0 || !biases.isEmpty ? .no : .yes
+            answer: quality.droppedEvents > 0 || !biases.isEmpty || missesErrors ? .no : .yes
         )
         var checks =
             quality.arms.count { $0.share > 0 } > 1

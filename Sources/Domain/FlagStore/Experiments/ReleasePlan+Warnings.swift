@@ -6,9 +6,12 @@ extension ReleasePlan {
     package func guardrailWarnings(for flag: Flag) -> [Phrase] {
         guard !self.guardrails.isEmpty else { return [] }
         let previews = self.preview(from: flag, startingAt: Timestamp(milliseconds: 0))
-        let comparisons = self.comparisonWarnings(previews.map(\.rollout))
-        return (comparisons.isEmpty ? self.audienceWarnings(previews) : comparisons)
-            + self.holdWarnings + self.guardrails.capWarnings
+        let causes = [
+            self.comparisonWarnings(previews.map(\.rollout)), self.audienceWarnings(previews),
+            self.lastStepWarnings(previews),
+        ]
+        return (causes.first { !$0.isEmpty } ?? []) + self.holdWarnings
+            + self.guardrails.capWarnings
             + flag.targeting.weights.poolingWarnings(for: flag.key)
     }
 
@@ -26,10 +29,13 @@ extension ReleasePlan {
         if !self.comparisons.isEmpty, rest.allSatisfy({ $0.rollout == .all }) {
             return self.comparisons.map { .guardrailMissesNewUsers($0 + 1, step + 1) }
         }
-        let isBrief = rest.allSatisfy {
-            $0.earliestEnd == $0.earliestStart && $0.approvals == 0 && $0.evaluationsMin == 0
-        }
-        return isBrief ? [.newUsersUnwatched(step + 1)] : []
+        return rest.allSatisfy(\.isBrief) ? [.newUsersUnwatched(step + 1)] : []
+    }
+
+    /// Warns of a last step at 100 % that ends before a comparison has data.
+    private func lastStepWarnings(_ previews: [ReleasePreview]) -> [Phrase] {
+        guard let last = previews.last, last.rollout == .all, last.isBrief else { return [] }
+        return self.comparisons.map { .guardrailLacksTime($0 + 1, previews.count) }
     }
 
     private func comparisonWarnings(_ rollouts: [RolloutPercentage]) -> [Phrase] {
@@ -50,6 +56,13 @@ extension ReleasePlan {
         }
         guard let step else { return [] }
         return [.holdTooShort(step + 1)]
+    }
+}
+
+extension ReleasePreview {
+    /// Whether the step waits for nothing but its guardrails.
+    fileprivate var isBrief: Bool {
+        self.earliestEnd == self.earliestStart && self.approvals == 0 && self.evaluationsMin == 0
     }
 }
 

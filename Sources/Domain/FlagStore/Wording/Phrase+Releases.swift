@@ -117,15 +117,21 @@ extension Phrase {
     )
     static let variationsPooled = Phrase(
         en:
-            "the guardrails measure all variations of {0} together, so harm in a small one can pass; an experiment checks each of them",
+            "the guardrails measure all variations of {0} together, so harm in a small one can pass unless its error rate shows it; an experiment checks each of them",
         es:
-            "los guardrails miden juntas todas las variaciones de {0}, así que el daño en una pequeña puede pasar inadvertido; un experimento revisa cada una"
+            "los guardrails miden juntas todas las variaciones de {0}, así que el daño en una pequeña puede pasar inadvertido si su tasa de errores no lo muestra; un experimento revisa cada una"
     )
     static let guardrailLacksControl = Phrase(
         en:
-            "guardrail {0} cannot check step {1}: at 100 % there is no control group; add a guardrail with a threshold",
+            "guardrail {0} can only hold step {1} and warn: at 100 % it compares with an earlier control group; to roll back, add a guardrail with a threshold",
         es:
-            "el guardrail {0} no puede revisar el paso {1}: al 100 % no hay grupo de control; agrega un guardrail con un umbral"
+            "el guardrail {0} solo puede retener el paso {1} y advertir: al 100 % compara con un grupo de control anterior; para hacer rollback, agrega un guardrail con un umbral"
+    )
+    static let guardrailLacksTime = Phrase(
+        en:
+            "guardrail {0} cannot check step {1}: at 100 % it does not wait for data; give that step a hold time",
+        es:
+            "el guardrail {0} no puede revisar el paso {1}: al 100 % no espera datos; dale a ese paso un tiempo de espera"
     )
     static let guardrailNeverChecked = Phrase(
         en:

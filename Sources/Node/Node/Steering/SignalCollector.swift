@@ -48,7 +48,7 @@ final class SignalCollector: SignalSource {
     }
 
     /// Moves the windows, and starts the queries that are due.
-    func observe(_ open: [StoredExperiment], now: Timestamp) {
+    func observe(_ open: [StoredExperiment], in store: FlagStore, now: Timestamp) {
         self.metrics.withLock {
             $0.experiments = open.count
             $0.units = open.reduce(0) { $0 + $1.data.unitCount }
@@ -63,7 +63,11 @@ final class SignalCollector: SignalSource {
                 let age = Duration.milliseconds(now.milliseconds(since: experiment.phaseStartedAt))
                 var history =
                     previous[experiment.id].flatMap { $0.phase == experiment.phase ? $0 : nil }
-                    ?? SignalHistory(experiment, start: elapsed - max(.zero, age))
+                    ?? SignalHistory(
+                        experiment,
+                        start: elapsed - max(.zero, age),
+                        usage: ErrorUsage(of: experiment, in: store)
+                    )
                 history.observe(stored.data.summary, at: elapsed)
                 state.histories[experiment.id] = history
                 due += Self.queries(of: experiment).map { (history.dueTime(of: $0.text), $0) }

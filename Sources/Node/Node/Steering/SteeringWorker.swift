@@ -47,7 +47,7 @@ actor SteeringWorker {
             guard let (store, isLeader) = try? await state.get() else { return }
             let (open, analyzed) = (store.openExperiments, self.analyzed.take())
             let now = self.node.time.now
-            self.node.signals.observe(open, now: now)
+            self.node.signals.observe(open, in: store, now: now)
             self.completions.observe(open, in: store, now: now)
             guard isLeader else { continue }
             self.attempts = self.attempts.filter { .now < $0.value + SteeringLimits.retryDelay }

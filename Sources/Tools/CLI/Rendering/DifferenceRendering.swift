@@ -23,7 +23,11 @@ enum DifferenceRendering {
             difference.before == .null ? "+" : difference.after == .null ? "-" : "~"
         let heading = "\(sign) \(difference.kind) \(difference.subject)"
         guard difference.after != .null else { return heading }
-        return ([heading] + difference.entries.flatMap(self.lines)).joined(separator: "\n")
+        // The phase of a flag only tells SDKs what to report.
+        let entries = difference.entries.filter {
+            $0.path != "phase" && !$0.path.hasPrefix("phase/")
+        }
+        return ([heading] + entries.flatMap(self.lines)).joined(separator: "\n")
     }
 
     /// What a change changed, in one line.

@@ -73,6 +73,7 @@ enum ReleaseRendering {
         return [
             isHeld || isPaused ? "\(wait). \(rendering.wording.headline(measured))" : "",
             obstacles.map { rendering.item($0) }.joined(separator: "\n"),
+            rendering.wording.warningAfterEnd(of: measured) ?? "",
             rendering.guardrails(measured),
             "'bandera experiment show \(release.flag) --id \(release.id)' shows all decisions",
         ]

@@ -120,12 +120,13 @@ import Testing
         var half = ReleaseStep(rollout: try? RolloutPercentage(percent: 50))
         #expect(warnings([all, ReleaseStep()]).contains("guardrail 1 is never checked"))
         #expect(warnings([all], threshold: 0.02).isEmpty)
-        #expect(warnings([half, all]).hasPrefix("step 1 holds for less than a minute"))
+        #expect(warnings([half, all]).contains("step 1 holds for less than a minute"))
         half.holdMilliseconds = 60_000
-        #expect(warnings([half, all]).isEmpty)
+        #expect(warnings([half, all]).hasPrefix("guardrail 1 cannot check step 2"))
+        #expect(warnings([half, all], threshold: 0.02).isEmpty)
         var held = all
         held.holdMilliseconds = 60_000
-        #expect(warnings([half, held]).hasPrefix("guardrail 1 cannot check step 2"))
+        #expect(warnings([half, held]).hasPrefix("guardrail 1 can only hold step 2"))
     }
 
     @Test func usersWhoJoinUncheckedAreReported() throws {
@@ -145,7 +146,8 @@ import Testing
         #expect(warnings(everybody).contains("never checks the users that step 2 adds"))
         #expect(warnings(everybody, threshold: 0.02).contains("give that step a hold time"))
         #expect(
-            warnings(ReleaseStep(audience: Audience(), holdMilliseconds: 60_000), everybody).isEmpty
+            !warnings(ReleaseStep(audience: Audience(), holdMilliseconds: 60_000), everybody)
+                .contains("adds")
         )
     }
 

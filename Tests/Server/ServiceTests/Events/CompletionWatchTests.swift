@@ -4,6 +4,7 @@ import Experiments
 import FlagStore
 import Flags
 import Markup
+import Service
 import Testing
 
 /// Errors that arrive when a guarded release has completed.
@@ -69,6 +70,16 @@ struct CompletionWatchTests {
         #expect(alert.contains("'bandera flag emergency-rollback menu -e acme/production'"))
         #expect(alert.contains("100 errors in \(self.users.count) evaluations"), "\(alert)")
         #expect(self.alerts().isEmpty)
+        let wait = ReleaseWaitRequest(
+            environment: EventCluster.production,
+            key: "menu",
+            goal: .completed
+        )
+        let answer = try wait.progress(in: self.cluster.store)
+        #expect(answer.outcome == .reached && answer.summary.hasSuffix(alert))
+        let stored = try #require(self.cluster.store.experiments(in: EventCluster.production).first)
+        let result = stored.experiment.analyzed(stored.data, now: self.cluster.now)
+        #expect(result.guardrails[0].status == .breached)
     }
 
     @Test(arguments: ["time", "rollback", "public"])
