@@ -62,8 +62,8 @@ var (
 	invalidUnicode   = &Failure{"INVALID_CONTEXT", "a string in the context is not valid UTF-8"}
 	variationMissing = &Failure{"GENERAL", "the flag serves a variation that it does not have"}
 	laterLevel       = &Failure{"GENERAL", "the flag needs a later version of this SDK"}
-	programMissing   = &Failure{"GENERAL", "a pattern has no program: make it portable, " +
-		"or take the definition from 'bandera export -o json --compiled'"}
+	programMissing   = &Failure{"GENERAL", "a pattern has no program: remove what is not portable, such as a look-ahead; " +
+		"in a file or a test, take the definition from 'bandera export -o json --compiled'"}
 )
 
 func failed(failure *Failure) Result {

@@ -41,7 +41,8 @@ const FAILURES = {
   laterLevel: failure("GENERAL", `the flag needs an evaluation level above ${LEVEL}: upgrade @bandera/node`),
   missingProgram: failure(
     "GENERAL",
-    "a pattern has no program: make it portable, or take the definition from 'bandera export -o json --compiled'",
+    "a pattern has no program: remove what is not portable, such as a look-ahead; " +
+      "in a file or a test, take the definition from 'bandera export -o json --compiled'",
   ),
 };
 

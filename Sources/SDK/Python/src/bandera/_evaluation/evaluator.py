@@ -43,7 +43,7 @@ def evaluate(ruleset: Ruleset | None, key: str, context: Attributes, now: int, c
         outcome = failure(ErrorCode.INVALID_CONTEXT, "a string of the context is not valid Unicode")
     except Exception as error:
         # Mappings and proxies run the caller's code. Its message could contain the context, so only the type is named.
-        outcome = failure(ErrorCode.INVALID_CONTEXT, f"reading the context raised {type(error).__name__}")
+        outcome = failure(ErrorCode.INVALID_CONTEXT, f"a context must be a mapping; reading it raised {type(error).__name__}")
     if counter is not None and outcome is not NOT_FOUND:
         counter.count_evaluation(definition.key, outcome.variant, fields, observation, now)
     return outcome

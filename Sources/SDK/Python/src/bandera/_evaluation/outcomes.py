@@ -6,7 +6,10 @@ from dataclasses import dataclass
 
 from .._types import JSON, ErrorCode, Reason
 
-MISSING_PROGRAM = "a pattern has no program: make it portable, or take the definition from 'bandera export -o json --compiled'"
+MISSING_PROGRAM = (
+    "a pattern has no program: remove what is not portable, such as a look-ahead; "
+    "in a file or a test, take the definition from 'bandera export -o json --compiled'"
+)
 
 
 @dataclass(frozen=True, slots=True)
