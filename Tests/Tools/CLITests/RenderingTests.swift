@@ -174,7 +174,7 @@ import Testing
             deliveries: [delivery],
             members: [Self.member(2, "CO")]
         )
-        #expect(summary.isComplete == hasLeft)
+        #expect(summary.isFinal && summary.isComplete == hasLeft)
         #expect((summary.failure == nil) == hasLeft)
         let text = hasLeft ? summary.warning : summary.failure?.what
         #expect(text?.contains("1 of the clients of node 2") == true)

@@ -17,8 +17,8 @@ struct DeliverySummary: Equatable, Sendable {
     let deliveries: [Alert.Delivery]
     /// The members of the cluster that have not confirmed the change, sorted by id.
     let missing: [TopologyNode]
-    /// Whether every member has confirmed it, and every client that stayed connected.
-    let isComplete: Bool
+    /// Whether every member has reported, so that waiting changes nothing.
+    let isFinal: Bool
 
     /// Creates a summary; `members` is `nil` if no node reported them.
     init(revision: Revision, deliveries: [Alert.Delivery], members: [TopologyNode]?) {
@@ -27,9 +27,11 @@ struct DeliverySummary: Equatable, Sendable {
         self.missing = (members ?? [])
             .filter { member in !deliveries.contains { $0.node == member.id } }
             .sorted { $0.id < $1.id }
-        self.isComplete =
-            members != nil && self.missing.isEmpty && !deliveries.contains(where: \.isTimedOut)
+        self.isFinal = members != nil && self.missing.isEmpty
     }
+
+    /// Whether every member has confirmed the change, and every client that stayed connected.
+    var isComplete: Bool { self.isFinal && !self.deliveries.contains(where: \.isTimedOut) }
 
     /// In the order of the deliveries.
     var regions: [Region] {

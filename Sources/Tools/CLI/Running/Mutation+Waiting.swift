@@ -81,7 +81,7 @@ extension Mutation {
                 deliveries: deliveries,
                 members: members
             )
-            guard !summary.isComplete, ContinuousClock.now < end else { return summary }
+            guard !summary.isFinal, ContinuousClock.now < end else { return summary }
             try? await Task.sleep(for: .milliseconds(50))
         }
     }
