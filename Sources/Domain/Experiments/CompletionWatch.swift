@@ -79,7 +79,6 @@ extension ErrorUsage {
     /// The evidence that the feature clearly exceeds a guardrail on the error rate; `nil` if that is known.
     fileprivate func breach(of guardrail: Guardrail, in experiment: Experiment) -> GuardrailResult?
     {
-        let feature = self.feature
         let isKnown = experiment.decisions.contains { decision in
             decision.phase == experiment.phase
                 && decision.evidence.contains {
@@ -87,12 +86,16 @@ extension ErrorUsage {
                 }
         }
         guard guardrail.metric == .errorRate, !isKnown,
-            let (limit, control) = self.limit(of: guardrail, in: experiment),
-            feature.exceeds(limit)
+            let (limit, control) = self.limit(of: guardrail, in: experiment)
         else { return nil }
+        // The whole feature first, and then each variation that it can dilute.
+        let parts = [(key: "", value: self.feature)] + self.variations.sorted { $0.key < $1.key }
+        let failing = parts.first { $0.value.rate != nil && $0.value.exceeds(limit) }
+        guard let (variation, counts) = failing else { return nil }
         var result = GuardrailResult(guardrail: guardrail, status: .breached)
-        (result.value, result.controlValue) = (feature.rate, control)
-        result.note(.errorsAfterEnd, found: feature.errors, expected: feature.evaluations)
+        (result.value, result.controlValue) = (counts.rate, control)
+        result.variation = variation
+        result.note(.errorsAfterEnd, found: counts.errors, expected: counts.evaluations)
         return result
     }
 

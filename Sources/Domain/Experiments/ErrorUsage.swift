@@ -73,7 +73,7 @@ package struct ErrorUsage: Sendable {
             result.variation = worst.key
             return hold(.failingVariation, worst.value, as: .predicted)
         }
-        if feature.exceeds(usual, dispersion: dispersion) {
+        if feature.rate != nil, feature.exceeds(usual, dispersion: dispersion) {
             return hold(.uncountedErrors, feature, as: .undecided)
         }
         // Users outside the audience evaluate the flag with the contexts of their errors.
@@ -82,7 +82,9 @@ package struct ErrorUsage: Sendable {
             let complete = max(0, self.control.errors + feature.errors - lacking.errors)
             let counts = ErrorCounts(errors: lacking.errors, evaluations: feature.evaluations)
             // If the groups count errors without the field, the keys are right.
-            guard measured <= 2 * complete, counts.exceeds(limit) else { continue }
+            guard measured <= 2 * complete, counts.rate != nil, counts.exceeds(limit) else {
+                continue
+            }
             return hold(.errorsWithoutAttributes, counts, as: .undecided)
         }
     }
@@ -98,7 +100,7 @@ extension ErrorCounts {
     ///
     /// The square root of a count has a standard error of 1/2, times the root of its dispersion.
     func exceeds(_ limit: Double, dispersion: Double = 1) -> Bool {
-        self.rate != nil && self.errors >= Double(Comparison.eventUnitsMin)
+        min(self.errors, self.evaluations) >= Double(Comparison.eventUnitsMin)
             && self.errors.squareRoot() - (limit * self.evaluations).squareRoot()
                 > MetricWindow.criticalValue / 2 * max(1, dispersion).squareRoot()
     }

@@ -45,6 +45,11 @@ struct ErrorUsageTests {
         #expect(try step(errors: 14).status == .passed)
     }
 
+    @Test(arguments: Self.guardrails) func aRareVariationThatAlwaysFails(text: String) throws {
+        let step = try self.step(text, errors: 40, off: 40, ["a": (20, 3_980), "c": (20, 20)])
+        try self.expectHold(of: step, saying: "\"c\" alone")
+    }
+
     @Test(arguments: Self.guardrails) func errorsThatNameTheVariation(text: String) throws {
         let step = try self.step(text, off: 0, ["on": (800, 4_000)])
         try self.expectHold(of: step, saying: "800 errors in 4,000 evaluations")

@@ -132,9 +132,13 @@ extension ExperimentWording {
             self.say(", against ", ", frente a ") + self.value($0, of: metric)
                 + self.say(" without it", " sin ella")
         }
+        let subject =
+            result.variation.isEmpty
+            ? self.say("the feature", "la funcionalidad")
+            : self.say("the variation", "la variación") + " \"\(result.variation)\""
         return self.say(
-            "Since the last minute of the release, the feature has \(self.errors(result))",
-            "Desde el último minuto del lanzamiento, la funcionalidad tiene \(self.errors(result))"
+            "Since the last minute of the release, \(subject) has \(self.errors(result))",
+            "Desde el último minuto del lanzamiento, \(subject) tiene \(self.errors(result))"
         ) + (control ?? "") + "."
     }
 

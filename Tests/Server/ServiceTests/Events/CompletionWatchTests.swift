@@ -82,6 +82,24 @@ struct CompletionWatchTests {
         #expect(result.guardrails[0].status == .breached)
     }
 
+    @Test mutating func oneFailingVariationIsNotDiluted() throws {
+        self.cluster = EventCluster {
+            $0.variations = ["on", "rare", "off"].map { Variation(name: $0, value: .string($0)) }
+            $0.targeting.weights = [
+                WeightedVariation(variation: "on", weight: 90_000),
+                WeightedVariation(variation: "rare", weight: 10_000),
+            ]
+        }
+        let everybody = self.users
+        try self.complete("error_rate margin=20pp")
+        try self.send("evaluation", of: everybody)
+        let failing = everybody.filter { self.variant(of: $0) == "rare" }
+        try self.send("error", of: failing)
+        #expect(
+            self.alerts().joined().contains("the variation \"rare\" has \(failing.count) errors")
+        )
+    }
+
     @Test(arguments: ["time", "rollback", "public"])
     mutating func theWatchEnds(cause: String) throws {
         try self.complete("error_rate margin=3pp", serversOnly: cause == "public")
