@@ -46,10 +46,13 @@ install_packages() {
         apt-get install -y -qq --no-install-recommends "${packages[@]}"
 }
 
-# Prints the folder of a virtual environment with the packages of a requirements file. Creates it once.
-python_environment() {
-    local folder
+# Prints the folder of a virtual environment with the packages of a requirements file. Creates it once,
+# also if several scripts ask at the same time.
+python_environment() (
     folder="$root/.build/python/$(cksum <"$1" | cut -d ' ' -f 1)"
+    mkdir -p "$root/.build/python"
+    exec 9>"$folder.lock"
+    flock 9
     if [[ ! -e "$folder/complete" ]]; then
         {
             /usr/bin/python3 -c "import ensurepip" 2>/dev/null || install_packages python3-venv
@@ -59,7 +62,7 @@ python_environment() {
         touch "$folder/complete"
     fi
     echo "$folder"
-}
+)
 
 require_swift() {
     local version

@@ -65,7 +65,7 @@ def test_python_is_faster_than_other_sdks(organization, variables):
     organization.create_flag("rollout", rollout_percentage=50)
     revision = organization.create_flag("ten_rules", rollout_percentage=0, rules=rules)
     requirements = Path(__file__).with_name("measure_python_requirements.txt")
-    setup = 'source "$1" && shared_environment "$2"'
+    setup = 'source "$1" && python_environment "$2"'
     environment = run("bash", "-c", setup, "bash", ROOT / "Tests/SDK/Python/environment.sh", requirements).strip()
     with ThreadingHTTPServer(("127.0.0.1", 0), Sink) as sink:
         threading.Thread(target=sink.serve_forever, daemon=True).start()

@@ -1,4 +1,4 @@
-# Variables and functions of the scripts in this folder. Sourced, never run.
+# Variables of the scripts in this folder. Sourced, never run.
 # shellcheck shell=bash
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
@@ -8,11 +8,3 @@ source "$root/cluster/lib/machine.sh"
 package="$root/Sources/SDK/Python"
 export PYTHONPATH="$package/src" PYTHONPYCACHEPREFIX="$root/.build/python/bytecode"
 unset PYTHONDONTWRITEBYTECODE
-
-# Like python_environment, for scripts that run at the same time.
-shared_environment() (
-    mkdir -p "$root/.build/python"
-    exec 9>"$root/.build/python/sdk.lock"
-    flock 9
-    python_environment "$1"
-)
