@@ -6,7 +6,6 @@ import sys
 
 import pytest
 
-from cluster import NODES, wait_until
 from programs import ROOT, run
 
 TEXT = 'ñ "\\ \u202e😀 */ ${x} \\(x)'
@@ -26,8 +25,7 @@ def generate(organization, variables):
     for key, values in VALUES.items():
         variations = [{"name": f"v{index}", "value": value} for index, value in enumerate(values)]
         organization.create_flag(key, name="*/ type: ignore", variations=variations)
-    for node in NODES:
-        wait_until(lambda: organization.operator.get(f"http://{node}{organization.flags}?linearizable=true").ok, 60)
+    organization.catch_up()
 
     def generate(language, path, *options):
         """Writes the file, and returns the names of its constants."""

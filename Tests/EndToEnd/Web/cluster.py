@@ -64,6 +64,11 @@ class Organization:
         self.operator.change("PUT", self.path, {})
         self.operator.change("PUT", self.environment, {})
 
+    def catch_up(self, nodes=NODES):
+        """Waits until these nodes have all changes so far."""
+        for node in nodes:
+            wait_until(lambda: self.operator.get(f"http://{node}{self.flags}?linearizable=true").ok, 60)
+
     def create_flag(self, key, on=True, off=False, **fields):
         """Creates a flag. Everybody gets the value `on`, unless `fields` change that."""
         flag = {

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from cluster import NODES, Client, Organization, bandera, kill_node, leader, start_dead_nodes, wait_until
+from cluster import NODES, Client, Organization, bandera, kill_node, leader, start_dead_nodes
 
 PAGE = (Path(__file__).parents[3] / "Sources/Documentation/Guides/CodeReferences.md").read_text()
 SCAN = json.loads(re.search(r"```json\n(.*)", PAGE)[1])
@@ -45,8 +45,7 @@ class Shop(Organization):
         return done.stderr if status else done.stdout
 
     def catch_up(self):
-        for node in self.nodes:
-            wait_until(lambda: self.operator.get(f"http://{node}{self.flags}?linearizable=true").ok, 60)
+        super().catch_up(self.nodes)
 
     def found(self, options=""):
         self.catch_up()
