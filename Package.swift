@@ -93,6 +93,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
             BanderaUsage BanderaWire Experiments FlagStore Flags Ledger PeerProtocol Raft Replica
+            TimeZones
             """
         ),
         library(

@@ -170,7 +170,7 @@ def by_field(contract: Contract, message: Message) -> list[str]:
         lines += [
             "",
             "/// Makes a field what it is in `other`.",
-            f"mutating func take(_ field: {field}, from other: {type}) {{",
+            f"package mutating func take(_ field: {field}, from other: {type}) {{",
             "switch field {",
             *(f"case .{one.name}: self.{one.path} = other.{one.path}" for one in own),
             *others("break"),

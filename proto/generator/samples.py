@@ -40,10 +40,10 @@ class Samples:
         return b"".join(self.field(item, turn, (*around, name)) for item in fields)
 
     def member(self, choice: Choice, turn: int, around: tuple[str, ...]) -> Field | None:
-        """The member of a oneof whose turn it is; a value in a value has no more values in it."""
+        """The member of a oneof whose turn it is; a value in a value has no more values in it, nor a write writes."""
         members = choice.members
         if around[-1] in around[:-1]:
-            members = [item for item in members if item.kind != Kind.TYPE_MESSAGE]
+            members = [item for item in members if item.kind != Kind.TYPE_MESSAGE] or members[:1]
         return members[turn % len(members)] if members else None
 
     def field(self, item: Field, turn: int, around: tuple[str, ...]) -> bytes:

@@ -42,7 +42,7 @@ def values(contract: Contract, files: list[File], module: str, exposure: int) ->
         properties = contract.properties(message)
         if isDeclared:
             body += declaration(contract, message, properties)
-            if module == "Flags":
+            if module == "Flags" and message.name.startswith("bandera.flags."):
                 body += size(contract, message)
         if hasDocument:
             body += document(contract, message, properties)

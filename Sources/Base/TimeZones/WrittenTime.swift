@@ -37,6 +37,20 @@ public struct WrittenTime: Equatable, Sendable {
         }
         return moment
     }
+
+    /// The same, but refuses a time that the clocks show twice.
+    package func onlyMoment(in zone: TimeZoneRules) throws(FlagsError) -> Timestamp {
+        let moment = try self.moment(in: zone)
+        let next = zone.offsetSeconds(at: moment.advanced(by: 86_400_000))
+        let second = self.clock.advanced(by: -next * 1_000)
+        guard self.needsZone, !self.isWholeDay, second > moment,
+            zone.offsetSeconds(at: second) == next
+        else { return moment }
+        throw FlagsError(
+            .invalidText,
+            .repeatedTime(zone.name, zone.rfc3339(moment), zone.rfc3339(second))
+        )
+    }
 }
 
 private struct TimeReader {

@@ -23,8 +23,11 @@ package struct Forward: Hashable, Sendable {
     package var proposal: ProposalID
     /// A packed ``LogCommand``.
     package var payload: [UInt8]
+    /// The number of revisions that the leader reserves before it.
+    package var reserved: Int
 
-    package init(proposal: ProposalID, payload: [UInt8]) {
+    package init(proposal: ProposalID, payload: [UInt8], reserved: Int = 0) {
+        self.reserved = reserved
         self.proposal = proposal
         self.payload = payload
     }

@@ -10,6 +10,8 @@ package enum PeerProtocolLimits {
     package static let payloadBytesMax = (1 << 20) + (4 << 10)
     /// What an entry without a command may say.
     package static let noOpBytesMax = 8
+    /// The revisions that one write can reserve.
+    package static let reservedMax = 1 << 17
     /// No honest term, index or round comes near this.
     ///
     /// Refusing larger ones here keeps arithmetic on them from overflowing anywhere else.

@@ -30,13 +30,15 @@ extension Forward {
     func fill(_ message: inout Bandera__Peer__V1__Forward, in arena: Arena) {
         message.proposal = self.proposal.build(in: arena)
         message.payload = arena.bytes(self.payload)
+        message.reserved = UInt32(self.reserved)
     }
 
     /// Reads the C form.
     init(_ message: Bandera__Peer__V1__Forward) throws(WireError) {
         self.init(
             proposal: try ProposalID(message.proposal),
-            payload: try checkedPayload(message.payload.array(), "a forward")
+            payload: try checkedPayload(message.payload.array(), "a forward"),
+            reserved: min(Int(message.reserved), PeerProtocolLimits.reservedMax)
         )
     }
 }

@@ -60,6 +60,7 @@ extension FlagStore {
         _ entry: Entry,
         using arena: Arena
     ) throws(HaltReason) -> Applied? {
+        guard !entry.isReservation else { return nil }
         let revision = Revision(entry.index.rawValue)
         if entry.kind == .noOp { return self.applyNoOp(entry.payload, at: revision) }
         guard entry.kind == .command,

@@ -11,10 +11,15 @@ extension Replica {
         for entry in entries where self.haltReason == nil {
             let revision = Revision(entry.index.rawValue)
             precondition(
-                entry.index.rawValue == self.store.applied.rawValue + 1,
+                entry.index.rawValue == self.store.applied.rawValue + self.reserved + 1,
                 "entry \(entry.index) follows revision \(self.store.applied)"
             )
             self.compactor.applied(entry)
+            guard !entry.isReservation else {
+                self.reserved += 1
+                continue
+            }
+            defer { self.reserved = 0 }
             switch entry.kind {
             case .noOp: self.applyNoOp(entry.payload, at: revision)
             case .configuration: self.store.skip(to: revision)
@@ -40,7 +45,7 @@ extension Replica {
         let (command, request) = (write.command, write.request)
         let applied = self.store.apply(request.command, stamp: write.stamp(at: revision))
         if case .cluster = request.command { self.followFormat() }
-        if let change = applied.change { self.changes.append(change) }
+        self.changes += applied.changes
         if case .recordUsage = request.command {
             for case .alert(let alert) in applied.effects {
                 self.changedOrganizations.insert(alert.environment.organization)
@@ -48,7 +53,9 @@ extension Replica {
         } else if !applied.effects.isEmpty {
             self.changedOrganizations.insert(request.command.organization)
         }
-        self.unrecorded.append(AppliedRecord(revision: revision, applied: applied))
+        self.unrecorded.append(
+            AppliedRecord(revision: revision, applied: applied, reserved: self.reserved)
+        )
         guard command.origin == self.configuration.local.id,
             command.incarnation == self.configuration.incarnation
         else { return }

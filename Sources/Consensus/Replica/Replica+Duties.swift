@@ -47,11 +47,15 @@ extension Replica {
         let commands =
             raise.map { [$0] } ?? self.store.due(now: time, limit: ReplicaLimits.dutiesMax)
         guard !commands.isEmpty else { return }
-        let payloads = commands.map { self.dutyPayload($0, time: time) }
+        var payloads: [[UInt8]] = []
+        for command in commands {
+            let reserved = self.store.revisionsToReserve(for: command)
+            payloads.append(self.dutyPayload(command, time: time), reserving: reserved)
+        }
         guard case .appended(let first, let term) = self.raft.propose(payloads, now: now) else {
             return
         }
-        let last = first.rawValue + UInt64(commands.count) - 1
+        let last = first.rawValue + UInt64(payloads.count) - 1
         self.duties.proposed = (term, LogIndex(last))
     }
 

@@ -17,6 +17,8 @@ package struct Submission: Sendable {
     package let isUrgent: Bool
     /// The time in the payload; `nil` when no clock was asked.
     package let time: Timestamp?
+    /// The number of revisions to reserve before it: see `FlagStore.revisionsToReserve`.
+    package let reserved: Int
 
     package init(
         call: CallID,
@@ -24,8 +26,10 @@ package struct Submission: Sendable {
         isRepeatable: Bool,
         organization: String = "",
         isUrgent: Bool = false,
-        time: Timestamp? = nil
+        time: Timestamp? = nil,
+        reserved: Int = 0
     ) {
+        self.reserved = reserved
         self.call = call
         self.payload = payload
         self.isRepeatable = isRepeatable
@@ -65,6 +69,7 @@ extension Replica {
             organization: organization,
             isUrgent: submission.isUrgent,
             time: submission.time,
+            reserved: submission.reserved,
             acceptedAt: now
         )
         self.shares.add(size, of: organization)
@@ -112,7 +117,8 @@ extension Replica {
                 self.outboxes.add(
                     Forward(
                         proposal: self.proposalID(call),
-                        payload: self.stamped(proposal, now)
+                        payload: self.stamped(proposal, now),
+                        reserved: proposal.reserved
                     ),
                     to: leader
                 )
@@ -133,12 +139,12 @@ extension Replica {
         }
         while !calls.isEmpty {
             let lot = self.nextLot(of: calls)
-            guard
-                case .appended = self.raft.propose(
-                    lot.compactMap { self.pending[$0].map { self.stamped($0, now) } },
-                    now: now
-                )
-            else { break }
+            var payloads: [[UInt8]] = []
+            for call in lot {
+                guard let proposal = self.pending[call] else { continue }
+                payloads.append(self.stamped(proposal, now), reserving: proposal.reserved)
+            }
+            guard case .appended = self.raft.propose(payloads, now: now) else { break }
             for call in lot { self.handedOver(call) }
             calls.removeFirst(lot.count)
         }
@@ -149,7 +155,10 @@ extension Replica {
         var bytes = 0
         var count = 0
         for call in calls.prefix(ReplicaLimits.proposalLotMax) {
-            bytes += self.pending[call]?.payload.count ?? 0
+            bytes +=
+                self.pending[call].map {
+                    $0.payload.count + $0.reserved * RaftLimits.entryOverheadBytes
+                } ?? 0
             guard count == 0 || bytes <= ReplicaLimits.proposalLotBytesMax else { break }
             count += 1
         }
@@ -185,7 +194,9 @@ extension Replica {
     }
 
     private mutating func propose(_ forwards: [Forward], from peer: NodeID, now: Tick) {
-        switch self.raft.propose(forwards.map(\.payload), now: now) {
+        var payloads: [[UInt8]] = []
+        for forward in forwards { payloads.append(forward.payload, reserving: forward.reserved) }
+        switch self.raft.propose(payloads, now: now) {
         case .appended:
             return
         case .notLeader(let leader):

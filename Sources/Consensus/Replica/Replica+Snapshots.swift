@@ -148,6 +148,7 @@ extension Replica {
         self.isReplaced = true
         self.changes = []
         self.unrecorded = []
+        self.reserved = 0
         self.recordedThrough = store.applied
         self.ledgerApplied = store.applied
         self.compactor.reset(to: snapshot.position)

@@ -141,9 +141,14 @@ extension Replica {
     /// While a snapshot is being installed nothing is recorded: it would come after the swap.
     private mutating func releaseRecords(into turn: inout Turn) {
         guard !self.receiver.isInstalling else { return }
-        let safe = min(self.store.applied, Revision(self.raft.stable.rawValue))
+        var safe = min(self.store.applied, Revision(self.raft.stable.rawValue))
         guard safe > self.recordedThrough else { return }
         let count = self.unrecorded.firstIndex { $0.revision > safe } ?? self.unrecorded.count
+        // A node that restarted within a reservation would count fewer reserved revisions than the others.
+        if let next = self.unrecorded.dropFirst(count).first {
+            safe = min(safe, Revision(next.revision.rawValue - next.reserved - 1))
+            guard safe > self.recordedThrough else { return }
+        }
         if count == self.unrecorded.count {
             swap(&turn.records, &self.unrecorded)
         } else {

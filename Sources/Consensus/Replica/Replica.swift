@@ -84,6 +84,8 @@ package struct Replica {
 
     /// Applied, and perhaps not yet durable here: held back from the record store.
     var unrecorded: [AppliedRecord] = []
+    /// The number of committed reservations after the state's revision.
+    var reserved: UInt64 = 0
     var recordedThrough: Revision
     var ledgerApplied: Revision
     /// Gathered for the turn's answer.
@@ -174,6 +176,8 @@ struct PendingProposal: Sendable {
     let isUrgent: Bool
     /// What the payload says when it was written; `nil` when no clock was asked.
     let time: Timestamp?
+    /// The number of revisions to reserve before it.
+    let reserved: Int
     let acceptedAt: Tick
     /// Whether a leader was given it: then nobody can tell whether it will commit.
     var isHandedOver = false

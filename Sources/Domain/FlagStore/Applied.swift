@@ -155,6 +155,12 @@ package indirect enum Effect: Hashable, Sendable {
     case proposal(Proposal)
     /// A proposal that had ended, and is no longer among the last ones that the store keeps.
     case proposalForgotten(Revision)
+    /// A change set as it is now; its portions go when it is finished.
+    case changeSet(ChangeSet)
+    /// Further parts of a change set that is not finished.
+    case changeSetPortion(ChangeSetPortion, of: Revision)
+    /// A change set that is no longer kept.
+    case changeSetForgotten(Revision)
     case segment(EnvironmentID, Segment)
     case segmentRemoved(EnvironmentID, key: String, revision: Revision)
     case experiment(ExperimentEffect)
@@ -200,42 +206,40 @@ package struct WriteWindow: Hashable, Sendable {
 }
 
 extension Applied {
-    /// Whether a flag was taken back, so that it is measured how that reaches everybody.
-    private var raisesRollback: Bool {
-        self.effects.contains { effect in
-            guard case .alert(let alert) = effect else { return false }
-            return alert.kind.isRollback
-        }
-    }
-
-    /// What watchers are told; `nil` when neither a flag nor a segment changed.
-    package var change: Change? {
+    /// The changes that watchers are told, in order: at most one for each revision.
+    package var changes: [Change] {
+        var changes: [Change] = []
         for effect in self.effects {
-            switch effect {
-            // Watchers have forgotten an archived flag already.
-            case .flag(let row) where row.action != .remove:
-                return Change(
-                    revision: row.revision,
-                    environment: row.environment,
-                    item: .flag(row.after),
-                    isUrgent: self.raisesRollback
+            if let change = effect.change, change.revision != changes.last?.revision {
+                changes.append(change)
+            }
+            // A rollback is pushed first, and it is measured how it reaches everybody.
+            if case .alert(let alert) = effect, alert.kind.isRollback, let last = changes.last,
+                last.revision == alert.id
+            {
+                changes[changes.count - 1] = Change(
+                    revision: last.revision,
+                    environment: last.environment,
+                    item: last.item,
+                    isUrgent: true
                 )
-            case .segment(let environment, let segment):
-                return Change(
-                    revision: segment.revision,
-                    environment: environment,
-                    item: .segment(segment)
-                )
-            case .segmentRemoved(let environment, let key, let revision):
-                return Change(
-                    revision: revision,
-                    environment: environment,
-                    item: .segmentRemoved(key)
-                )
-            default:
-                continue
             }
         }
-        return nil
+        return changes
+    }
+}
+
+extension Effect {
+    fileprivate var change: Change? {
+        switch self {
+        // Watchers have forgotten an archived flag already.
+        case .flag(let row) where row.action != .remove:
+            Change(revision: row.revision, environment: row.environment, flag: row.after)
+        case .segment(let environment, let segment):
+            Change(revision: segment.revision, environment: environment, item: .segment(segment))
+        case .segmentRemoved(let environment, let key, let revision):
+            Change(revision: revision, environment: environment, item: .segmentRemoved(key))
+        default: nil
+        }
     }
 }

@@ -18,7 +18,7 @@ package struct CommandStamp: Hashable, Sendable {
     }
 
     /// The command's log index.
-    package let revision: Revision
+    package internal(set) var revision: Revision
     /// When the proposing node took the command in.
     package var time: Timestamp
     /// Who asked.
@@ -63,6 +63,9 @@ package struct CommandStamp: Hashable, Sendable {
     /// The id of the member's token that was shown, for the history; empty for all others, and at the first
     /// format level, which does not record it.
     var memberToken = ""
+
+    /// The number of revisions right before this one that the log has reserved for the parts of a change set.
+    var reserved = 0
 
     /// Who asked, for what takes two people.
     var hand: Hand { Hand(actor: self.actor, token: self.memberToken) }

@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 internal import HashTreeCollections
 
 extension FlagStore {
@@ -113,7 +113,8 @@ extension Authority {
         )
     }
 
-    func refusal(_ action: AccessAction, _ place: EnvironmentID) -> Refusal {
+    /// The refusal for lack of a permission.
+    package func refusal(_ action: AccessAction, _ place: EnvironmentID) -> Refusal {
         Refusal(
             code: .permissionDenied,
             message: self.denial(of: action, in: place.environment),

@@ -31,6 +31,10 @@ extension FlagStore {
             raisedBy: stamp.actor,
             isWarning: isWarning
         )
+        return self.raise(alert, stamp)
+    }
+
+    mutating func raise(_ alert: Alert, _ stamp: CommandStamp) -> [Effect] {
         var effects: [Effect] = [.alert(alert)]
         if let forgotten = self.keep(alert) { effects.append(.alertForgotten(forgotten)) }
         effects.append(self.history(of: alert, .create, before: nil, stamp))

@@ -3,7 +3,8 @@ package import Flags
 extension FlagStore {
     /// Judges `command` and does it: the one way that anything changes.
     ///
-    /// `stamp.revision` MUST be greater than `applied`. In this order: the caller's right, the
+    /// `stamp.revision` MUST be greater than `applied`; the revisions between them are reserved for the parts of a
+    /// change set. In this order: the caller's right, the
     /// quota of writes, what the command is based on, the command itself. A refused command changes
     /// nothing but its session and its organization's count of writes. A patch that leaves a flag
     /// as it was is done without an effect: the flag keeps its revision, and there is no history
@@ -13,6 +14,8 @@ extension FlagStore {
             stamp.revision > self.applied,
             "revision \(stamp.revision) applied after \(self.applied)"
         )
+        var stamp = stamp
+        stamp.reserved = Int(clamping: stamp.revision.rawValue - self.applied.rawValue - 1)
         self.applied = stamp.revision
         self.time = max(self.time, stamp.time)
         var expired = self.expireIdleSessions()
@@ -84,13 +87,17 @@ extension FlagStore {
             }
             window = try self.countWrite(command)
             try self.rejectLostBase(stamp)
-            var effects = try self.approvedEffects(of: command, self.current(stamp, authority))
-            if !self.openExperimentHomes.isEmpty {
-                effects += self.followPhase(after: effects, self.current(stamp, authority))
+            var answer = stamp.revision
+            let current = self.current(stamp, authority)
+            var effects = try self.approvedEffects(of: command, current, answer: &answer)
+            // The parts of a change set are followed one by one.
+            if !self.openExperimentHomes.isEmpty, effects.appliedChangeSet == nil {
+                effects += self.followPhase(after: effects, current)
                 effects += self.noteDisruptions(after: effects, stamp)
             }
+            effects += self.followWaitingChanges(of: command.organization, after: effects, stamp)
             if let window { effects.append(window) }
-            return Judgement(outcome: .done(stamp.revision), effects: effects)
+            return Judgement(outcome: .done(answer), effects: effects)
         } catch {
             return Judgement(outcome: .refused(error), effects: window.map { [$0] } ?? [])
         }

@@ -26,6 +26,9 @@ extension FlagStore {
         for proposal in contents.proposals.sorted(by: {
             ($0.revision, $0.id) < ($1.revision, $1.id)
         }) { _ = self.store(proposal) }
+        for stored in contents.changeSets.sorted(by: { $0.set.revision < $1.set.revision }) {
+            _ = self.changeSets.store(stored)
+        }
         for stored in contents.experiments.sorted(by: {
             $0.experiment.revision < $1.experiment.revision
         }) { _ = self.store(stored) }
@@ -123,6 +126,9 @@ extension FlagStore {
                 .sorted { $0.id < $1.id },
             alerts: tenants.flatMap { Array($0.alerts.values) }.sorted { $0.id < $1.id },
             proposals: tenants.flatMap { Array($0.proposals.values) }.sorted { $0.id < $1.id },
+            changeSets: self.changeSets.sets.values.flatMap(\.values).sorted {
+                $0.set.id < $1.set.id
+            },
             totals: environments.flatMap { self.totals(in: $0.id) },
             windows: tenants.compactMap { tenant in
                 tenant.window.map { .init(organization: tenant.organization.id, window: $0) }

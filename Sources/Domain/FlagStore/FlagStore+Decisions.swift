@@ -11,9 +11,7 @@ extension FlagStore {
         isApproved: Bool,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
-        guard let before = self.tenants[environment.organization]?.proposals[id],
-            before.environment == environment
-        else { throw .missing(.proposal(id), in: environment) }
+        let before = try self.proposal(id, in: environment)
         try Self.checkBase(stamp, .proposal(id), changedAt: before.revision)
         switch before.state {
         case .open: break
@@ -34,13 +32,17 @@ extension FlagStore {
                     needed: AccessQuestion(.release, environment)
                 )
             }
+            if let set = self.changeSet(of: before)?.set {
+                return self.end(set, as: .cancelled, stamp)
+            }
             after.finish(.rejected, by: stamp.hand, at: self.time, reason: stamp.reason)
             return self.keep(after, since: before, .revoke, stamp)
         }
         if let change = self.change(since: before) {
             throw Refusal(code: .stale, message: .proposalStale(change, id))
         }
-        let needed = max(1, Int(self.states[environment]?.environment.approvals ?? 0))
+        for place in self.places(of: before) { try stamp.authority.demand(.release, in: place) }
+        let needed = self.approvalsNeeded(for: before)
         // When fewer are needed than before, one of those who approved can have it made.
         let isEnough =
             self.approvals(of: before) >= needed
@@ -55,13 +57,25 @@ extension FlagStore {
         }
         let made = try self.make(after, stamp)
         after.finish(.applied, by: stamp.hand, at: self.time, reason: stamp.reason)
-        return made + self.keep(after, since: before, .complete, stamp)
+        // The row of a change set is the last of its revision.
+        let count = made.count - (made.appliedChangeSet == nil ? 0 : 1)
+        return made[..<count] + self.keep(after, since: before, .complete, stamp) + made[count...]
+    }
+
+    /// A proposal that changes an environment.
+    func proposal(_ id: Revision, in environment: EnvironmentID) throws(Refusal) -> Proposal {
+        guard let proposal = self.tenants[environment.organization]?.proposals[id],
+            self.places(of: proposal).contains(environment)
+        else { throw .missing(.proposal(id), in: environment) }
+        return proposal
     }
 
     /// How many approved who may still do so.
     private func approvals(of proposal: Proposal) -> Int {
-        proposal.approvals.count {
-            self.authority(of: $0.actor).permits(.release, in: proposal.environment)
+        let places = self.places(of: proposal)
+        return proposal.approvals.count { approval in
+            let authority = self.authority(of: approval.actor)
+            return places.allSatisfy { authority.permits(.release, in: $0) }
         }
     }
 
@@ -72,6 +86,9 @@ extension FlagStore {
         _ proposal: Proposal,
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
+        if let stored = self.changeSet(of: proposal) {
+            return try self.adopt(stored, reason: proposal.recordedReason, stamp)
+        }
         let environment = proposal.environment
         guard self.authority(of: proposal.proposedBy).permits(.release, in: environment) else {
             throw Refusal(
@@ -137,7 +154,7 @@ extension FlagStore {
     }
 
     /// What an actor may do now, whichever credentials it has.
-    private func authority(of actor: String) -> Authority {
+    func authority(of actor: String) -> Authority {
         let parts = actor.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         guard parts.count == 3 else { return .platform }
         let nobody = Authority(role: .clientSDK, organization: parts[1])

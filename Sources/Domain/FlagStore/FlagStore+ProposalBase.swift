@@ -16,6 +16,7 @@ extension FlagStore {
     /// The change of a proposal's subject, or of a segment that it uses, since it was made, such as
     /// `flag new_checkout was changed`; `nil` if nothing has.
     func change(since proposal: Proposal) -> Phrase? {
+        if let stored = self.changeSet(of: proposal) { return stored.set.conflict?.phrase }
         let environment = proposal.environment
         let now: Revision?
         var segments = proposal.flag?.targeting.segmentKeys ?? proposal.segment?.segmentKeys ?? []

@@ -7,16 +7,23 @@ extension FlagStore {
     /// Does the command, or keeps what would come of it as a proposal.
     ///
     /// Refused where it must be approved and is not proposed.
+    ///
+    /// - Parameter answer: becomes the ID of an equal proposal that is open already.
     mutating func approvedEffects(
         of command: Command,
-        _ stamp: CommandStamp
+        _ stamp: CommandStamp,
+        answer: inout Revision
     ) throws(Refusal) -> [Effect] {
+        if case .tenancy(let command) = command, case .submitChanges(let submission) = command.kind
+        {
+            return try self.submit(submission, stamp, answer: &answer)
+        }
         guard stamp.isProposal || self.mayNeedApproval(command) else {
             return try self.effects(of: command, stamp)
         }
         var trial = self
         let effects = try trial.effects(of: command, stamp)
-        if stamp.isProposal { return try self.propose(command, effects, stamp) }
+        if stamp.isProposal { return try self.propose(command, effects, stamp, answer: &answer) }
         guard let environment = self.environmentToAsk(before: effects, stamp) else {
             self = trial
             return effects
@@ -27,9 +34,14 @@ extension FlagStore {
         if case .tenancy(let command) = command, case .removeEnvironment = command.kind {
             throw Refusal(code: .illegalTransition, message: .removalNeedsOperator(environment))
         }
+        throw self.approvalRefusal(in: environment)
+    }
+
+    /// The refusal of a change that must be proposed.
+    package func approvalRefusal(in environment: EnvironmentID) -> Refusal {
         let count = self.approvals(of: environment)
         let approvals: Phrase = count == 1 ? .oneApproval : .approvalCount(count)
-        throw Refusal(
+        return Refusal(
             code: .illegalTransition,
             message: .changeNeedsApproval(environment, approvals)
         )
@@ -44,14 +56,14 @@ extension FlagStore {
     }
 
     /// How many must approve a change of what users get.
-    private func approvals(of environment: EnvironmentID) -> Int {
+    package func approvals(of environment: EnvironmentID) -> Int {
         Int(self.states[environment]?.environment.approvals ?? 0)
     }
 
     /// Whether a command is to be tried first, because its environment asks for approvals.
     ///
     /// An emergency rollback never waits, nor does what the cluster itself does.
-    private func mayNeedApproval(_ command: Command) -> Bool {
+    func mayNeedApproval(_ command: Command) -> Bool {
         guard self.guardedCount > 0 else { return false }
         let place: EnvironmentID?
         switch command {
@@ -60,7 +72,8 @@ extension FlagStore {
         case .tenancy(let command):
             switch command.kind {
             // A stop without a winner returns the flag to a state that was approved.
-            case .decideProposal, .steer, .stopExperiment(_, _, winner: ""): return false
+            case .decideProposal, .commentOnProposal, .steer, .stopExperiment(_, _, winner: ""):
+                return false
             default: place = command.place
             }
         default: place = command.place
@@ -69,7 +82,7 @@ extension FlagStore {
     }
 
     /// The environment whose approvals effects need; `nil` when they change nothing of what users get.
-    private func environmentToAsk(
+    func environmentToAsk(
         before effects: [Effect],
         _ stamp: CommandStamp
     ) -> EnvironmentID? {
@@ -100,7 +113,8 @@ extension FlagStore {
     private mutating func propose(
         _ command: Command,
         _ effects: [Effect],
-        _ stamp: CommandStamp
+        _ stamp: CommandStamp,
+        answer: inout Revision
     ) throws(Refusal) -> [Effect] {
         guard let proposal = self.proposal(of: command, effects, stamp) else {
             throw Refusal(
@@ -110,6 +124,27 @@ extension FlagStore {
                     : .notProposable
             )
         }
+        guard let equal = self.openProposal(equalTo: proposal) else {
+            return try self.open(proposal, stamp)
+        }
+        answer = equal
+        return []
+    }
+
+    /// The ID of an open proposal by the same author with the same change; earlier releases open another.
+    private func openProposal(equalTo new: Proposal) -> Revision? {
+        guard self.cluster.format >= FormatLevel.events else { return nil }
+        return self.tenants[new.environment.organization]?.proposals.values.filter { old in
+            old.subject == new.subject && old.kind == new.kind && old.action == new.action
+                && old.environment == new.environment && old.proposedBy == new.proposedBy
+                && old.flag == new.flag && old.segment == new.segment && old.plan == new.plan
+                && old.setting == new.setting && old.experiment == new.experiment
+                && self.current(old).state == .open
+        }.map(\.id).min()
+    }
+
+    /// Keeps a new proposal.
+    mutating func open(_ proposal: Proposal, _ stamp: CommandStamp) throws(Refusal) -> [Effect] {
         let organization = proposal.environment.organization
         let proposals = self.tenants[organization]?.proposals ?? RecentItems()
         guard proposals.count - proposals.endedCount < self.limits.openProposalsMax else {
@@ -148,6 +183,7 @@ extension FlagStore {
         }
         // Its step would begin without its release.
         if case .controlRelease = command { return nil }
+        guard effects.appliedChangeSet == nil else { return nil }
         for effect in effects {
             switch effect {
             case .flag(let row):

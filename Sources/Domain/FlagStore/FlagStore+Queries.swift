@@ -175,7 +175,8 @@ extension FlagStore {
         guard self.hasEnvironment(environment) else { return nil }
         let proposals = self.tenants[environment.organization]?.proposals.sorted ?? []
         return proposals.reversed().filter { proposal in
-            proposal.environment == environment && (includeFinished || proposal.state == .open)
+            (includeFinished || proposal.state == .open)
+                && self.places(of: proposal).contains(environment)
         }.map(self.current)
     }
 

@@ -102,7 +102,8 @@ extension Command {
             false
         case .tenancy(let command):
             switch command.kind {
-            case .pruneHistory, .pruneUsage, .steer: false
+            case .pruneHistory, .pruneUsage, .steer, .stageChanges, .runChangeSet, .cancelChangeSet:
+                false
             default: true
             }
         default:

@@ -28,6 +28,14 @@ extension FlagStore {
         case .putCodeScan(let scan): try self.put(scan, stamp)
         case .removeCodeScan(let environment, let repository):
             try self.removeCodeScan(of: repository, in: environment, stamp)
+        case .stageChanges(let portion): try self.stage(portion, stamp)
+        case .submitChanges: preconditionFailure("a change set asks for its approvals itself")
+        case .runChangeSet(let organization, let id):
+            try self.runChangeSet(id, of: organization, stamp)
+        case .cancelChangeSet(let organization, let id):
+            try self.cancelChangeSet(id, of: organization, stamp)
+        case .commentOnProposal(let environment, let id, let message):
+            try self.comment(message, on: id, in: environment, stamp)
         }
     }
 
@@ -94,8 +102,23 @@ extension FlagStore {
         for stored in self.flags(in: id, includeArchived: true) ?? [] {
             try self.checkOverrides(of: stored.flag, stamp.authority, in: id)
         }
+        var effects: [Effect] = []
+        // Another environment of that name must not get their changes.
+        for set in self.changeSets(of: id.organization).reversed() where set.isWaiting {
+            guard set.home != id.environment, set.environments.contains(id.environment),
+                var stored = self.changeSets[id.organization, set.id], set.conflict == nil
+            else { continue }
+            stored.set.revision = stamp.revision
+            stored.set.conflict = ChangeConflict(
+                kind: ChangedObject.Kind.environment.rawValue,
+                subject: id.environment,
+                actor: stamp.actor,
+                revision: stamp.revision
+            )
+            effects += self.keep(stored)
+        }
         self.forget(id)
-        var effects: [Effect] = [.environmentRemoved(id)]
+        effects.append(.environmentRemoved(id))
         for token in self.tokens.all(of: id.organization) where token.environment == id.environment
         {
             self.tokens.remove(token)
@@ -138,6 +161,7 @@ extension FlagStore {
         }
         self.tenants[id.organization]?.alerts.removeAll { $0.environment == id }
         self.tenants[id.organization]?.proposals.removeAll { $0.environment == id }
+        self.changeSets.remove(of: id.organization) { $0.home == id.environment }
         for stored in self.experiments(in: id) {
             self.openExperimentHomes[stored.experiment.id] = nil
             self.usageLackingFields[stored.experiment.id] = nil
@@ -160,6 +184,7 @@ extension FlagStore {
         for token in self.tokens.all(of: id) { self.tokens.remove(token) }
         if !before.branding.host.isEmpty { self.hosts[before.branding.host] = nil }
         self.noteWriteQuota(before.quotas, Quotas())
+        self.changeSets.remove(of: id) { _ in true }
         self.tenants[id] = nil
         let row = self.history(.organization, id, of: "", from: before, to: nil, stamp)
         return self.endSignIns(of: id) { _ in true } + [.organizationRemoved(id), row]

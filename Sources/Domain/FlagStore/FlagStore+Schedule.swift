@@ -4,13 +4,20 @@ internal import HashTreeCollections
 
 extension FlagStore {
     /// What a leader should propose at `now`, earliest first, at most so many: dates of flags that
-    /// have come, and steps of releases that waited for time only.
+    /// have come, steps of releases that waited for time only, and change sets.
     ///
     /// Costs as much as there is due. A command that is proposed twice changes something once.
     package func due(now: Timestamp, limit: Int) -> [Command] {
         let early = self.earlyRecords(limit: limit)
         let due = self.agenda.due(at: now, limit: limit - early.count)
+        // Sets that are due together get a bounded number of revisions, so that other writes go between them.
+        var parts = 0
+        let set = self.changeSets.deadlines.prefix(limit - early.count - due.count) { deadline in
+            defer { parts += self.changeSets[deadline.organization, deadline.id]?.set.count ?? 0 }
+            return deadline.time <= now && parts < ChangeSetLimits.portionPartsMax
+        }
         return early + due.compactMap { self.command(for: $0) }
+            + set.map { .tenancy(TenancyCommand(kind: .runChangeSet($0.organization, $0.id))) }
     }
 
     private func command(for item: Agenda.Item) -> Command? {
@@ -30,7 +37,9 @@ extension FlagStore {
     }
 
     /// When the first thing that only waits for time is due; `nil` when nothing does.
-    package var nextDue: Timestamp? { self.agenda.first }
+    package var nextDue: Timestamp? {
+        [self.agenda.first, self.changeSets.deadlines.first?.time].compactMap(\.self).min()
+    }
 
     /// By the leader: records that a date of a flag has come, once.
     mutating func recordSchedule(

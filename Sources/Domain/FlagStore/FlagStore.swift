@@ -131,6 +131,7 @@ package struct FlagStore: Sendable {
     /// It is no part of the replicated state: each node counts from its own start, and no command reads it.
     package internal(set) var usageLackingFields: [Revision: [UsageDimension: ErrorCounts]] = [:]
     var agenda: Agenda
+    var changeSets = ChangeSetTable()
     /// Dates that are recorded and have not come: the time was ahead, and was corrected.
     var earlyDates = SortedChunks<Agenda.Item>()
     /// Organizations with a quota of writes: while there are none, no write looks for one.

@@ -33,6 +33,7 @@ extension FlagStoreContents {
         digest.feed(documents: self.releases)
         digest.feed(documents: self.alerts)
         if !isFirst { digest.feed(documents: self.proposals) }
+        if !self.changeSets.isEmpty { digest.feed(documents: self.changeSets.map(\.set)) }
         digest.feed(documents: self.totals)
         digest.feed(UInt64(self.windows.count))
         for window in self.windows {

@@ -72,6 +72,8 @@ package struct FlagStoreContents: Hashable, Sendable {
     package var alerts: [Alert]
     /// Sorted by id: those that are open, and the last ones that ended.
     package var proposals: [Proposal]
+    /// Sorted by id: those that are not finished, and the last ones that are.
+    package var changeSets: [StoredChangeSet]
     /// Sorted by environment and flag.
     package var totals: [UsageTotals]
     /// Sorted by organization: those with a quota of writes that have written.
@@ -104,6 +106,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         releases: [Release] = [],
         alerts: [Alert] = [],
         proposals: [Proposal] = [],
+        changeSets: [StoredChangeSet] = [],
         totals: [UsageTotals] = [],
         windows: [TenantWindow] = [],
         dropped: UInt64 = 0,
@@ -128,6 +131,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         self.releases = releases
         self.alerts = alerts
         self.proposals = proposals
+        self.changeSets = changeSets
         self.totals = totals
         self.windows = windows
         self.dropped = dropped

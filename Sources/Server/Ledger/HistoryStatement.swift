@@ -73,7 +73,7 @@ struct HistoryStatement: ~Copyable {
         self.row.integer(Int64(bitPattern: id))
         self.row.text(change.organization)
         self.row.text(change.environment)
-        self.row.text(change.kind.rawValue)
+        self.row.text(change.kindName)
         self.row.text(change.subject)
         self.row.integer(change.time)
         self.row.text(RecordedActor(actor: change.actor, token: change.token).text)

@@ -34,7 +34,7 @@ struct LedgerBatch {
     init(_ records: [LedgerRecord]) {
         self.history.reserveCapacity(records.count)
         for index in records.indices {
-            var rows: UInt64 = 0
+            var rows = (revision: Revision.zero, count: UInt64(0))
             for effect in records[index].effects {
                 self.add(effect, at: records[index].time, &rows)
             }
@@ -44,7 +44,7 @@ struct LedgerBatch {
         self.chooseSessions(records)
     }
 
-    private mutating func add(_ effect: Effect, at clock: Timestamp, _ rows: inout UInt64) {
+    private mutating func add(_ effect: Effect, at clock: Timestamp, _ rows: inout Rows) {
         switch effect {
         case .flag(let row):
             self.history.append(.flag(row, id: Self.id(row.revision, &rows)))
@@ -100,13 +100,17 @@ struct LedgerBatch {
         }
     }
 
-    private static func id(_ revision: Revision, _ rows: inout UInt64) -> UInt64 {
+    /// The revision of the last row, and the number of its rows; a change set has many revisions.
+    private typealias Rows = (revision: Revision, count: UInt64)
+
+    private static func id(_ revision: Revision, _ rows: inout Rows) -> UInt64 {
+        if rows.revision != revision { rows = (revision, 0) }
         precondition(
-            rows < HistoryHeads.rowsPerRevisionMax,
+            rows.count < HistoryHeads.rowsPerRevisionMax,
             "revision \(revision) has more than \(HistoryHeads.rowsPerRevisionMax) rows of history"
         )
-        defer { rows += 1 }
-        return HistoryHeads.id(revision, rows)
+        defer { rows.count += 1 }
+        return HistoryHeads.id(revision, rows.count)
     }
 
     /// Each row names the revision that it replaces: the rows that nobody names are the last ones.

@@ -98,6 +98,7 @@ struct LedgerTransaction {
         case .releaseForgotten(let id): try self.database.remove(Release.self, id)
         case .proposal(let proposal): try self.database.write(proposal)
         case .proposalForgotten(let id): try self.database.remove(Proposal.self, id)
+        case .changeSet, .changeSetPortion, .changeSetForgotten: break
         case .flagDeleted(let environment, let key):
             try self.database.remove(
                 FlagStoreContents.EnvironmentFlag.self,

@@ -55,6 +55,9 @@ extension Caller {
     /// Whether it may know who owns and changes flags: applications may not, for their users read what they do.
     var mayReadNames: Bool { self.authority.role.isHuman }
 
+    /// Whether it is a person, whichever token they use.
+    var isMember: Bool { self.actor.hasPrefix("member/") }
+
     /// The only organization that a request is about; `nil` when it is about all.
     ///
     /// A request that names none is about all that the caller may see.

@@ -6,6 +6,7 @@ package import Flags
 package import Ledger
 package import PeerProtocol
 package import Replica
+package import TimeZones
 
 /// A request that any node answers, whichever transport it came by.
 ///
@@ -40,6 +41,8 @@ package enum NodeWork: Sendable {
     case restore(WriteRequest, @Sendable (Ledger) throws(Status) -> Flag)
     /// Run the Prometheus queries of this write, and then answer it.
     case checkQueries(WriteRequest, packed: [UInt8])
+    /// Plan a change set, and have it committed.
+    case changeSet(PlanningJob)
     /// Have the leader change the cluster.
     case administer(ClusterAction)
     /// Suffer a fault.
@@ -99,6 +102,8 @@ package struct ServiceContext {
     package var queryWarnings: [Phrase]?
     /// `nil` outside a running node.
     package var channels: (any ChannelSource)?
+    /// The time zone with an IANA name; `nil` if the machine has none.
+    package var timeZone: @Sendable (String) -> TimeZoneRules? = { _ in nil }
     /// Whether the node's configuration allows drills.
     package var allowsDrills = false
 

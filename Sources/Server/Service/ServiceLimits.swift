@@ -19,6 +19,10 @@ package enum ServiceLimits {
     package static let signInsPerWindowMax = 400
     package static let signInWindowMilliseconds: Int64 = 10_000
     static let historyRowsMax = 1_000
+    /// The changed objects that the answer to a change set lists, unless the request says another number.
+    package static let listedChanges = 100
+    /// The warnings of one plan.
+    static let planWarningsMax = 200
     /// A node that has applied this many entries less than it should is reported as lagging: more
     /// than a busy cluster commits between two reports.
     static let laggingEntriesMin: UInt64 = 50_000

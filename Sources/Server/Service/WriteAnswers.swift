@@ -14,11 +14,8 @@ extension WriteRequest: ServedRequest {
         {
             return try self.answer(revoking: certificates, terms, in: context)
         }
-        if case .createFlag(let environment, var flag) = self.command, !self.choosesClientSide,
-            context.store.environment(environment)?.hidesNewFlags == true
-        {
-            flag.clientSide = false
-            return try self.answer(with: .createFlag(environment, flag), in: context)
+        if let command = self.commandHidingNewFlag(in: context.store) {
+            return try self.answer(with: command, in: context)
         }
         guard case .restoreFlag(let environment, let key, _, let past) = self.command else {
             return try self.checkedAnswer(in: context)
@@ -27,18 +24,18 @@ extension WriteRequest: ServedRequest {
         guard past <= context.store.applied else { throw .notYet(past, context.store.applied) }
         return .node(
             .restore(self) { ledger throws(Status) in
-                let flag = try Status.reading { () throws(LedgerError) in
-                    try ledger.flag(environment, key, asOf: past)
-                }
-                guard let flag else {
-                    throw Status(
-                        code: .notFound,
-                        message: .noFlagAtRevision(key, environment, past)
-                    )
-                }
-                return flag
+                try ledger.pastFlag(key, in: environment, asOf: past)
             }
         )
+    }
+
+    /// The creation of a flag that its environment hides from browsers; `nil` for all other writes.
+    func commandHidingNewFlag(in store: FlagStore) -> Command? {
+        guard case .createFlag(let environment, var flag) = self.command, !self.choosesClientSide,
+            store.environment(environment)?.hidesNewFlags == true
+        else { return nil }
+        flag.clientSide = false
+        return .createFlag(environment, flag)
     }
 
     /// Answers the restoring of a flag, once it is known what the flag was.
@@ -122,6 +119,23 @@ extension WriteRequest: ServedRequest {
     }
 }
 
+extension Ledger {
+    /// A flag as it was at a revision.
+    func pastFlag(
+        _ key: FlagKey,
+        in environment: EnvironmentID,
+        asOf past: Revision
+    ) throws(Status) -> Flag {
+        let flag = try Status.reading { () throws(LedgerError) in
+            try self.flag(environment, key, asOf: past)
+        }
+        guard let flag else {
+            throw Status(code: .notFound, message: .noFlagAtRevision(key, environment, past))
+        }
+        return flag
+    }
+}
+
 extension ChangeImpact {
     /// The notes, as answers contain them.
     package var effects: [UserEffect] {
@@ -138,7 +152,11 @@ extension Command {
             switch self {
             case .recordSchedule, .advanceRelease, .recordUsage: true
             case .cluster(let command): command.isOwn
-            case .tenancy(let command): if case .steer = command.kind { true } else { false }
+            case .tenancy(let command):
+                switch command.kind {
+                case .steer, .stageChanges, .submitChanges, .runChangeSet: true
+                default: false
+                }
             default: false
             }
         guard isOwn else { return }
@@ -169,8 +187,9 @@ extension WriteRequest {
 
     /// The stamp that the write would get as the next entry of the log.
     func stamp(after store: FlagStore, by caller: Caller, at now: Timestamp) -> CommandStamp {
-        CommandStamp(
-            revision: Revision(store.applied.rawValue + 1),
+        let reserved = store.revisionsToReserve(for: self.command, isProposal: self.isProposal)
+        return CommandStamp(
+            revision: Revision(store.applied.rawValue + UInt64(reserved) + 1),
             time: now,
             actor: caller.actor,
             authority: caller.authority,
@@ -183,13 +202,17 @@ extension WriteRequest {
 
     /// Refuses what nodes of an earlier release would pass over.
     package func checkFormat(_ format: UInt32) throws(Status) {
-        guard self.format > format else { return }
-        throw Status(
-            code: .failedPrecondition,
-            message: .upgradeNodesFirst,
-            detail: ErrorDetail(reason: "FORMAT_LEVEL")
-        )
+        guard self.format <= format else { throw .formatTooLow }
     }
+}
+
+extension Status {
+    /// Some nodes are of an earlier release.
+    static let formatTooLow = Status(
+        code: .failedPrecondition,
+        message: .upgradeNodesFirst,
+        detail: ErrorDetail(reason: "FORMAT_LEVEL")
+    )
 }
 
 extension WritePreview {
@@ -205,7 +228,7 @@ extension WritePreview {
             )
         case .history(let row):
             self.init(
-                kind: row.kind.rawValue,
+                kind: row.kindName,
                 subject: row.subject,
                 before: row.before,
                 after: row.after

@@ -49,7 +49,7 @@ struct Tenant {
             command = .createFlag(environment, definition)
         }
         let applied = self.apply(command)
-        return Publication(store: self.store, changes: [applied.change].compactMap { $0 })
+        return Publication(store: self.store, changes: applied.changes)
     }
 }
 

@@ -297,6 +297,6 @@ extension Tenant {
         if case .refused(let refusal) = applied.outcome {
             Issue.record("\(command) was refused: \(refusal.message)")
         }
-        return Publication(store: self.store, changes: [applied.change].compactMap { $0 })
+        return Publication(store: self.store, changes: applied.changes)
     }
 }

@@ -119,7 +119,7 @@ private struct RandomWatches {
         let isMany = self.random.next(in: 0...39) == 0
         for _ in 0..<self.random.next(in: isMany ? 300...400 : 1...4) {
             let (place, command) = self.command(in: isMany ? Self.places[0] : nil)
-            guard let change = self.tenant.apply(command).change else { continue }
+            guard let change = self.tenant.apply(command).changes.first else { continue }
             self.changes[place, default: []].append(change.revision)
             changes.append(change)
         }
@@ -130,7 +130,7 @@ private struct RandomWatches {
     private mutating func replace() {
         for _ in 0..<3 {
             let (place, command) = self.command()
-            guard let change = self.tenant.apply(command).change else { continue }
+            guard let change = self.tenant.apply(command).changes.first else { continue }
             self.changes[place, default: []].append(change.revision)
         }
         self.hub.adopt(Publication(store: self.tenant.store, changes: [], isReplaced: true))

@@ -65,7 +65,7 @@ struct WatchTurnTests {
             definition.variations = ["on", "off"].map { Variation(name: $0, value: .string(text)) }
             definition.onVariation = "on"
             definition.offVariation = "off"
-            #expect(tenant.apply(.createFlag(Self.place, definition)).change != nil)
+            #expect(tenant.apply(.createFlag(Self.place, definition)).changes.count == 1)
         }
         var hub = WatchHub<WatchEvent>(store: tenant.store)
         var sink = RecordingSink()
@@ -128,14 +128,14 @@ struct WatchTurnTests {
     @Test func aSegmentOfThousandsOfFlagsIsEvaluatedOverManyTurns() {
         var tenant = Tenant()
         var segment = SegmentDefinition(key: "beta")
-        #expect(tenant.apply(.putSegment(Self.place, segment)).change != nil)
+        #expect(tenant.apply(.putSegment(Self.place, segment)).changes.count == 1)
         for number in 0..<1_500 {
             var definition = FlagDefinition(key: FlagKey("f\(1_000 + number)"))
             definition.enabled = number % 2 == 0
             definition.status = .active
             let clause = Clause(attribute: "", .segment, [.string("beta")])
             definition.targeting.rules = [Rule(id: "r", clauses: [clause], serve: .variation("on"))]
-            #expect(tenant.apply(.createFlag(Self.place, definition)).change != nil)
+            #expect(tenant.apply(.createFlag(Self.place, definition)).changes.count == 1)
         }
         var hub = WatchHub<WatchEvent>(store: tenant.store)
         var sink = RecordingSink()
@@ -146,7 +146,7 @@ struct WatchTurnTests {
         hub.settle(to: &sink)
         sink.events = [:]
         segment.included = ["u"]
-        let change = tenant.apply(.putSegment(Self.place, segment)).change
+        let change = tenant.apply(.putSegment(Self.place, segment)).changes.first
         hub.adopt(Publication(store: tenant.store, changes: [change].compactMap { $0 }))
         hub.takeTurn(to: &sink)
         #expect(sink.events.isEmpty && hub.hasWork)
@@ -257,6 +257,6 @@ extension Tenant {
         in environment: EnvironmentID
     ) -> Publication {
         let applied = self.apply(.emergencyRollback(environment, FlagKey(key)))
-        return Publication(store: self.store, changes: [applied.change].compactMap { $0 })
+        return Publication(store: self.store, changes: applied.changes)
     }
 }

@@ -33,7 +33,7 @@ struct CodeScanTests {
     @Test mutating func anUploadAddsNoHistoryAndPushesNothing() {
         let applied = self.upload(1)
         #expect(applied.effects == self.store.codeScans(in: Self.place).map(Effect.codeScan))
-        #expect(applied.effects.count == 1 && applied.change == nil)
+        #expect(applied.effects.count == 1 && applied.changes.isEmpty)
     }
 
     @Test mutating func aScanCanBeReplacedAtTheLimitOfRepositories() {

@@ -20,7 +20,7 @@ import Testing
             #expect(!flag.enabled && flag.rollout == .none && flag.status == .rolledBack)
             #expect(applied.row?.action == .emergencyRollback && applied.row?.reason == "errors")
             #expect(applied.row?.before?.status == (path.last ?? .draft))
-            #expect(applied.change?.isUrgent == true)
+            #expect(applied.changes.first?.isUrgent == true)
             let alert = try #require(applied.alerts.first)
             #expect(alert.kind == .emergencyRollback && alert.raisedBy == "ops")
             #expect(alert.message == "ops rolled back flag checkout in acme/production: errors")

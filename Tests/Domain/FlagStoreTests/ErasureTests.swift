@@ -35,7 +35,7 @@ import Testing
         log.apply(.removeMember("acme", name))
         let revision = log.flag("checkout")?.revision
         let erased = log.apply(erase)
-        #expect(erased.refusal == nil && erased.change == nil)
+        #expect(erased.refusal == nil && erased.changes.isEmpty)
         #expect(!"\(erased.rows)".contains(name))
         var contents = log.store.contents()
         contents.sessions = []

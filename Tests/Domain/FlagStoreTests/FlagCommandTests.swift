@@ -12,7 +12,7 @@ import Testing
         #expect(flag.createdBy == "ana" && flag.createdAt.milliseconds == log.time)
         let row = try #require(applied.row)
         #expect(row.action == .create && row.before == nil && row.after == flag)
-        #expect(applied.change?.flag == flag)
+        #expect(applied.changes.first?.flag == flag)
     }
 
     @Test func aKeyStaysTakenEvenWhenItsFlagIsArchived() {

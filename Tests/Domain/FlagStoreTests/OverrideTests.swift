@@ -222,7 +222,7 @@ import Testing
         let plan = ReleasePlan(steps: [ReleaseStep(rollout: .all, holdMilliseconds: 60_000)])
         log.apply(.startRelease(Log.production, Self.key, plan))
         let applied = log.apply(self.restore(before))
-        #expect(applied.change?.isUrgent == true)
+        #expect(applied.changes.first?.isUrgent == true)
         #expect(applied.alerts.map(\.kind) == [.rollback])
         #expect(applied.releases.map(\.state) == [.rolledBack])
         #expect(log.flag("checkout")?.release == nil && log.store.overview().rollbackAlerts == 1)

@@ -32,7 +32,7 @@ import Testing
         #expect(log.apply(self.rollout, actor: "ana").refusal == .illegalTransition)
         let proposed = log.apply(self.rollout, actor: "ana", reason: "launch", isProposal: true)
         let id = log.store.applied
-        #expect(proposed.refusal == nil && proposed.change == nil)
+        #expect(proposed.refusal == nil && proposed.changes.isEmpty)
         #expect(log.flag("checkout")?.rollout == RolloutPercentage.none)
         #expect(log.apply(self.decide(id), actor: "ana").refusal == .permissionDenied)
         let made = log.apply(self.decide(id), actor: "luis")
@@ -49,9 +49,9 @@ import Testing
         var log = self.guarded(approvals: 2)
         log.apply(self.rollout, actor: "ana", isProposal: true)
         let id = log.store.applied
-        #expect(log.apply(self.decide(id), actor: "luis").change == nil)
+        #expect(log.apply(self.decide(id), actor: "luis").changes.isEmpty)
         #expect(log.apply(self.decide(id), actor: "luis").refusal == .illegalTransition)
-        #expect(log.apply(self.decide(id), actor: "eva").change != nil)
+        #expect(log.apply(self.decide(id), actor: "eva").changes.count == 1)
     }
 
     @Test("Nothing else is made than what was approved")
@@ -105,12 +105,12 @@ import Testing
         let id = log.store.applied
         #expect(log.apply(self.decide(id), actor: "member/acme/eva").refusal == nil)
         log.apply(.removeMember("acme", "eva"))
-        #expect(log.apply(self.decide(id), actor: "member/acme/luis").change == nil)
+        #expect(log.apply(self.decide(id), actor: "member/acme/luis").changes.isEmpty)
         // One is enough from now on, and Luis has approved.
         var production = Environment(id: Log.production, name: "Production")
         production.approvals = 1
         log.apply(.putEnvironment(production))
-        #expect(log.apply(self.decide(id), actor: "member/acme/luis").change != nil)
+        #expect(log.apply(self.decide(id), actor: "member/acme/luis").changes.count == 1)
     }
 
     @Test func developersWithdrawWhatTheyProposedAndNothingElse() throws {

@@ -71,7 +71,7 @@ import Testing
         let created = log.apply(self.segment("beta"))
         let segment = try #require(log.store.segment(Log.production, "beta"))
         #expect(created.effects.first == .segment(Log.production, segment))
-        #expect(created.rows.map(\.action) == [.create] && created.change != nil)
+        #expect(created.rows.map(\.action) == [.create] && created.changes.count == 1)
         #expect(log.apply(self.segment("beta")).effects.isEmpty)
         let definition = SegmentDefinition(key: "beta", included: ["u"])
         let updated = log.apply(.putSegment(Log.production, definition), actor: "ben")
@@ -83,7 +83,7 @@ import Testing
         #expect(after.createdAt == segment.createdAt && after.revision == log.store.applied)
         let removed = log.apply(.removeSegment(Log.production, key: "beta"))
         #expect(removed.rows.map(\.action) == [.remove] && removed.rows[0].after == .null)
-        #expect(removed.change?.item == .segmentRemoved("beta"))
+        #expect(removed.changes.first?.item == .segmentRemoved("beta"))
         #expect(log.apply(.removeSegment(Log.production, key: "beta")).refusal == .notFound)
     }
 

@@ -21,7 +21,7 @@ import Testing
         let manager = Authority(role: .releaseManager, organization: "acme")
         #expect(log.apply(delete, as: manager).refusal == .permissionDenied)
         let deleted = log.apply(delete, as: Self.admin)
-        #expect(deleted.row == nil && deleted.change == nil && deleted.refusal == nil)
+        #expect(deleted.row == nil && deleted.changes.isEmpty && deleted.refusal == nil)
         #expect(log.flag("checkout") == nil)
         #expect(log.create("checkout").refusal == nil)
     }

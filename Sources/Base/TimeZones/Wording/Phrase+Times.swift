@@ -4,6 +4,10 @@ internal import BanderaValues
 extension Phrase {
     static let writtenTime = Phrase(en: "'{0}' {1}", es: "«{0}» {1}")
     static let isOutOfRange = Phrase(en: "is out of range", es: "está fuera de rango")
+    static let repeatedTime = Phrase(
+        en: "the clocks of {0} show that time twice: write {1} or {2}",
+        es: "los relojes de {0} marcan esa hora dos veces: escribe {1} o {2}"
+    )
     static let skippedTime = Phrase(
         en: "{0} does not exist in {1}, where clocks are set forward then: choose a later time",
         es: "{0} no existe en {1} porque a esa hora se adelanta el reloj: elige una hora posterior"

@@ -3,9 +3,11 @@
 #define CMESSAGES_H
 
 #include <stdint.h>
+#include "bandera/client/v1/changes.pb-c.h"
 #include "bandera/client/v1/client.pb-c.h"
 #include "bandera/client/v1/copies.pb-c.h"
 #include "bandera/client/v1/notifications.pb-c.h"
+#include "bandera/flags/v1/changesets.pb-c.h"
 #include "bandera/flags/v1/deliveries.pb-c.h"
 #include "bandera/flags/v1/experiments.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"

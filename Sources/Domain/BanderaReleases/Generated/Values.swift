@@ -198,7 +198,7 @@ package struct Proposal: Hashable, Sendable {
     package var id: Revision
     /// Where it is made.
     package var environment: EnvironmentID
-    /// `flag`, `segment`, `release` or `environment`.
+    /// `flag`, `segment`, `release`, `experiment`, `environment` or `change_set`.
     package var kind: String
     /// The key of what it changes; of an environment its id.
     package var subject: String
@@ -236,6 +236,8 @@ package struct Proposal: Hashable, Sendable {
     package var finishedReason: String
     /// The experiment that will start.
     package var experiment: ExperimentPlan?
+    /// The comments, oldest first.
+    package var comments: [Proposal.Comment]
 
     package init(
         id: Revision,
@@ -258,7 +260,8 @@ package struct Proposal: Hashable, Sendable {
         finishedBy: String = "",
         revision: Revision,
         finishedReason: String = "",
-        experiment: ExperimentPlan? = nil
+        experiment: ExperimentPlan? = nil,
+        comments: [Proposal.Comment] = []
     ) {
         self.id = id
         self.environment = environment
@@ -281,6 +284,7 @@ package struct Proposal: Hashable, Sendable {
         self.revision = revision
         self.finishedReason = finishedReason
         self.experiment = experiment
+        self.comments = comments
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -294,6 +298,7 @@ package struct Proposal: Hashable, Sendable {
             && lhs.approvals == rhs.approvals && lhs.finishedAt == rhs.finishedAt
             && lhs.finishedBy.isSame(as: rhs.finishedBy) && lhs.revision == rhs.revision
             && lhs.finishedReason.isSame(as: rhs.finishedReason) && lhs.experiment == rhs.experiment
+            && lhs.comments == rhs.comments
     }
 }
 
@@ -301,13 +306,13 @@ extension Proposal: Documented {
     private static let names = [
         "id", "environment", "kind", "subject", "action", "based_on", "flag", "segment", "plan",
         "setting", "state", "reason", "proposed_by", "proposed_with", "proposed_at", "approvals",
-        "finished_at", "finished_by", "revision", "finished_reason", "experiment",
+        "finished_at", "finished_by", "revision", "finished_reason", "experiment", "comments",
     ]
 
     /// An object of `id`, `environment`, `kind`, `subject`, `action`, `based_on`, `flag`,
     /// `segment`, `plan`, `setting`, `state`, `reason`, `proposed_by`, `proposed_with`,
     /// `proposed_at`, `approvals`, `finished_at`, `finished_by`, `revision`, `finished_reason`,
-    /// `experiment`.
+    /// `experiment`, `comments`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -323,6 +328,7 @@ extension Proposal: Documented {
             "finished_by": .text(self.finishedBy), "revision": .whole(self.revision.rawValue),
             "finished_reason": .text(self.finishedReason),
             "experiment": self.experiment.map(\.document) ?? .null,
+            "comments": .documents(self.comments),
         ])
     }
 
@@ -354,7 +360,56 @@ extension Proposal: Documented {
             finishedBy: try reader.text("finished_by", default: ""),
             revision: try Revision(reader.whole("revision")),
             finishedReason: try reader.text("finished_reason", default: ""),
-            experiment: try reader.itemIfAny("experiment")
+            experiment: try reader.itemIfAny("experiment"),
+            comments: try reader.items("comments")
+        )
+    }
+}
+
+extension Proposal {
+    /// A remark of a reviewer or of the author.
+    package struct Comment: Hashable, Sendable {
+        /// The author.
+        package var actor: String
+        /// The time.
+        package var time: Timestamp
+        /// The text.
+        package var body: String
+
+        package init(actor: String, time: Timestamp, body: String) {
+            self.actor = actor
+            self.time = time
+            self.body = body
+        }
+
+        /// Compares strings by their bytes, without Unicode normalization.
+        package static func == (lhs: Self, rhs: Self) -> Bool {
+            lhs.actor.isSame(as: rhs.actor) && lhs.time == rhs.time && lhs.body.isSame(as: rhs.body)
+        }
+    }
+}
+
+extension Proposal.Comment: Documented {
+    private static let names = ["actor", "time", "body"]
+
+    /// An object of `actor`, `time`, `body`.
+    package var document: Value {
+        .document([
+            "actor": .string(self.actor), "time": .moment(self.time), "body": .string(self.body),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a comment", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            actor: try reader.text("actor"),
+            time: try reader.moment("time"),
+            body: try reader.text("body")
         )
     }
 }

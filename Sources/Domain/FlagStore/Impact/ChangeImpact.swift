@@ -99,6 +99,19 @@ package struct ChangeImpact: Hashable, Sendable {
         }
     }
 
+    /// Adds the impact in another environment; its sentences name that, if it is given.
+    mutating func add(_ other: ChangeImpact, in environment: EnvironmentID?) {
+        self.impacts += other.impacts
+        self.skippedCount += other.skippedCount
+        self.allNotes += other.allNotes.map { note in
+            Note(
+                kind: note.kind,
+                flag: note.flag,
+                text: environment.map { .inEnvironment($0, note.text) } ?? note.text
+            )
+        }
+    }
+
     /// Whether any user can receive another value, now or after a date.
     package var affectsUsers: Bool { !self.impacts.isEmpty || self.skippedCount > 0 }
 

@@ -15,6 +15,9 @@ struct RecentItems<Item: Sendable>: Sendable {
     /// How many are over.
     var endedCount: Int { self.ended.count }
 
+    /// Whether any is not over.
+    var hasUnended: Bool { self.count > self.endedCount }
+
     /// In no order.
     var values: TreeDictionary<Revision, Item>.Values { self.items.values }
 

@@ -247,6 +247,16 @@ extension TenancyCommand {
         case stopExperiment(EnvironmentID, FlagKey, winner: String)
         /// Written by the leader: a decision or a result of an experiment.
         case steer(SteeringCommand)
+        /// Written by a node for its caller: parts of a change set that is too large for one entry.
+        case stageChanges(ChangeSetPortion)
+        /// Written by a node for its caller: apply, propose or schedule a change set.
+        case submitChanges(ChangeSubmission)
+        /// Written by the leader: the time of a change set has come.
+        case runChangeSet(String, Revision)
+        /// Cancel a change set that is scheduled or proposed.
+        case cancelChangeSet(String, Revision)
+        /// Comment on a proposal.
+        case commentOnProposal(EnvironmentID, Revision, String)
     }
 
     /// The environment of its object; `nil` if that belongs to none.
@@ -264,6 +274,11 @@ extension TenancyCommand {
         case .startExperiment(let environment, _, _): environment
         case .stopExperiment(let environment, _, _): environment
         case .steer(let value): value.environment
+        case .stageChanges: nil
+        case .submitChanges: nil
+        case .runChangeSet: nil
+        case .cancelChangeSet: nil
+        case .commentOnProposal(let environment, _, _): environment
         }
     }
 
@@ -282,6 +297,11 @@ extension TenancyCommand {
         case .startExperiment(let environment, _, _): environment.organization
         case .stopExperiment(let environment, _, _): environment.organization
         case .steer(let value): value.environment.organization
+        case .stageChanges(let value): value.organization
+        case .submitChanges(let value): value.organization
+        case .runChangeSet(let organization, _): organization
+        case .cancelChangeSet(let organization, _): organization
+        case .commentOnProposal(let environment, _, _): environment.organization
         }
     }
 
@@ -303,6 +323,11 @@ extension TenancyCommand {
         case .startExperiment: .release
         case .stopExperiment: .release
         case .steer: .manageCluster
+        case .stageChanges: .openSession
+        case .submitChanges: .openSession
+        case .runChangeSet: .manageCluster
+        case .cancelChangeSet: .openSession
+        case .commentOnProposal: .prepare
         }
     }
 
@@ -322,6 +347,11 @@ extension TenancyCommand {
         case .startExperiment(_, let flag, _): ("start", "experiment", flag.rawValue)
         case .stopExperiment(_, let flag, _): ("stop", "experiment", flag.rawValue)
         case .steer(let value): ("steer", "experiment", value.flag.rawValue)
+        case .stageChanges: ("stage", "change_set", "")
+        case .submitChanges: ("submit", "change_set", "")
+        case .runChangeSet(_, let id): ("run", "change_set", id.description)
+        case .cancelChangeSet(_, let id): ("cancel", "change_set", id.description)
+        case .commentOnProposal(_, let id, _): ("comment", "proposal", id.description)
         }
     }
 
@@ -340,6 +370,11 @@ extension TenancyCommand {
         case .startExperiment: 2
         case .stopExperiment: 2
         case .steer: 2
+        case .stageChanges: 3
+        case .submitChanges: 3
+        case .runChangeSet: 3
+        case .cancelChangeSet: 3
+        case .commentOnProposal: 3
         }
     }
 }

@@ -1298,6 +1298,10 @@ public struct Alert: Hashable, Sendable {
     ///
     /// The kind is `release_stopped`, because older clients reject other kinds.
     public var isWarning: Bool
+    /// The scheduled change set that did not run; 0 for other alerts.
+    ///
+    /// The kind is then `release_stopped`, too.
+    public var changeSet: Revision
 
     /// Creates a value without validating it.
     public init(
@@ -1311,7 +1315,8 @@ public struct Alert: Hashable, Sendable {
         acknowledgedAt: Timestamp? = nil,
         acknowledgedBy: String = "",
         deliveries: [Alert.Delivery] = [],
-        isWarning: Bool = false
+        isWarning: Bool = false,
+        changeSet: Revision = .zero
     ) {
         self.id = id
         self.environment = environment
@@ -1324,6 +1329,7 @@ public struct Alert: Hashable, Sendable {
         self.acknowledgedBy = acknowledgedBy
         self.deliveries = deliveries
         self.isWarning = isWarning
+        self.changeSet = changeSet
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1333,14 +1339,14 @@ public struct Alert: Hashable, Sendable {
             && lhs.raisedAt == rhs.raisedAt && lhs.raisedBy.isSame(as: rhs.raisedBy)
             && lhs.acknowledgedAt == rhs.acknowledgedAt
             && lhs.acknowledgedBy.isSame(as: rhs.acknowledgedBy) && lhs.deliveries == rhs.deliveries
-            && lhs.isWarning == rhs.isWarning
+            && lhs.isWarning == rhs.isWarning && lhs.changeSet == rhs.changeSet
     }
 }
 
 extension Alert: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 11 + self.environment.packedBytesMax + self.flag.packedBytesMax
+        fieldBytesMax * 12 + self.environment.packedBytesMax + self.flag.packedBytesMax
             + self.message.packedBytesMax + self.raisedBy.packedBytesMax
             + self.acknowledgedBy.packedBytesMax + self.deliveries.packedBytesMax
     }
@@ -1349,11 +1355,11 @@ extension Alert: Packed {
 extension Alert: Documented {
     private static let names = [
         "id", "environment", "flag", "kind", "message", "raised_at", "raised_by", "acknowledged_at",
-        "acknowledged_by", "deliveries", "warning",
+        "acknowledged_by", "deliveries", "warning", "change_set",
     ]
 
     /// An object of `id`, `environment`, `flag`, `kind`, `message`, `raised_at`, `raised_by`,
-    /// `acknowledged_at`, `acknowledged_by`, `deliveries`, `warning`.
+    /// `acknowledged_at`, `acknowledged_by`, `deliveries`, `warning`, `change_set`.
     public var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "environment": .string(self.environment.description),
@@ -1362,6 +1368,7 @@ extension Alert: Documented {
             "raised_by": .text(self.raisedBy), "acknowledged_at": .moment(self.acknowledgedAt),
             "acknowledged_by": .text(self.acknowledgedBy),
             "deliveries": .documents(self.deliveries), "warning": .ifTrue(self.isWarning),
+            "change_set": .revision(self.changeSet),
         ])
     }
 
@@ -1383,7 +1390,8 @@ extension Alert: Documented {
             acknowledgedAt: try reader.momentIfAny("acknowledged_at"),
             acknowledgedBy: try reader.text("acknowledged_by", default: ""),
             deliveries: try reader.items("deliveries"),
-            isWarning: try reader.bool("warning", default: false)
+            isWarning: try reader.bool("warning", default: false),
+            changeSet: try reader.revision("change_set")
         )
     }
 }

@@ -614,7 +614,7 @@ extension FlagDefinition: Fielded {
     }
 
     /// Makes a field what it is in `other`.
-    mutating func take(_ field: Flag.Field, from other: FlagDefinition) {
+    package mutating func take(_ field: Flag.Field, from other: FlagDefinition) {
         switch field {
         case .key: self.key = other.key
         case .name: self.name = other.name

@@ -1194,3 +1194,406 @@ extension Experiment: Documented {
         )
     }
 }
+
+/// Consecutive parts of a change set.
+package struct ChangeSetPortion: Hashable, Sendable {
+    /// The organization that all parts belong to.
+    package var organization: String
+    /// The change set; 0 for its first portion.
+    package var id: Revision
+    /// The number of parts in earlier portions.
+    package var offset: UInt32
+    /// The parts.
+    package var parts: [ChangePart]
+    /// The size of the parts in the log.
+    package var bytes: UInt32
+
+    package init(
+        organization: String,
+        id: Revision = .zero,
+        offset: UInt32 = 0,
+        parts: [ChangePart] = [],
+        bytes: UInt32 = 0
+    ) {
+        self.organization = organization
+        self.id = id
+        self.offset = offset
+        self.parts = parts
+        self.bytes = bytes
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.id == rhs.id
+            && lhs.offset == rhs.offset && lhs.parts == rhs.parts && lhs.bytes == rhs.bytes
+    }
+}
+
+/// The last entry of a change set.
+///
+/// Its reason, and whether it is a proposal, are those of the write.
+package struct ChangeSubmission: Hashable, Sendable {
+    /// The organization that all parts belong to.
+    package var organization: String
+    /// The last portion, which is the only one of a small set.
+    package var portion: ChangeSetPortion
+    /// The environment that lists its proposal and its alert, without the organization.
+    package var home: String
+    /// The time at which it runs; `nil` for at once.
+    package var at: Timestamp?
+    /// As in `ChangeSet`.
+    package var source: String
+    /// As in `ChangeSet`.
+    package var undoes: Revision
+
+    package init(
+        organization: String,
+        portion: ChangeSetPortion,
+        home: String = "",
+        at: Timestamp? = nil,
+        source: String = "",
+        undoes: Revision = .zero
+    ) {
+        self.organization = organization
+        self.portion = portion
+        self.home = home
+        self.at = at
+        self.source = source
+        self.undoes = undoes
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.portion == rhs.portion
+            && lhs.home.isSame(as: rhs.home) && lhs.at == rhs.at
+            && lhs.source.isSame(as: rhs.source) && lhs.undoes == rhs.undoes
+    }
+}
+
+/// Changes of one organization, with one author and one reason, that take effect entirely
+/// or not at all.
+package struct ChangeSet: Hashable, Sendable {
+    /// The revision of its first log entry.
+    ///
+    /// Its proposal has the same ID.
+    package var id: Revision
+    /// The organization that all changes belong to.
+    package var organization: String
+    /// The state.
+    package var state: ChangeSet.State
+    /// The operation that it comes from, such as `apply`, `promote`, `import` or `undo`; empty
+    /// for a list of changes.
+    package var source: String
+    /// The author's reason.
+    package var reason: String
+    /// The actor in whose name the changes are made.
+    package var author: String
+    /// The ID of the author's token; empty for a certificate.
+    package var authorToken: String
+    /// The time of submission.
+    package var createdAt: Timestamp
+    /// The time at which it runs; `nil` if it is not scheduled.
+    package var at: Timestamp?
+    /// The environments that it changes, without their organization, sorted.
+    package var environments: [String]
+    /// The keys of the first flags that it changes.
+    package var flags: [String]
+    /// The number of changes by action and kind, in the order of their first occurrence.
+    package var counts: [ChangeTally]
+    /// The size of its parts in the log.
+    package var bytes: UInt64
+    /// The later change that keeps it from running; `nil` if there is none.
+    package var conflict: ChangeConflict?
+    /// The cause of its failure, or the reason for its cancellation.
+    package var problem: String
+    /// Once it is applied, its changes have the revisions from this one through `revision`.
+    package var firstRevision: Revision
+    /// The time at which it was applied, was cancelled or failed.
+    package var finishedAt: Timestamp?
+    /// The actor who ended it.
+    package var finishedBy: String
+    /// The revision of its last change.
+    package var revision: Revision
+    /// The change set or revision that it undoes; 0 if it is no undo.
+    package var undoes: Revision
+    /// The environment that lists its proposal and its alert, without the organization; empty
+    /// if it ran at once.
+    package var home: String
+    /// Whether it was approved for its time.
+    package var isApproved: Bool
+
+    package init(
+        id: Revision,
+        organization: String,
+        state: ChangeSet.State,
+        source: String = "",
+        reason: String = "",
+        author: String,
+        authorToken: String = "",
+        createdAt: Timestamp,
+        at: Timestamp? = nil,
+        environments: [String] = [],
+        flags: [String] = [],
+        counts: [ChangeTally] = [],
+        bytes: UInt64 = 0,
+        conflict: ChangeConflict? = nil,
+        problem: String = "",
+        firstRevision: Revision = .zero,
+        finishedAt: Timestamp? = nil,
+        finishedBy: String = "",
+        revision: Revision,
+        undoes: Revision = .zero,
+        home: String = "",
+        isApproved: Bool = false
+    ) {
+        self.id = id
+        self.organization = organization
+        self.state = state
+        self.source = source
+        self.reason = reason
+        self.author = author
+        self.authorToken = authorToken
+        self.createdAt = createdAt
+        self.at = at
+        self.environments = environments
+        self.flags = flags
+        self.counts = counts
+        self.bytes = bytes
+        self.conflict = conflict
+        self.problem = problem
+        self.firstRevision = firstRevision
+        self.finishedAt = finishedAt
+        self.finishedBy = finishedBy
+        self.revision = revision
+        self.undoes = undoes
+        self.home = home
+        self.isApproved = isApproved
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.id == rhs.id && lhs.organization.isSame(as: rhs.organization) && lhs.state == rhs.state
+            && lhs.source.isSame(as: rhs.source) && lhs.reason.isSame(as: rhs.reason)
+            && lhs.author.isSame(as: rhs.author) && lhs.authorToken.isSame(as: rhs.authorToken)
+            && lhs.createdAt == rhs.createdAt && lhs.at == rhs.at
+            && lhs.environments.isSame(as: rhs.environments) && lhs.flags.isSame(as: rhs.flags)
+            && lhs.counts == rhs.counts && lhs.bytes == rhs.bytes && lhs.conflict == rhs.conflict
+            && lhs.problem.isSame(as: rhs.problem) && lhs.firstRevision == rhs.firstRevision
+            && lhs.finishedAt == rhs.finishedAt && lhs.finishedBy.isSame(as: rhs.finishedBy)
+            && lhs.revision == rhs.revision && lhs.undoes == rhs.undoes
+            && lhs.home.isSame(as: rhs.home) && lhs.isApproved == rhs.isApproved
+    }
+}
+
+extension ChangeSet: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 22 + self.organization.packedBytesMax + self.source.packedBytesMax
+            + self.reason.packedBytesMax + self.author.packedBytesMax
+            + self.authorToken.packedBytesMax + self.environments.packedBytesMax
+            + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
+            + self.problem.packedBytesMax + self.finishedBy.packedBytesMax
+            + self.home.packedBytesMax
+    }
+}
+
+extension ChangeSet: Documented {
+    private static let names = [
+        "id", "organization", "state", "source", "reason", "author", "author_token", "created_at",
+        "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
+        "finished_at", "finished_by", "revision", "undoes", "home", "approved",
+    ]
+
+    /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
+    /// `author_token`, `created_at`, `at`, `environments`, `flags`, `counts`, `bytes`,
+    /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
+    /// `undoes`, `home`, `approved`.
+    package var document: Value {
+        .document([
+            "id": .whole(self.id.rawValue), "organization": .string(self.organization),
+            "state": .string(self.state.rawValue), "source": .text(self.source),
+            "reason": .text(self.reason), "author": .string(self.author),
+            "author_token": .text(self.authorToken), "created_at": .moment(self.createdAt),
+            "at": .moment(self.at), "environments": .texts(self.environments),
+            "flags": .texts(self.flags), "counts": .documents(self.counts),
+            "bytes": .wholeIfAny(self.bytes), "conflict": self.conflict.map(\.document) ?? .null,
+            "problem": .text(self.problem), "first_revision": .revision(self.firstRevision),
+            "finished_at": .moment(self.finishedAt), "finished_by": .text(self.finishedBy),
+            "revision": .whole(self.revision.rawValue), "undoes": .revision(self.undoes),
+            "home": .text(self.home), "approved": .ifTrue(self.isApproved),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a change set", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            id: try Revision(reader.whole("id")),
+            organization: try reader.text("organization"),
+            state: try reader.choice("state"),
+            source: try reader.text("source", default: ""),
+            reason: try reader.text("reason", default: ""),
+            author: try reader.text("author"),
+            authorToken: try reader.text("author_token", default: ""),
+            createdAt: try reader.moment("created_at"),
+            at: try reader.momentIfAny("at"),
+            environments: try reader.texts("environments"),
+            flags: try reader.texts("flags"),
+            counts: try reader.items("counts"),
+            bytes: try reader.whole("bytes", default: 0),
+            conflict: try reader.itemIfAny("conflict"),
+            problem: try reader.text("problem", default: ""),
+            firstRevision: try reader.revision("first_revision"),
+            finishedAt: try reader.momentIfAny("finished_at"),
+            finishedBy: try reader.text("finished_by", default: ""),
+            revision: try Revision(reader.whole("revision")),
+            undoes: try reader.revision("undoes"),
+            home: try reader.text("home", default: ""),
+            isApproved: try reader.bool("approved", default: false)
+        )
+    }
+}
+
+/// The number of changes with one action on one kind of object.
+package struct ChangeTally: Hashable, Sendable {
+    /// Such as `create`, `update` or `archive`.
+    package var action: String
+    /// Such as `flag`, `segment` or `company`.
+    package var kind: String
+    /// The number.
+    package var count: UInt32
+
+    package init(action: String, kind: String, count: UInt32) {
+        self.action = action
+        self.kind = kind
+        self.count = count
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.action.isSame(as: rhs.action) && lhs.kind.isSame(as: rhs.kind) && lhs.count == rhs.count
+    }
+}
+
+extension ChangeTally: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 3 + self.action.packedBytesMax + self.kind.packedBytesMax
+    }
+}
+
+extension ChangeTally: Documented {
+    private static let names = ["action", "kind", "count"]
+
+    /// An object of `action`, `kind`, `count`.
+    package var document: Value {
+        .document([
+            "action": .string(self.action), "kind": .string(self.kind), "count": .whole(self.count),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a count of changes", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            action: try reader.text("action"),
+            kind: try reader.text("kind"),
+            count: try reader.whole("count")
+        )
+    }
+}
+
+/// A change of something that a waiting change set depends on.
+package struct ChangeConflict: Hashable, Sendable {
+    /// Such as `flag` or `segment`.
+    package var kind: String
+    /// The object's environment, without the organization; empty if it has none.
+    package var environment: String
+    /// The object's key or ID.
+    package var subject: String
+    /// The fields of a flag that both change.
+    package var fields: [String]
+    /// Whether the flag was rolled back.
+    package var isRollback: Bool
+    /// The actor who made the change.
+    package var actor: String
+    /// The revision of the change.
+    package var revision: Revision
+
+    package init(
+        kind: String,
+        environment: String = "",
+        subject: String,
+        fields: [String] = [],
+        isRollback: Bool = false,
+        actor: String,
+        revision: Revision
+    ) {
+        self.kind = kind
+        self.environment = environment
+        self.subject = subject
+        self.fields = fields
+        self.isRollback = isRollback
+        self.actor = actor
+        self.revision = revision
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.kind.isSame(as: rhs.kind) && lhs.environment.isSame(as: rhs.environment)
+            && lhs.subject.isSame(as: rhs.subject) && lhs.fields.isSame(as: rhs.fields)
+            && lhs.isRollback == rhs.isRollback && lhs.actor.isSame(as: rhs.actor)
+            && lhs.revision == rhs.revision
+    }
+}
+
+extension ChangeConflict: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 7 + self.kind.packedBytesMax + self.environment.packedBytesMax
+            + self.subject.packedBytesMax + self.fields.packedBytesMax + self.actor.packedBytesMax
+    }
+}
+
+extension ChangeConflict: Documented {
+    private static let names = [
+        "kind", "environment", "subject", "fields", "rollback", "actor", "revision",
+    ]
+
+    /// An object of `kind`, `environment`, `subject`, `fields`, `rollback`, `actor`,
+    /// `revision`.
+    package var document: Value {
+        .document([
+            "kind": .string(self.kind), "environment": .text(self.environment),
+            "subject": .string(self.subject), "fields": .texts(self.fields),
+            "rollback": .ifTrue(self.isRollback), "actor": .string(self.actor),
+            "revision": .whole(self.revision.rawValue),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a conflict", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            kind: try reader.text("kind"),
+            environment: try reader.text("environment", default: ""),
+            subject: try reader.text("subject"),
+            fields: try reader.texts("fields"),
+            isRollback: try reader.bool("rollback", default: false),
+            actor: try reader.text("actor"),
+            revision: try Revision(reader.whole("revision"))
+        )
+    }
+}

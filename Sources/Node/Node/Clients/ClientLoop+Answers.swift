@@ -14,18 +14,29 @@ extension ClientLoop {
         for organization: String,
         _ compute: @escaping @Sendable () throws(Status) -> Answer
     ) {
+        let packer = call.packer
+        self.compute(call, for: organization, { () throws(Status) in packer.pack(try compute()) }) {
+            call.answer($0)
+        }
+    }
+
+    /// Hands `proceed`, on this loop, what another thread has computed; ends the call when that fails.
+    func compute<Found: Sendable>(
+        _ call: any ServiceCall,
+        for organization: String,
+        _ compute: @escaping @Sendable () throws(Status) -> Found,
+        then proceed: @escaping (Found) -> Void
+    ) {
         let answers = self.surroundings.answers
         let answer = self.awaitAnswer(
             to: call,
             about: organization,
             among: answers.calls,
-            otherwise: .tooManyAnswers
-        ) { call.answer($0) }
+            otherwise: .tooManyAnswers,
+            then: proceed
+        )
         guard let answer else { return }
-        let packer = call.packer
-        let isTaken = answers.submit {
-            answer.fulfil { () throws(Status) in packer.pack(try compute()) }
-        }
+        let isTaken = answers.submit { answer.fulfil(compute) }
         if !isTaken { answer.fulfil { () throws(Status) in throw .answersStopped } }
     }
 }

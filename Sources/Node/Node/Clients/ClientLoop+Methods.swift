@@ -178,6 +178,7 @@ extension ClientLoop {
                 context.queryWarnings = warnings
                 try self.finish(call, caller, from: try write.answer(in: context))
             }
+        case .changeSet(let job): self.plan(job, for: call, caller)
         case .administer(let action):
             self.ask(.administer(call)) { .administer($0, action) }
         case .count(let report): try self.count(report, for: call, caller)
@@ -212,6 +213,7 @@ extension ClientLoop {
             answerBytesMax: call.answerBytesMax
         )
         context.packed = packed
+        context.timeZone = SystemTimeZones.named
         context.signals = self.surroundings.signals
         context.clientLevels = self.surroundings.clientLevels
         context.channels = self.surroundings.notifier

@@ -25,8 +25,20 @@ extension ClientLoop {
             of: write.question(own: .platform).organization,
             at: self.store.cluster.format
         )
+        let reserved = self.store.revisionsToReserve(
+            for: write.command,
+            isProposal: write.isProposal
+        )
         self.ask(.write(call, attempt, answer: answer)) { id in
-            .submit(surroundings.submission(id, of: write, body: packed, in: caller))
+            .submit(
+                surroundings.submission(
+                    id,
+                    of: write,
+                    body: packed,
+                    reserving: reserved,
+                    in: caller
+                )
+            )
         }
     }
 
@@ -57,12 +69,17 @@ extension ClientLoop {
 
     func submitOwn(_ write: WriteRequest, _ pending: PendingCall, as caller: Caller? = nil) {
         let surroundings = self.surroundings
+        let reserved = self.store.revisionsToReserve(
+            for: write.command,
+            isProposal: write.isProposal
+        )
         self.ask(pending) { id in
             .submit(
                 surroundings.submission(
                     id,
                     of: write,
                     body: write.encode(),
+                    reserving: reserved,
                     in: caller ?? Caller(node: surroundings.local.id.rawValue)
                 )
             )
@@ -116,6 +133,7 @@ extension ClientLoop.Surroundings {
         _ id: CallID,
         of write: WriteRequest,
         body: [UInt8],
+        reserving reserved: Int,
         in caller: Caller
     ) -> Submission {
         let time = self.time.now
@@ -137,7 +155,8 @@ extension ClientLoop.Surroundings {
             // What opens a session names none, but its caller mostly belongs to one.
             organization: own.isEmpty ? write.command.organization : own,
             isUrgent: write.command.isUrgent,
-            time: time
+            time: time,
+            reserved: reserved
         )
     }
 }

@@ -58,6 +58,8 @@ final class ClientLoop: DoorHost {
         case usage
         /// A change of the panel's sessions, and how the call goes on with its revision.
         case signIn(any ServiceCall, (Revision) -> Void)
+        /// An entry of a change set, and how the call goes on with its result.
+        case changeSet(any ServiceCall, (Result<Revision, Status>) -> Void)
         /// A write or a read of a background task, which is told whether it succeeded.
         case background((Bool) -> Void)
         /// A linearizable read, and how it goes on with the revision that it must see.
@@ -69,7 +71,8 @@ final class ClientLoop: DoorHost {
         var call: (any ServiceCall)? {
             switch self {
             case .write(let call, _, _), .routed(let call, _),
-                .administer(let call), .read(let call, _), .signIn(let call, _):
+                .administer(let call), .read(let call, _), .signIn(let call, _),
+                .changeSet(let call, _):
                 call
             case .nodes(let call, _): call
             case .usage, .background, .basis: nil
@@ -239,6 +242,10 @@ final class ClientLoop: DoorHost {
         case (.write(let call, let attempt, _), .judged(.refused(let refusal))):
             if refusal.code == .permissionDenied { self.surroundings.usage.denied(attempt) }
             call.refuse(self.status(refusal, of: call))
+        case (.changeSet(_, let proceed), .judged(.done(let revision))): proceed(.success(revision))
+        case (.changeSet(let call, let proceed), .judged(.refused(let refusal))):
+            proceed(.failure(self.status(refusal, of: call)))
+        case (.changeSet(_, let proceed), .failed(let status)): proceed(.failure(status))
         case (.background(let proceed), .judged(.done)), (.background(let proceed), .readable):
             proceed(true)
         case (.background(let proceed), _): proceed(false)

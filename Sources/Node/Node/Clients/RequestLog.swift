@@ -89,7 +89,7 @@ extension ClientLoop.PendingCall {
     /// The name of the operation in the log.
     fileprivate var name: String {
         switch self {
-        case .write, .background, .usage, .signIn: "write"
+        case .write, .background, .usage, .signIn, .changeSet: "write"
         case .routed: "routed_evaluation"
         case .nodes: "status"
         case .administer: "cluster_change"

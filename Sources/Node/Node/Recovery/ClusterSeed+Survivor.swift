@@ -110,14 +110,18 @@ extension ClusterSeed {
     ) throws -> FlagStore {
         var store = FlagStore(restoring: try ledger.load())
         let arena = Arena()
-        while store.applied.rawValue < log.last.index.rawValue {
+        var next = LogIndex(store.applied.rawValue).next
+        while next <= log.last.index {
             let entries = try log.read(
-                from: LogIndex(store.applied.rawValue).next,
+                from: next,
                 through: log.last.index,
                 bytesMax: NodeLimits.recoveryReadBytesMax
             )
             precondition(!entries.isEmpty, "a read returns at least one entry")
             let results = try entries.compactMap { try store.replay($0, using: arena) }
+            next = entries[entries.count - 1].index.next
+            // The log can end with revisions that were reserved for an entry that never came.
+            if next > log.last.index { store.skip(to: Revision(log.last.index.rawValue)) }
             try ledger.record(results.map(LedgerRecord.init), applied: store.applied)
         }
         return store

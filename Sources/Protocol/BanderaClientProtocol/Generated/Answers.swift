@@ -320,6 +320,88 @@ extension OverviewResponse: JSONAnswer {
     }
 }
 
+extension ChangeResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("state", self.state)
+        if self.id != .zero { json.member("id", self.id.rawValue) }
+        if self.isRepeated { json.member("repeated", self.isRepeated) }
+        json.member("at", self.at)
+        if self.counts != [] { json.member("counts", self.counts) }
+        if self.changes != [] { json.member("changes", self.changes) }
+        if self.warnings != [] { json.member("warnings", self.warnings) }
+        if self.effects != [] { json.member("effects", self.effects) }
+        if self.rights != [] { json.member("rights", self.rights) }
+        if self.approvals != 0 { json.member("approvals", self.approvals) }
+        if self.digest != "" { json.member("digest", self.digest) }
+        json.endObject()
+    }
+}
+
+extension ObjectChange: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("action", self.action)
+        json.member("kind", self.kind)
+        if self.environment != "" { json.member("environment", self.environment) }
+        json.member("subject", self.subject)
+        json.member("before", self.before)
+        json.member("after", self.after)
+        if self.revision != .zero { json.member("revision", self.revision.rawValue) }
+        json.endObject()
+    }
+}
+
+extension RequiredRight: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("permission", self.permission)
+        if self.environment != "" { json.member("environment", self.environment) }
+        json.member("role", self.role)
+        json.endObject()
+    }
+}
+
+extension CompareResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("differences", self.differences)
+        if self.hasMore { json.member("has_more", self.hasMore) }
+        json.endObject()
+    }
+}
+
+extension ChangeSetsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("change_sets", self.changeSets)
+        if self.hasMore { json.member("has_more", self.hasMore) }
+        if self.plans != [] { json.member("plans", self.plans) }
+        if self.problem != "" { json.member("problem", self.problem) }
+        json.endObject()
+    }
+}
+
+extension InboxResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("proposals", self.proposals)
+        if self.hasMore { json.member("has_more", self.hasMore) }
+        json.endObject()
+    }
+}
+
+extension TransferResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("id", self.id)
+        if self.size != 0 { json.member("size", self.size) }
+        json.endObject()
+    }
+}
+
 extension StartBackupResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

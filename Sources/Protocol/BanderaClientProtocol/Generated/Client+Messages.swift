@@ -502,6 +502,32 @@ extension TenancyCommand.Kind {
         case .steer(let value):
             message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_STEER
             message.steer = value.build(in: arena)
+        case .stageChanges(let value):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_STAGE_CHANGES
+            message.stage_changes = value.build(in: arena)
+        case .submitChanges(let value):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_SUBMIT_CHANGES
+            message.submit_changes = value.build(in: arena)
+        case .runChangeSet(let organization, let id):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_RUN_CHANGE_SET
+            message.run_change_set = arena.message(bandera__v1__change_set_id__init) { message in
+                message.organization = arena.bytes(organization)
+                message.id = id.rawValue
+            }
+        case .cancelChangeSet(let organization, let id):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_CANCEL_CHANGE_SET
+            message.cancel_change_set = arena.message(bandera__v1__change_set_id__init) { message in
+                message.organization = arena.bytes(organization)
+                message.id = id.rawValue
+            }
+        case .commentOnProposal(let environment, let id, let body):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL
+            message.comment_on_proposal = arena.message(bandera__v1__comment_on_proposal__init) {
+                message in
+                message.environment = environment.build(in: arena)
+                message.id = id.rawValue
+                message.body = arena.bytes(body)
+            }
         }
     }
 
@@ -569,6 +595,26 @@ extension TenancyCommand.Kind {
             )
         case BANDERA__V1__TENANCY_COMMAND__KIND_STEER:
             self = .steer(try readMessage(message.steer, "steer"))
+        case BANDERA__V1__TENANCY_COMMAND__KIND_STAGE_CHANGES:
+            self = .stageChanges(try readMessage(message.stage_changes, "stage changes"))
+        case BANDERA__V1__TENANCY_COMMAND__KIND_SUBMIT_CHANGES:
+            self = .submitChanges(try readMessage(message.submit_changes, "submit changes"))
+        case BANDERA__V1__TENANCY_COMMAND__KIND_RUN_CHANGE_SET:
+            let raw = try require(message.run_change_set, "run change set").pointee
+            self = .runChangeSet(try raw.organization.identifier("organization"), Revision(raw.id))
+        case BANDERA__V1__TENANCY_COMMAND__KIND_CANCEL_CHANGE_SET:
+            let raw = try require(message.cancel_change_set, "cancel change set").pointee
+            self = .cancelChangeSet(
+                try raw.organization.identifier("organization"),
+                Revision(raw.id)
+            )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL:
+            let raw = try require(message.comment_on_proposal, "comment on proposal").pointee
+            self = .commentOnProposal(
+                try readMessage(raw.environment, "environment"),
+                Revision(raw.id),
+                try raw.body.text("body")
+            )
         default:
             throw WireError(code: .missing, message: "tenancy command without a known kind")
         }
@@ -587,6 +633,63 @@ extension TenancyCommand: WireStruct {
     init(_ message: UnsafePointer<Bandera__V1__TenancyCommand>) throws(WireError) {
         let raw = message.pointee
         self.init(kind: try TenancyCommand.Kind(raw))
+    }
+}
+
+extension ChangeSetPortion: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ChangeSetPortion>?) {
+        bandera__v1__change_set_portion__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ChangeSetPortion, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.id = self.id.rawValue
+        message.offset = self.offset
+        message.n_parts = self.parts.count
+        message.parts = arena.messages(self.parts)
+        message.bytes = self.bytes
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ChangeSetPortion>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            id: Revision(raw.id),
+            offset: raw.offset,
+            parts: try readMessages(raw.n_parts, raw.parts, max: ListMax.changePart, "parts"),
+            bytes: raw.bytes
+        )
+    }
+}
+
+extension ChangeSubmission: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ChangeSubmission>?) {
+        bandera__v1__change_submission__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ChangeSubmission, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.portion = self.portion.build(in: arena)
+        message.home = arena.bytes(self.home)
+        if let at = self.at {
+            message.scheduled_case = BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED_AT_MS
+            message.at_ms = at.milliseconds
+        }
+        message.source = arena.bytes(self.source)
+        message.undoes = self.undoes.rawValue
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ChangeSubmission>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            portion: try readMessage(raw.portion, "portion"),
+            home: try raw.home.identifier("home"),
+            at: raw.scheduled_case == BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED_AT_MS
+                ? Timestamp(milliseconds: raw.at_ms) : nil,
+            source: try raw.source.identifier("source"),
+            undoes: Revision(raw.undoes)
+        )
     }
 }
 
@@ -2176,11 +2279,19 @@ extension WatchEvent {
         package var changes: [Change]
         /// The client was slow: only the newest change of each flag is told.
         package var coalesced: Bool
+        /// More changes follow that must be published together with these.
+        package var isPartial: Bool
 
-        package init(revision: Revision, changes: [Change], coalesced: Bool = false) {
+        package init(
+            revision: Revision,
+            changes: [Change],
+            coalesced: Bool = false,
+            isPartial: Bool = false
+        ) {
             self.revision = revision
             self.changes = changes
             self.coalesced = coalesced
+            self.isPartial = isPartial
         }
     }
 }
@@ -2195,6 +2306,7 @@ extension WatchEvent.Changes: WireStruct {
         message.n_changes = self.changes.count
         message.changes = arena.messages(self.changes)
         message.coalesced = self.coalesced ? 1 : 0
+        message.partial = self.isPartial ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__WatchChanges>) throws(WireError) {
@@ -2202,7 +2314,8 @@ extension WatchEvent.Changes: WireStruct {
         self.init(
             revision: Revision(raw.revision),
             changes: try readMessages(raw.n_changes, raw.changes, max: ListMax.change, "changes"),
-            coalesced: raw.coalesced != 0
+            coalesced: raw.coalesced != 0,
+            isPartial: raw.partial != 0
         )
         try self.check()
     }
@@ -5742,6 +5855,10 @@ package struct AuditRow: Hashable, Sendable {
     package var hash: String
     /// A name was taken out of the texts: the hash is of what they were.
     package var isErased: Bool
+    /// The ID of the change set that the row is a part of; 0 = none.
+    ///
+    /// The hash does not cover it.
+    package var changeSet: Revision
 
     package init(
         id: UInt64,
@@ -5758,7 +5875,8 @@ package struct AuditRow: Hashable, Sendable {
         after: String,
         previousHash: String,
         hash: String,
-        isErased: Bool = false
+        isErased: Bool = false,
+        changeSet: Revision = .zero
     ) {
         self.id = id
         self.revision = revision
@@ -5775,6 +5893,7 @@ package struct AuditRow: Hashable, Sendable {
         self.previousHash = previousHash
         self.hash = hash
         self.isErased = isErased
+        self.changeSet = changeSet
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -5787,6 +5906,7 @@ package struct AuditRow: Hashable, Sendable {
             && lhs.reason.isSame(as: rhs.reason) && lhs.before.isSame(as: rhs.before)
             && lhs.after.isSame(as: rhs.after) && lhs.previousHash.isSame(as: rhs.previousHash)
             && lhs.hash.isSame(as: rhs.hash) && lhs.isErased == rhs.isErased
+            && lhs.changeSet == rhs.changeSet
     }
 }
 
@@ -5811,6 +5931,7 @@ extension AuditRow: WireStruct {
         message.previous_hash = arena.bytes(self.previousHash)
         message.hash = arena.bytes(self.hash)
         message.erased = self.isErased ? 1 : 0
+        message.change_set = self.changeSet.rawValue
     }
 
     init(_ message: UnsafePointer<Bandera__V1__AuditRow>) throws(WireError) {
@@ -5830,7 +5951,8 @@ extension AuditRow: WireStruct {
             after: try raw.after.json("after"),
             previousHash: try raw.previous_hash.identifier("previous hash"),
             hash: try raw.hash.identifier("hash"),
-            isErased: raw.erased != 0
+            isErased: raw.erased != 0,
+            changeSet: Revision(raw.change_set)
         )
     }
 }

@@ -1233,6 +1233,8 @@ extension Proposal: WireStruct {
         message.revision = self.revision.rawValue
         message.finished_reason = arena.bytes(self.finishedReason)
         message.experiment = self.experiment?.build(in: arena)
+        message.n_comments = self.comments.count
+        message.comments = arena.messages(self.comments)
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Proposal>) throws(WireError) {
@@ -1264,7 +1266,34 @@ extension Proposal: WireStruct {
             finishedBy: try raw.finished_by.identifier("finished by"),
             revision: Revision(raw.revision),
             finishedReason: try raw.finished_reason.text("finished reason"),
-            experiment: try readMessageIfAny(raw.experiment)
+            experiment: try readMessageIfAny(raw.experiment),
+            comments: try readMessages(
+                raw.n_comments,
+                raw.comments,
+                max: ListMax.proposalComment,
+                "comments"
+            )
+        )
+    }
+}
+
+extension Proposal.Comment: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__Flags__V1__ProposalComment>?) {
+        bandera__flags__v1__proposal_comment__init(message)
+    }
+
+    func fill(_ message: inout Bandera__Flags__V1__ProposalComment, in arena: Arena) {
+        message.actor = arena.bytes(self.actor)
+        message.time_ms = self.time.milliseconds
+        message.body = arena.bytes(self.body)
+    }
+
+    init(_ message: UnsafePointer<Bandera__Flags__V1__ProposalComment>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            actor: try raw.actor.identifier("actor"),
+            time: Timestamp(milliseconds: raw.time_ms),
+            body: try raw.body.text("body")
         )
     }
 }
@@ -1314,6 +1343,7 @@ extension Alert: WireStruct {
         message.n_deliveries = self.deliveries.count
         message.deliveries = arena.messages(self.deliveries)
         message.is_warning = self.isWarning ? 1 : 0
+        message.change_set = self.changeSet.rawValue
     }
 
     init(_ message: UnsafePointer<Bandera__Flags__V1__Alert>) throws(WireError) {
@@ -1336,7 +1366,8 @@ extension Alert: WireStruct {
                 max: ListMax.delivery,
                 "deliveries"
             ),
-            isWarning: raw.is_warning != 0
+            isWarning: raw.is_warning != 0,
+            changeSet: Revision(raw.change_set)
         )
     }
 }

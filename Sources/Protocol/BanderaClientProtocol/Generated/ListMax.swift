@@ -20,6 +20,7 @@ enum ListMax {
     static let releaseApproval = 16_384
     static let release = 16_384
     static let proposal = 16_384
+    static let proposalComment = 1_024
     static let delivery = 4_096
     static let alert = 16_384
     static let change = 16_384
@@ -56,6 +57,7 @@ enum ListMax {
     static let steeringDecision = 1_024
     static let disruption = 1_024
     static let experiment = 16_384
+    static let changePart = 4_096
     static let userEffect = 64
     static let writePreview = 4_096
     static let flagValue = 20_000
@@ -69,4 +71,8 @@ enum ListMax {
     static let hourlyCalls = 4_096
     static let unitActivity = 5_000
     static let unitEvent = 1_000
+    static let changeSet = 16_384
+    static let changeTally = 64
+    static let objectChange = 125_000
+    static let requiredRight = 1_024
 }

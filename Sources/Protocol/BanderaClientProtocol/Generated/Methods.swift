@@ -174,6 +174,40 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``OverviewRequest`` → ``OverviewResponse``.
     case overview = "bandera.v1.Usage/Overview"
+    /// Makes a list of changes, entirely or not at all.
+    ///
+    /// ``ChangeRequest`` → ``ChangeResponse``.
+    case change = "bandera.v1.Changes/Change"
+    /// Brings flags from one environment to another, with the segments and prerequisites that
+    /// they need.
+    ///
+    /// ``PromoteRequest`` → ``ChangeResponse``.
+    case promote = "bandera.v1.Changes/Promote"
+    /// Creates a draft with the definition of another flag.
+    ///
+    /// ``CloneFlagRequest`` → ``ChangeResponse``.
+    case cloneFlag = "bandera.v1.Changes/CloneFlag"
+    /// Takes back a change set or a single change, and keeps later changes of other fields.
+    ///
+    /// ``UndoRequest`` → ``ChangeResponse``.
+    case undo = "bandera.v1.Changes/Undo"
+    /// The flags and segments that differ between two environments, sorted by kind and key.
+    ///
+    /// ``CompareRequest`` → ``CompareResponse``.
+    case compareEnvironments = "bandera.v1.Changes/Compare"
+    /// Change sets that are proposed or scheduled, and earlier ones, newest first.
+    ///
+    /// ``ChangeSetsRequest`` → ``ChangeSetsResponse``.
+    case changeSets = "bandera.v1.Changes/List"
+    /// The proposals of all environments that the caller can approve, oldest first.
+    ///
+    /// ``InboxRequest`` → ``InboxResponse``.
+    case inbox = "bandera.v1.Changes/Inbox"
+    /// Makes a call whose request or answer is too large for one frame, piece by piece, on one
+    /// node.
+    ///
+    /// ``TransferRequest`` → ``TransferResponse``.
+    case transfer = "bandera.v1.Changes/Transfer"
     /// Starts a copy of the record store that contains every write acknowledged before this
     /// call.
     ///
@@ -235,6 +269,14 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .queryUsage: UsageQuery.self
         case .metrics: MetricsRequest.self
         case .overview: OverviewRequest.self
+        case .change: ChangeRequest.self
+        case .promote: PromoteRequest.self
+        case .cloneFlag: CloneFlagRequest.self
+        case .undo: UndoRequest.self
+        case .compareEnvironments: CompareRequest.self
+        case .changeSets: ChangeSetsRequest.self
+        case .inbox: InboxRequest.self
+        case .transfer: TransferRequest.self
         case .startBackup: StartBackupRequest.self
         case .readBackup: ReadBackupRequest.self
         case .notifications: NotificationsRequest.self
@@ -245,7 +287,8 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     /// Whether it changes something: it is not simply asked again.
     package var isWrite: Bool {
         switch self {
-        case .write, .administer, .inject, .testNotification: true
+        case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .testNotification:
+            true
         default: false
         }
     }
@@ -291,6 +334,14 @@ package enum MethodCall: Hashable, Sendable {
     case queryUsage(UsageQuery)
     case metrics(MetricsRequest)
     case overview(OverviewRequest)
+    case change(ChangeRequest)
+    case promote(PromoteRequest)
+    case cloneFlag(CloneFlagRequest)
+    case undo(UndoRequest)
+    case compareEnvironments(CompareRequest)
+    case changeSets(ChangeSetsRequest)
+    case inbox(InboxRequest)
+    case transfer(TransferRequest)
     case startBackup(StartBackupRequest)
     case readBackup(ReadBackupRequest)
     case notifications(NotificationsRequest)
@@ -337,6 +388,14 @@ package enum MethodCall: Hashable, Sendable {
         case .queryUsage: self = .queryUsage(try UsageQuery.decode(body))
         case .metrics: self = .metrics(try MetricsRequest.decode(body))
         case .overview: self = .overview(try OverviewRequest.decode(body))
+        case .change: self = .change(try ChangeRequest.decode(body))
+        case .promote: self = .promote(try PromoteRequest.decode(body))
+        case .cloneFlag: self = .cloneFlag(try CloneFlagRequest.decode(body))
+        case .undo: self = .undo(try UndoRequest.decode(body))
+        case .compareEnvironments: self = .compareEnvironments(try CompareRequest.decode(body))
+        case .changeSets: self = .changeSets(try ChangeSetsRequest.decode(body))
+        case .inbox: self = .inbox(try InboxRequest.decode(body))
+        case .transfer: self = .transfer(try TransferRequest.decode(body))
         case .startBackup: self = .startBackup(try StartBackupRequest.decode(body))
         case .readBackup: self = .readBackup(try ReadBackupRequest.decode(body))
         case .notifications: self = .notifications(try NotificationsRequest.decode(body))
@@ -385,6 +444,14 @@ package enum MethodCall: Hashable, Sendable {
         case .queryUsage(let request): request
         case .metrics(let request): request
         case .overview(let request): request
+        case .change(let request): request
+        case .promote(let request): request
+        case .cloneFlag(let request): request
+        case .undo(let request): request
+        case .compareEnvironments(let request): request
+        case .changeSets(let request): request
+        case .inbox(let request): request
+        case .transfer(let request): request
         case .startBackup(let request): request
         case .readBackup(let request): request
         case .notifications(let request): request
@@ -433,6 +500,14 @@ package enum MethodCall: Hashable, Sendable {
         case .queryUsage(let request): request.question(own: own)
         case .metrics(let request): request.question(own: own)
         case .overview(let request): request.question(own: own)
+        case .change(let request): request.question(own: own)
+        case .promote(let request): request.question(own: own)
+        case .cloneFlag(let request): request.question(own: own)
+        case .undo(let request): request.question(own: own)
+        case .compareEnvironments(let request): request.question(own: own)
+        case .changeSets(let request): request.question(own: own)
+        case .inbox(let request): request.question(own: own)
+        case .transfer(let request): request.question(own: own)
         case .startBackup(let request): request.question(own: own)
         case .readBackup(let request): request.question(own: own)
         case .notifications(let request): request.question(own: own)
@@ -1064,6 +1139,104 @@ extension OverviewRequest: MethodRequest {
 }
 
 extension OverviewRequest: JSONRequest {}
+
+extension ChangeRequest: MethodRequest {
+    package typealias Answer = ChangeResponse
+    package static let method = ClientMethod.change
+}
+
+extension ChangeRequest: JSONRequest {}
+
+extension PromoteRequest: MethodRequest {
+    package typealias Answer = ChangeResponse
+    package static let method = ClientMethod.promote
+}
+
+extension PromoteRequest: JSONRequest {}
+
+extension CloneFlagRequest: MethodRequest {
+    package typealias Answer = ChangeResponse
+    package static let method = ClientMethod.cloneFlag
+}
+
+extension CloneFlagRequest: JSONRequest {}
+
+extension UndoRequest: MethodRequest {
+    package typealias Answer = ChangeResponse
+    package static let method = ClientMethod.undo
+}
+
+extension UndoRequest: JSONRequest {}
+
+extension CompareRequest: MethodRequest {
+    package typealias Answer = CompareResponse
+    package static let method = ClientMethod.compareEnvironments
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readFlags, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension CompareRequest: JSONRequest {}
+
+extension ChangeSetsRequest: MethodRequest {
+    package typealias Answer = ChangeSetsResponse
+    package static let method = ClientMethod.changeSets
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension ChangeSetsRequest: JSONRequest {}
+
+extension ChangeSetsRequest: PortionRequest {}
+
+extension ChangeSetsResponse: Portion {
+    package var next: Revision? {
+        self.hasMore ? self.changeSets.last?.id : nil
+    }
+
+    package mutating func append(_ part: Self) {
+        self.changeSets += part.changeSets
+        // Nothing more came: asking again would give the same.
+        self.hasMore = part.hasMore && !part.changeSets.isEmpty
+    }
+}
+
+extension InboxRequest: MethodRequest {
+    package typealias Answer = InboxResponse
+    package static let method = ClientMethod.inbox
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension InboxRequest: JSONRequest {}
+
+extension InboxRequest: PortionRequest {}
+
+extension InboxResponse: Portion {
+    package var next: Revision? {
+        self.hasMore ? self.proposals.last?.id : nil
+    }
+
+    package mutating func append(_ part: Self) {
+        self.proposals += part.proposals
+        // Nothing more came: asking again would give the same.
+        self.hasMore = part.hasMore && !part.proposals.isEmpty
+    }
+}
+
+extension TransferRequest: MethodRequest {
+    package typealias Answer = TransferResponse
+    package static let method = ClientMethod.transfer
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.introduceOneself)
+    }
+}
+
+extension TransferRequest: JSONRequest {}
 
 extension StartBackupRequest: MethodRequest {
     package typealias Answer = StartBackupResponse

@@ -14,6 +14,8 @@ package struct WriteTerms: Hashable, Sendable {
     package var choosesClientSide: Bool
     /// Whether a variation was written as a float, such as `2.0`.
     package var writesFloats = false
+    /// The time for which the change is scheduled, as the author wrote it; empty for now.
+    package var at = ""
     /// Whether the command line asks before users lose a feature; the cluster is not told.
     package var asksBeforeLoss = false
 

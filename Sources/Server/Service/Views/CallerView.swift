@@ -4,6 +4,7 @@ package import BanderaUsage
 package import BanderaWire
 package import FlagStore
 package import Flags
+package import TimeZones
 
 /// The part of the replicated state that one caller may read.
 ///
@@ -67,6 +68,20 @@ extension CallerView {
         var rehearsal = try write.rehearse(on: &self.store, by: self.caller, at: self.now)
         rehearsal.warnings += warnings
         return rehearsal
+    }
+
+    /// The plan of a request, with the caller's permissions, and the view after it.
+    package func plan(
+        _ request: some ChangeSetRequest,
+        timeZone: @escaping @Sendable (String) -> TimeZoneRules?
+    ) throws(Status) -> (plan: ChangeSetPlan, after: CallerView) {
+        var context = PlanningContext(store: self.store, caller: self.caller, now: self.now)
+        (context.timeZone, context.clientLevels) = (timeZone, self.clientLevels)
+        let draft = try request.draft(in: context)
+        let plan = try ChangeSetPlan(draft, of: request.organization, request.terms, in: context)
+        var after = self
+        after.store = plan.after
+        return (plan, after)
     }
 
     /// The command that replaces a member, and removes the environment roles that it omits.

@@ -5246,6 +5246,141 @@ enum APIDocuments {
         }
         }
         },
+        "/environments/{organization}/{environment}/proposals/{id}/comments": {
+        "post": {
+        "operationId": "commentOnProposal",
+        "summary": "Comment on a proposal",
+        "description": "Comment on a proposal.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "id",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        }
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "If-Match",
+        "in": "header",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `ETag` or revision that the change is based on."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "properties": {
+        "body": {
+        "type": "string",
+        "description": "The text of the comment."
+        }
+        },
+        "required": [
+        "body"
+        ],
+        "additionalProperties": false
+        }
+        }
+        }
+        }
+        }
+        },
         "/environments/{organization}/{environment}/proposals/{id}/decision": {
         "post": {
         "operationId": "decideProposal",
@@ -7847,6 +7982,113 @@ enum APIDocuments {
         },
         "304": {
         "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/organizations/{organization}/change-sets/{id}/cancel": {
+        "post": {
+        "operationId": "cancelChangeSet",
+        "summary": "Cancel a change set that is scheduled or proposed",
+        "description": "Cancel a change set that is scheduled or proposed.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "id",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        }
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "If-Match",
+        "in": "header",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `ETag` or revision that the change is based on."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
         }
         }
         }
@@ -11648,6 +11890,7 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/observations</code></summary><p>Report the events of many units. The cluster counts a batch that is repeated with the same id once.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>units</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/proposals</code></summary><p>Changes that wait for approvals, and earlier ones, newest first.</p><table><tr><td><code>include_finished</code></td><td>query</td><td>Those that were made or rejected too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Proposals older than this one. 0 = from the newest on.</td></tr><tr><td><code>effects_of</code></td><td>query</td><td>The ID of an open proposal whose effects on users the answer contains. 0 = none.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/comments</code></summary><p>Comment on a proposal.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>body</code></td><td>body, required</td><td>The text of the comment.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/decision</code></summary><p></p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>approve</code></td><td>body, required</td><td>Whether it is approved or rejected.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/publications</code></summary><p>Get addresses of the environment&#x27;s rules and values that caches may keep. They need no token, and end with the one that asks for them.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/releases</code></summary><p>Releases, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that ended too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Releases older than this one. 0 = from the newest on.</td></tr></table></details>
@@ -11675,6 +11918,7 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/alerts</code></summary><p>Alerts, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Those that somebody has acknowledged too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Alerts older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/alerts/{id}/acknowledge</code></summary><p>Acknowledge an alert.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets/{id}/cancel</code></summary><p>Cancel a change set that is scheduled or proposed.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies</code></summary><p>Organizations with what belongs to them.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Companies after this one, and nothing else. Empty = everything.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Organizations with what belongs to them.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Companies after this one, and nothing else. Empty = everything.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Create or change a company.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization whose customer it is.</td></tr><tr><td><code>id</code></td><td>body</td><td>1-128 of `a-z A-Z 0-9 . _ -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>plan</code></td><td>body</td><td>The id of its plan; empty when it has none.</td></tr><tr><td><code>region</code></td><td>body</td><td>The region that it is in; empty when unknown.</td></tr><tr><td><code>attributes</code></td><td>body</td><td>Whatever else is known of it, sorted by name.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>

@@ -17,8 +17,8 @@ extension APIRoute {
         .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
         .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
         .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .putCodeScan,
-        .removeCodeScan, .startExperiment, .stopExperiment, .addNode, .promoteNode, .removeNode,
-        .replaceNode, .transferNode,
+        .removeCodeScan, .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal,
+        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
     ]
 
     /// Parameters that are true or false.
@@ -1244,6 +1244,49 @@ extension APIRoute {
                         try reader.environment("environment"),
                         try FlagKey(reader.text("flag")),
                         winner: try reader.text("winner", default: "")
+                    )
+                )
+            )
+        )
+    }
+
+    private static let cancelChangeSet = APIRoute(
+        .post,
+        [
+            .word("organizations"), .name("organization"), .word("change-sets"), .name("id"),
+            .word("cancel"),
+        ],
+        body: .members,
+        names: ["organization", "id"]
+    ) { reader throws(FlagsError) in
+        .change(
+            .tenancy(
+                TenancyCommand(
+                    kind: .cancelChangeSet(
+                        try reader.text("organization"),
+                        try Revision(reader.whole("id"))
+                    )
+                )
+            )
+        )
+    }
+
+    private static let commentOnProposal = APIRoute(
+        .post,
+        [
+            .word("environments"), .pair("environment"), .word("proposals"), .name("id"),
+            .word("comments"),
+        ],
+        body: .members,
+        names: ["environment", "id", "body"]
+    ) { reader throws(FlagsError) in
+        .change(
+            .tenancy(
+                TenancyCommand(
+                    kind: .commentOnProposal(
+                        try reader.environment("environment"),
+                        try Revision(reader.whole("id")),
+                        try reader.text("body")
                     )
                 )
             )

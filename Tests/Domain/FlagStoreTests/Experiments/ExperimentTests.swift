@@ -6,7 +6,7 @@ import Testing
     @Test func aStopWithoutAWinnerRestoresTheFlag() {
         var log = Log.withCheckout()
         let before = log.flag("checkout")?.definition
-        #expect(log.startExperiment { $0.unit = "company" }.change != nil)
+        #expect(log.startExperiment { $0.unit = "company" }.changes.count == 1)
         #expect(log.flag("checkout")?.targeting.weights == WeightedVariation.equal(["off", "on"]))
         #expect(log.flag("checkout")?.phase?.events == ["evaluation", "conversion"])
         #expect(log.startExperiment().refusal == .illegalTransition)
@@ -74,12 +74,12 @@ import Testing
         ]
         for command in commands {
             #expect(log.apply(command).refusal == .illegalTransition)
-            #expect(log.apply(command, isProposal: true).change == nil)
+            #expect(log.apply(command, isProposal: true).changes.isEmpty)
             #expect(
                 log.apply(
                     .decideProposal(Log.production, log.store.applied, isApproved: true),
                     by: "luis"
-                ).change != nil
+                ).changes.count == 1
             )
         }
         #expect(log.stored?.experiment.winner == "on" && log.stored?.experiment.stoppedBy == "ana")

@@ -49,7 +49,7 @@ import Testing
         let applied = log.apply(command)
         #expect(applied.alerts.map(\.isWarning) == [action == .warn])
         #expect(applied.releases.first?.state == [.rollback: .rolledBack, .pause: .paused][action])
-        #expect((applied.change?.isUrgent == true) == (action == .rollback))
+        #expect((applied.changes.first?.isUrgent == true) == (action == .rollback))
         #expect(applied.rows.contains { $0.kind == .experiment })
         #expect(log.apply(command).refusal == .stale && log.stored?.experiment.decisions.count == 1)
     }

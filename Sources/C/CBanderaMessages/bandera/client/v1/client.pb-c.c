@@ -97,6 +97,231 @@ void   bandera__v1__tenancy_command__free_unpacked
   assert(message->base.descriptor == &bandera__v1__tenancy_command__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__change_part__init
+                     (Bandera__V1__ChangePart         *message)
+{
+  static const Bandera__V1__ChangePart init_value = BANDERA__V1__CHANGE_PART__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__change_part__get_packed_size
+                     (const Bandera__V1__ChangePart *message)
+{
+  assert(message->base.descriptor == &bandera__v1__change_part__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__change_part__pack
+                     (const Bandera__V1__ChangePart *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__change_part__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__change_part__pack_to_buffer
+                     (const Bandera__V1__ChangePart *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__change_part__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ChangePart *
+       bandera__v1__change_part__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ChangePart *)
+     protobuf_c_message_unpack (&bandera__v1__change_part__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__change_part__free_unpacked
+                     (Bandera__V1__ChangePart *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__change_part__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__change_set_portion__init
+                     (Bandera__V1__ChangeSetPortion         *message)
+{
+  static const Bandera__V1__ChangeSetPortion init_value = BANDERA__V1__CHANGE_SET_PORTION__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__change_set_portion__get_packed_size
+                     (const Bandera__V1__ChangeSetPortion *message)
+{
+  assert(message->base.descriptor == &bandera__v1__change_set_portion__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__change_set_portion__pack
+                     (const Bandera__V1__ChangeSetPortion *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__change_set_portion__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__change_set_portion__pack_to_buffer
+                     (const Bandera__V1__ChangeSetPortion *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__change_set_portion__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ChangeSetPortion *
+       bandera__v1__change_set_portion__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ChangeSetPortion *)
+     protobuf_c_message_unpack (&bandera__v1__change_set_portion__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__change_set_portion__free_unpacked
+                     (Bandera__V1__ChangeSetPortion *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__change_set_portion__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__change_submission__init
+                     (Bandera__V1__ChangeSubmission         *message)
+{
+  static const Bandera__V1__ChangeSubmission init_value = BANDERA__V1__CHANGE_SUBMISSION__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__change_submission__get_packed_size
+                     (const Bandera__V1__ChangeSubmission *message)
+{
+  assert(message->base.descriptor == &bandera__v1__change_submission__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__change_submission__pack
+                     (const Bandera__V1__ChangeSubmission *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__change_submission__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__change_submission__pack_to_buffer
+                     (const Bandera__V1__ChangeSubmission *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__change_submission__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ChangeSubmission *
+       bandera__v1__change_submission__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ChangeSubmission *)
+     protobuf_c_message_unpack (&bandera__v1__change_submission__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__change_submission__free_unpacked
+                     (Bandera__V1__ChangeSubmission *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__change_submission__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__change_set_id__init
+                     (Bandera__V1__ChangeSetId         *message)
+{
+  static const Bandera__V1__ChangeSetId init_value = BANDERA__V1__CHANGE_SET_ID__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__change_set_id__get_packed_size
+                     (const Bandera__V1__ChangeSetId *message)
+{
+  assert(message->base.descriptor == &bandera__v1__change_set_id__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__change_set_id__pack
+                     (const Bandera__V1__ChangeSetId *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__change_set_id__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__change_set_id__pack_to_buffer
+                     (const Bandera__V1__ChangeSetId *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__change_set_id__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ChangeSetId *
+       bandera__v1__change_set_id__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ChangeSetId *)
+     protobuf_c_message_unpack (&bandera__v1__change_set_id__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__change_set_id__free_unpacked
+                     (Bandera__V1__ChangeSetId *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__change_set_id__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__comment_on_proposal__init
+                     (Bandera__V1__CommentOnProposal         *message)
+{
+  static const Bandera__V1__CommentOnProposal init_value = BANDERA__V1__COMMENT_ON_PROPOSAL__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__comment_on_proposal__get_packed_size
+                     (const Bandera__V1__CommentOnProposal *message)
+{
+  assert(message->base.descriptor == &bandera__v1__comment_on_proposal__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__comment_on_proposal__pack
+                     (const Bandera__V1__CommentOnProposal *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__comment_on_proposal__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__comment_on_proposal__pack_to_buffer
+                     (const Bandera__V1__CommentOnProposal *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__comment_on_proposal__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__CommentOnProposal *
+       bandera__v1__comment_on_proposal__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__CommentOnProposal *)
+     protobuf_c_message_unpack (&bandera__v1__comment_on_proposal__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__comment_on_proposal__free_unpacked
+                     (Bandera__V1__CommentOnProposal *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__comment_on_proposal__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__start_experiment__init
                      (Bandera__V1__StartExperiment         *message)
 {
@@ -7242,7 +7467,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[12] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[17] =
 {
   {
     "delete_flag",
@@ -7365,6 +7590,66 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "stage_changes",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, stage_changes),
+    &bandera__v1__change_set_portion__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "submit_changes",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, submit_changes),
+    &bandera__v1__change_submission__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "run_change_set",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, run_change_set),
+    &bandera__v1__change_set_id__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cancel_change_set",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, cancel_change_set),
+    &bandera__v1__change_set_id__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "comment_on_proposal",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, comment_on_proposal),
+    &bandera__v1__comment_on_proposal__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "prune_history",
     50,
     PROTOBUF_C_LABEL_NONE,
@@ -7390,24 +7675,29 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
   },
 };
 static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
+  13,   /* field[13] = cancel_change_set */
+  14,   /* field[14] = comment_on_proposal */
   3,   /* field[3] = decide_proposal */
   0,   /* field[0] = delete_flag */
   4,   /* field[4] = erase_person */
-  10,   /* field[10] = prune_history */
-  11,   /* field[11] = prune_usage */
+  15,   /* field[15] = prune_history */
+  16,   /* field[16] = prune_usage */
   5,   /* field[5] = put_code_scan */
   6,   /* field[6] = remove_code_scan */
   1,   /* field[1] = remove_environment */
   2,   /* field[2] = remove_organization */
+  12,   /* field[12] = run_change_set */
+  10,   /* field[10] = stage_changes */
   7,   /* field[7] = start_experiment */
   9,   /* field[9] = steer */
   8,   /* field[8] = stop_experiment */
+  11,   /* field[11] = submit_changes */
 };
 static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 50, 10 },
-  { 0, 12 }
+  { 50, 15 },
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -7417,11 +7707,357 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  12,
+  17,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
   2,  bandera__v1__tenancy_command__number_ranges,
   (ProtobufCMessageInit) bandera__v1__tenancy_command__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__change_part__field_descriptors[1] =
+{
+  {
+    "write",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangePart, write),
+    &bandera__v1__write_request__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__change_part__field_indices_by_name[] = {
+  0,   /* field[0] = write */
+};
+static const ProtobufCIntRange bandera__v1__change_part__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor bandera__v1__change_part__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ChangePart",
+  "ChangePart",
+  "Bandera__V1__ChangePart",
+  "bandera.v1",
+  sizeof(Bandera__V1__ChangePart),
+  1,
+  bandera__v1__change_part__field_descriptors,
+  bandera__v1__change_part__field_indices_by_name,
+  1,  bandera__v1__change_part__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__change_part__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__change_set_portion__field_descriptors[5] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSetPortion, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "id",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSetPortion, id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "offset",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSetPortion, offset),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "parts",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ChangeSetPortion, n_parts),
+    offsetof(Bandera__V1__ChangeSetPortion, parts),
+    &bandera__v1__change_part__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bytes",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSetPortion, bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__change_set_portion__field_indices_by_name[] = {
+  4,   /* field[4] = bytes */
+  1,   /* field[1] = id */
+  2,   /* field[2] = offset */
+  0,   /* field[0] = organization */
+  3,   /* field[3] = parts */
+};
+static const ProtobufCIntRange bandera__v1__change_set_portion__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__v1__change_set_portion__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ChangeSetPortion",
+  "ChangeSetPortion",
+  "Bandera__V1__ChangeSetPortion",
+  "bandera.v1",
+  sizeof(Bandera__V1__ChangeSetPortion),
+  5,
+  bandera__v1__change_set_portion__field_descriptors,
+  bandera__v1__change_set_portion__field_indices_by_name,
+  1,  bandera__v1__change_set_portion__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__change_set_portion__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_descriptors[6] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSubmission, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "portion",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSubmission, portion),
+    &bandera__v1__change_set_portion__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "home",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSubmission, home),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_ms",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__V1__ChangeSubmission, scheduled_case),
+    offsetof(Bandera__V1__ChangeSubmission, at_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "source",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSubmission, source),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "undoes",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSubmission, undoes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__change_submission__field_indices_by_name[] = {
+  3,   /* field[3] = at_ms */
+  2,   /* field[2] = home */
+  0,   /* field[0] = organization */
+  1,   /* field[1] = portion */
+  4,   /* field[4] = source */
+  5,   /* field[5] = undoes */
+};
+static const ProtobufCIntRange bandera__v1__change_submission__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ChangeSubmission",
+  "ChangeSubmission",
+  "Bandera__V1__ChangeSubmission",
+  "bandera.v1",
+  sizeof(Bandera__V1__ChangeSubmission),
+  6,
+  bandera__v1__change_submission__field_descriptors,
+  bandera__v1__change_submission__field_indices_by_name,
+  1,  bandera__v1__change_submission__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__change_submission__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__change_set_id__field_descriptors[2] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSetId, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "id",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSetId, id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__change_set_id__field_indices_by_name[] = {
+  1,   /* field[1] = id */
+  0,   /* field[0] = organization */
+};
+static const ProtobufCIntRange bandera__v1__change_set_id__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__change_set_id__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ChangeSetId",
+  "ChangeSetId",
+  "Bandera__V1__ChangeSetId",
+  "bandera.v1",
+  sizeof(Bandera__V1__ChangeSetId),
+  2,
+  bandera__v1__change_set_id__field_descriptors,
+  bandera__v1__change_set_id__field_indices_by_name,
+  1,  bandera__v1__change_set_id__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__change_set_id__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__comment_on_proposal__field_descriptors[3] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CommentOnProposal, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "id",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CommentOnProposal, id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "body",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CommentOnProposal, body),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__comment_on_proposal__field_indices_by_name[] = {
+  2,   /* field[2] = body */
+  0,   /* field[0] = environment */
+  1,   /* field[1] = id */
+};
+static const ProtobufCIntRange bandera__v1__comment_on_proposal__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__comment_on_proposal__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.CommentOnProposal",
+  "CommentOnProposal",
+  "Bandera__V1__CommentOnProposal",
+  "bandera.v1",
+  sizeof(Bandera__V1__CommentOnProposal),
+  3,
+  bandera__v1__comment_on_proposal__field_descriptors,
+  bandera__v1__comment_on_proposal__field_indices_by_name,
+  1,  bandera__v1__comment_on_proposal__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__comment_on_proposal__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__start_experiment__field_descriptors[2] =
@@ -11016,7 +11652,7 @@ const ProtobufCMessageDescriptor bandera__v1__watch_snapshot__descriptor =
   (ProtobufCMessageInit) bandera__v1__watch_snapshot__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__watch_changes__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__watch_changes__field_descriptors[4] =
 {
   {
     "revision",
@@ -11054,16 +11690,30 @@ static const ProtobufCFieldDescriptor bandera__v1__watch_changes__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "partial",
+    180,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WatchChanges, partial),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__watch_changes__field_indices_by_name[] = {
   1,   /* field[1] = changes */
   2,   /* field[2] = coalesced */
+  3,   /* field[3] = partial */
   0,   /* field[0] = revision */
 };
-static const ProtobufCIntRange bandera__v1__watch_changes__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__watch_changes__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 180, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__watch_changes__descriptor =
 {
@@ -11073,10 +11723,10 @@ const ProtobufCMessageDescriptor bandera__v1__watch_changes__descriptor =
   "Bandera__V1__WatchChanges",
   "bandera.v1",
   sizeof(Bandera__V1__WatchChanges),
-  3,
+  4,
   bandera__v1__watch_changes__field_descriptors,
   bandera__v1__watch_changes__field_indices_by_name,
-  1,  bandera__v1__watch_changes__number_ranges,
+  2,  bandera__v1__watch_changes__number_ranges,
   (ProtobufCMessageInit) bandera__v1__watch_changes__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -16071,7 +16721,7 @@ const ProtobufCMessageDescriptor bandera__v1__audit_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__audit_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__audit_row__field_descriptors[15] =
+static const ProtobufCFieldDescriptor bandera__v1__audit_row__field_descriptors[16] =
 {
   {
     "id",
@@ -16253,12 +16903,25 @@ static const ProtobufCFieldDescriptor bandera__v1__audit_row__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "change_set",
+    180,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AuditRow, change_set),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__audit_row__field_indices_by_name[] = {
   8,   /* field[8] = action */
   7,   /* field[7] = actor */
   11,   /* field[11] = after */
   10,   /* field[10] = before */
+  15,   /* field[15] = change_set */
   3,   /* field[3] = environment */
   14,   /* field[14] = erased */
   13,   /* field[13] = hash */
@@ -16271,10 +16934,11 @@ static const unsigned bandera__v1__audit_row__field_indices_by_name[] = {
   5,   /* field[5] = subject */
   6,   /* field[6] = time_ms */
 };
-static const ProtobufCIntRange bandera__v1__audit_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__audit_row__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 15 }
+  { 180, 15 },
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor bandera__v1__audit_row__descriptor =
 {
@@ -16284,10 +16948,10 @@ const ProtobufCMessageDescriptor bandera__v1__audit_row__descriptor =
   "Bandera__V1__AuditRow",
   "bandera.v1",
   sizeof(Bandera__V1__AuditRow),
-  15,
+  16,
   bandera__v1__audit_row__field_descriptors,
   bandera__v1__audit_row__field_indices_by_name,
-  1,  bandera__v1__audit_row__number_ranges,
+  2,  bandera__v1__audit_row__number_ranges,
   (ProtobufCMessageInit) bandera__v1__audit_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

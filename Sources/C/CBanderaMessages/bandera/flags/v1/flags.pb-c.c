@@ -1852,6 +1852,51 @@ void   bandera__flags__v1__proposal__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__proposal__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__proposal_comment__init
+                     (Bandera__Flags__V1__ProposalComment         *message)
+{
+  static const Bandera__Flags__V1__ProposalComment init_value = BANDERA__FLAGS__V1__PROPOSAL_COMMENT__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__proposal_comment__get_packed_size
+                     (const Bandera__Flags__V1__ProposalComment *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__proposal_comment__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__proposal_comment__pack
+                     (const Bandera__Flags__V1__ProposalComment *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__proposal_comment__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__proposal_comment__pack_to_buffer
+                     (const Bandera__Flags__V1__ProposalComment *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__proposal_comment__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__ProposalComment *
+       bandera__flags__v1__proposal_comment__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__ProposalComment *)
+     protobuf_c_message_unpack (&bandera__flags__v1__proposal_comment__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__proposal_comment__free_unpacked
+                     (Bandera__Flags__V1__ProposalComment *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__proposal_comment__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__flags__v1__delivery__init
                      (Bandera__Flags__V1__Delivery         *message)
 {
@@ -7465,7 +7510,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__release__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__release__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__proposal__field_descriptors[21] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__proposal__field_descriptors[22] =
 {
   {
     "id",
@@ -7719,11 +7764,24 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__proposal__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "comments",
+    180,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__Flags__V1__Proposal, n_comments),
+    offsetof(Bandera__Flags__V1__Proposal, comments),
+    &bandera__flags__v1__proposal_comment__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__proposal__field_indices_by_name[] = {
   4,   /* field[4] = action */
   15,   /* field[15] = approvals */
   5,   /* field[5] = based_on */
+  21,   /* field[21] = comments */
   1,   /* field[1] = environment */
   20,   /* field[20] = experiment */
   16,   /* field[16] = finished_at_ms */
@@ -7743,10 +7801,11 @@ static const unsigned bandera__flags__v1__proposal__field_indices_by_name[] = {
   10,   /* field[10] = state */
   3,   /* field[3] = subject */
 };
-static const ProtobufCIntRange bandera__flags__v1__proposal__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__proposal__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 21 }
+  { 180, 21 },
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__proposal__descriptor =
 {
@@ -7756,11 +7815,75 @@ const ProtobufCMessageDescriptor bandera__flags__v1__proposal__descriptor =
   "Bandera__Flags__V1__Proposal",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Proposal),
-  21,
+  22,
   bandera__flags__v1__proposal__field_descriptors,
   bandera__flags__v1__proposal__field_indices_by_name,
-  1,  bandera__flags__v1__proposal__number_ranges,
+  2,  bandera__flags__v1__proposal__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__proposal__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__proposal_comment__field_descriptors[3] =
+{
+  {
+    "actor",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ProposalComment, actor),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "time_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ProposalComment, time_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "body",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ProposalComment, body),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__proposal_comment__field_indices_by_name[] = {
+  0,   /* field[0] = actor */
+  2,   /* field[2] = body */
+  1,   /* field[1] = time_ms */
+};
+static const ProtobufCIntRange bandera__flags__v1__proposal_comment__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__proposal_comment__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.ProposalComment",
+  "ProposalComment",
+  "Bandera__Flags__V1__ProposalComment",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__ProposalComment),
+  3,
+  bandera__flags__v1__proposal_comment__field_descriptors,
+  bandera__flags__v1__proposal_comment__field_indices_by_name,
+  1,  bandera__flags__v1__proposal_comment__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__proposal_comment__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__flags__v1__delivery__field_descriptors[5] =
@@ -7853,7 +7976,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__delivery__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__delivery__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__alert__field_descriptors[10] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__alert__field_descriptors[11] =
 {
   {
     "id",
@@ -7975,10 +8098,23 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__alert__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "change_set",
+    180,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__Alert, change_set),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__alert__field_indices_by_name[] = {
   6,   /* field[6] = acknowledged_at_ms */
   7,   /* field[7] = acknowledged_by */
+  10,   /* field[10] = change_set */
   8,   /* field[8] = deliveries */
   1,   /* field[1] = flag */
   0,   /* field[0] = id */
@@ -7988,10 +8124,11 @@ static const unsigned bandera__flags__v1__alert__field_indices_by_name[] = {
   4,   /* field[4] = raised_at_ms */
   5,   /* field[5] = raised_by */
 };
-static const ProtobufCIntRange bandera__flags__v1__alert__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__flags__v1__alert__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 180, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__alert__descriptor =
 {
@@ -8001,10 +8138,10 @@ const ProtobufCMessageDescriptor bandera__flags__v1__alert__descriptor =
   "Bandera__Flags__V1__Alert",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__Alert),
-  10,
+  11,
   bandera__flags__v1__alert__field_descriptors,
   bandera__flags__v1__alert__field_indices_by_name,
-  1,  bandera__flags__v1__alert__number_ranges,
+  2,  bandera__flags__v1__alert__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__alert__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -4317,7 +4317,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__proposal_id__descriptor =
   (ProtobufCMessageInit) bandera__peer__v1__proposal_id__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__forward__field_descriptors[2] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__forward__field_descriptors[3] =
 {
   {
     "proposal",
@@ -4343,15 +4343,28 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__forward__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "reserved",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Forward, reserved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__forward__field_indices_by_name[] = {
   1,   /* field[1] = payload */
   0,   /* field[0] = proposal */
+  2,   /* field[2] = reserved */
 };
 static const ProtobufCIntRange bandera__peer__v1__forward__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__forward__descriptor =
 {
@@ -4361,7 +4374,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__forward__descriptor =
   "Bandera__Peer__V1__Forward",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Forward),
-  2,
+  3,
   bandera__peer__v1__forward__field_descriptors,
   bandera__peer__v1__forward__field_indices_by_name,
   1,  bandera__peer__v1__forward__number_ranges,

@@ -20,6 +20,11 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Bandera__V1__WriteRequest Bandera__V1__WriteRequest;
 typedef struct Bandera__V1__TenancyCommand Bandera__V1__TenancyCommand;
+typedef struct Bandera__V1__ChangePart Bandera__V1__ChangePart;
+typedef struct Bandera__V1__ChangeSetPortion Bandera__V1__ChangeSetPortion;
+typedef struct Bandera__V1__ChangeSubmission Bandera__V1__ChangeSubmission;
+typedef struct Bandera__V1__ChangeSetId Bandera__V1__ChangeSetId;
+typedef struct Bandera__V1__CommentOnProposal Bandera__V1__CommentOnProposal;
 typedef struct Bandera__V1__StartExperiment Bandera__V1__StartExperiment;
 typedef struct Bandera__V1__StopExperiment Bandera__V1__StopExperiment;
 typedef struct Bandera__V1__RemoveEnvironment Bandera__V1__RemoveEnvironment;
@@ -478,7 +483,12 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_PRUNE_USAGE = 51,
   BANDERA__V1__TENANCY_COMMAND__KIND_START_EXPERIMENT = 8,
   BANDERA__V1__TENANCY_COMMAND__KIND_STOP_EXPERIMENT = 9,
-  BANDERA__V1__TENANCY_COMMAND__KIND_STEER = 10
+  BANDERA__V1__TENANCY_COMMAND__KIND_STEER = 10,
+  BANDERA__V1__TENANCY_COMMAND__KIND_STAGE_CHANGES = 11,
+  BANDERA__V1__TENANCY_COMMAND__KIND_SUBMIT_CHANGES = 12,
+  BANDERA__V1__TENANCY_COMMAND__KIND_RUN_CHANGE_SET = 13,
+  BANDERA__V1__TENANCY_COMMAND__KIND_CANCEL_CHANGE_SET = 14,
+  BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL = 15
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__TENANCY_COMMAND__KIND__CASE)
 } Bandera__V1__TenancyCommand__KindCase;
 
@@ -529,11 +539,148 @@ struct  Bandera__V1__TenancyCommand
      * Written by the leader: a decision or a result of an experiment.
      */
     Bandera__Flags__V1__SteeringCommand *steer;
+    /*
+     * Written by a node for its caller: parts of a change set that is too large for one entry.
+     */
+    Bandera__V1__ChangeSetPortion *stage_changes;
+    /*
+     * Written by a node for its caller: apply, propose or schedule a change set.
+     */
+    Bandera__V1__ChangeSubmission *submit_changes;
+    /*
+     * Written by the leader: the time of a change set has come.
+     */
+    Bandera__V1__ChangeSetId *run_change_set;
+    /*
+     * Cancel a change set that is scheduled or proposed.
+     */
+    Bandera__V1__ChangeSetId *cancel_change_set;
+    /*
+     * Comment on a proposal.
+     */
+    Bandera__V1__CommentOnProposal *comment_on_proposal;
   };
 };
 #define BANDERA__V1__TENANCY_COMMAND__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__tenancy_command__descriptor) \
     , BANDERA__V1__TENANCY_COMMAND__KIND__NOT_SET, {0} }
+
+
+/*
+ * One change of a change set.
+ */
+struct  Bandera__V1__ChangePart
+{
+  ProtobufCMessage base;
+  /*
+   * Only its command and `based_on` count.
+   */
+  Bandera__V1__WriteRequest *write;
+};
+#define BANDERA__V1__CHANGE_PART__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_part__descriptor) \
+    , NULL }
+
+
+/*
+ * Consecutive parts of a change set.
+ */
+struct  Bandera__V1__ChangeSetPortion
+{
+  ProtobufCMessage base;
+  /*
+   * The organization that all parts belong to.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * The change set; 0 for its first portion.
+   */
+  uint64_t id;
+  /*
+   * The number of parts in earlier portions.
+   */
+  uint32_t offset;
+  /*
+   * The parts.
+   */
+  size_t n_parts;
+  Bandera__V1__ChangePart **parts;
+  /*
+   * The size of the parts in the log.
+   */
+  uint32_t bytes;
+};
+#define BANDERA__V1__CHANGE_SET_PORTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_set_portion__descriptor) \
+    , {0,NULL}, 0, 0, 0,NULL, 0 }
+
+
+typedef enum {
+  BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__NOT_SET = 0,
+  BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED_AT_MS = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__CASE)
+} Bandera__V1__ChangeSubmission__ScheduledCase;
+
+/*
+ * The last entry of a change set. Its reason, and whether it is a proposal, are those of the write.
+ */
+struct  Bandera__V1__ChangeSubmission
+{
+  ProtobufCMessage base;
+  /*
+   * The organization that all parts belong to.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * The last portion, which is the only one of a small set.
+   */
+  Bandera__V1__ChangeSetPortion *portion;
+  /*
+   * The environment that lists its proposal and its alert, without the organization.
+   */
+  ProtobufCBinaryData home;
+  /*
+   * As in `ChangeSet`.
+   */
+  ProtobufCBinaryData source;
+  /*
+   * As in `ChangeSet`.
+   */
+  uint64_t undoes;
+  Bandera__V1__ChangeSubmission__ScheduledCase scheduled_case;
+  union {
+    int64_t at_ms;
+  };
+};
+#define BANDERA__V1__CHANGE_SUBMISSION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_submission__descriptor) \
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__NOT_SET, {0} }
+
+
+struct  Bandera__V1__ChangeSetId
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData organization;
+  uint64_t id;
+};
+#define BANDERA__V1__CHANGE_SET_ID__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_set_id__descriptor) \
+    , {0,NULL}, 0 }
+
+
+struct  Bandera__V1__CommentOnProposal
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__EnvironmentId *environment;
+  uint64_t id;
+  /*
+   * The text of the comment.
+   */
+  ProtobufCBinaryData body;
+};
+#define BANDERA__V1__COMMENT_ON_PROPOSAL__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__comment_on_proposal__descriptor) \
+    , NULL, 0, {0,NULL} }
 
 
 struct  Bandera__V1__StartExperiment
@@ -1671,10 +1818,14 @@ struct  Bandera__V1__WatchChanges
    * The client was slow: only the newest change of each flag is told.
    */
   protobuf_c_boolean coalesced;
+  /*
+   * More changes follow that must be published together with these.
+   */
+  protobuf_c_boolean partial;
 };
 #define BANDERA__V1__WATCH_CHANGES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__watch_changes__descriptor) \
-    , 0, 0,NULL, 0 }
+    , 0, 0,NULL, 0, 0 }
 
 
 /*
@@ -3563,10 +3714,14 @@ struct  Bandera__V1__AuditRow
    * A name was taken out of the texts: the hash is of what they were.
    */
   protobuf_c_boolean erased;
+  /*
+   * The ID of the change set that the row is a part of; 0 = none. The hash does not cover it.
+   */
+  uint64_t change_set;
 };
 #define BANDERA__V1__AUDIT_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__audit_row__descriptor) \
-    , 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
+    , 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0 }
 
 
 /*
@@ -4144,6 +4299,101 @@ Bandera__V1__TenancyCommand *
                       const uint8_t       *data);
 void   bandera__v1__tenancy_command__free_unpacked
                      (Bandera__V1__TenancyCommand *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ChangePart methods */
+void   bandera__v1__change_part__init
+                     (Bandera__V1__ChangePart         *message);
+size_t bandera__v1__change_part__get_packed_size
+                     (const Bandera__V1__ChangePart   *message);
+size_t bandera__v1__change_part__pack
+                     (const Bandera__V1__ChangePart   *message,
+                      uint8_t             *out);
+size_t bandera__v1__change_part__pack_to_buffer
+                     (const Bandera__V1__ChangePart   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ChangePart *
+       bandera__v1__change_part__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__change_part__free_unpacked
+                     (Bandera__V1__ChangePart *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ChangeSetPortion methods */
+void   bandera__v1__change_set_portion__init
+                     (Bandera__V1__ChangeSetPortion         *message);
+size_t bandera__v1__change_set_portion__get_packed_size
+                     (const Bandera__V1__ChangeSetPortion   *message);
+size_t bandera__v1__change_set_portion__pack
+                     (const Bandera__V1__ChangeSetPortion   *message,
+                      uint8_t             *out);
+size_t bandera__v1__change_set_portion__pack_to_buffer
+                     (const Bandera__V1__ChangeSetPortion   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ChangeSetPortion *
+       bandera__v1__change_set_portion__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__change_set_portion__free_unpacked
+                     (Bandera__V1__ChangeSetPortion *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ChangeSubmission methods */
+void   bandera__v1__change_submission__init
+                     (Bandera__V1__ChangeSubmission         *message);
+size_t bandera__v1__change_submission__get_packed_size
+                     (const Bandera__V1__ChangeSubmission   *message);
+size_t bandera__v1__change_submission__pack
+                     (const Bandera__V1__ChangeSubmission   *message,
+                      uint8_t             *out);
+size_t bandera__v1__change_submission__pack_to_buffer
+                     (const Bandera__V1__ChangeSubmission   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ChangeSubmission *
+       bandera__v1__change_submission__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__change_submission__free_unpacked
+                     (Bandera__V1__ChangeSubmission *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ChangeSetId methods */
+void   bandera__v1__change_set_id__init
+                     (Bandera__V1__ChangeSetId         *message);
+size_t bandera__v1__change_set_id__get_packed_size
+                     (const Bandera__V1__ChangeSetId   *message);
+size_t bandera__v1__change_set_id__pack
+                     (const Bandera__V1__ChangeSetId   *message,
+                      uint8_t             *out);
+size_t bandera__v1__change_set_id__pack_to_buffer
+                     (const Bandera__V1__ChangeSetId   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ChangeSetId *
+       bandera__v1__change_set_id__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__change_set_id__free_unpacked
+                     (Bandera__V1__ChangeSetId *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__CommentOnProposal methods */
+void   bandera__v1__comment_on_proposal__init
+                     (Bandera__V1__CommentOnProposal         *message);
+size_t bandera__v1__comment_on_proposal__get_packed_size
+                     (const Bandera__V1__CommentOnProposal   *message);
+size_t bandera__v1__comment_on_proposal__pack
+                     (const Bandera__V1__CommentOnProposal   *message,
+                      uint8_t             *out);
+size_t bandera__v1__comment_on_proposal__pack_to_buffer
+                     (const Bandera__V1__CommentOnProposal   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__CommentOnProposal *
+       bandera__v1__comment_on_proposal__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__comment_on_proposal__free_unpacked
+                     (Bandera__V1__CommentOnProposal *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__V1__StartExperiment methods */
 void   bandera__v1__start_experiment__init
@@ -6927,6 +7177,21 @@ typedef void (*Bandera__V1__WriteRequest_Closure)
 typedef void (*Bandera__V1__TenancyCommand_Closure)
                  (const Bandera__V1__TenancyCommand *message,
                   void *closure_data);
+typedef void (*Bandera__V1__ChangePart_Closure)
+                 (const Bandera__V1__ChangePart *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ChangeSetPortion_Closure)
+                 (const Bandera__V1__ChangeSetPortion *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ChangeSubmission_Closure)
+                 (const Bandera__V1__ChangeSubmission *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ChangeSetId_Closure)
+                 (const Bandera__V1__ChangeSetId *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__CommentOnProposal_Closure)
+                 (const Bandera__V1__CommentOnProposal *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__StartExperiment_Closure)
                  (const Bandera__V1__StartExperiment *message,
                   void *closure_data);
@@ -7795,6 +8060,11 @@ extern const ProtobufCEnumDescriptor    bandera__v1__wait_outcome__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__usage_resolution__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__change_part__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__change_set_portion__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__change_set_id__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__comment_on_proposal__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__start_experiment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__stop_experiment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_environment__descriptor;

@@ -56,6 +56,7 @@ typedef struct Bandera__Flags__V1__ReleaseStep Bandera__Flags__V1__ReleaseStep;
 typedef struct Bandera__Flags__V1__ReleaseApproval Bandera__Flags__V1__ReleaseApproval;
 typedef struct Bandera__Flags__V1__Release Bandera__Flags__V1__Release;
 typedef struct Bandera__Flags__V1__Proposal Bandera__Flags__V1__Proposal;
+typedef struct Bandera__Flags__V1__ProposalComment Bandera__Flags__V1__ProposalComment;
 typedef struct Bandera__Flags__V1__Delivery Bandera__Flags__V1__Delivery;
 typedef struct Bandera__Flags__V1__Alert Bandera__Flags__V1__Alert;
 typedef struct Bandera__Flags__V1__Change Bandera__Flags__V1__Change;
@@ -1749,7 +1750,7 @@ struct  Bandera__Flags__V1__Proposal
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * `flag`, `segment`, `release` or `environment`.
+   * `flag`, `segment`, `release`, `experiment`, `environment` or `change_set`.
    */
   ProtobufCBinaryData kind;
   /*
@@ -1821,6 +1822,11 @@ struct  Bandera__Flags__V1__Proposal
    * The experiment that will start.
    */
   Bandera__Flags__V1__ExperimentPlan *experiment;
+  /*
+   * The comments, oldest first.
+   */
+  size_t n_comments;
+  Bandera__Flags__V1__ProposalComment **comments;
   Bandera__Flags__V1__Proposal__FinishedCase finished_case;
   union {
     int64_t finished_at_ms;
@@ -1828,7 +1834,31 @@ struct  Bandera__Flags__V1__Proposal
 };
 #define BANDERA__FLAGS__V1__PROPOSAL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__proposal__descriptor) \
-    , 0, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, {0,NULL}, NULL, BANDERA__FLAGS__V1__PROPOSAL__FINISHED__NOT_SET, {0} }
+    , 0, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, BANDERA__FLAGS__V1__PROPOSAL__FINISHED__NOT_SET, {0} }
+
+
+/*
+ * A remark of a reviewer or of the author.
+ */
+struct  Bandera__Flags__V1__ProposalComment
+{
+  ProtobufCMessage base;
+  /*
+   * The author.
+   */
+  ProtobufCBinaryData actor;
+  /*
+   * The time.
+   */
+  int64_t time_ms;
+  /*
+   * The text.
+   */
+  ProtobufCBinaryData body;
+};
+#define BANDERA__FLAGS__V1__PROPOSAL_COMMENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__proposal_comment__descriptor) \
+    , {0,NULL}, 0, {0,NULL} }
 
 
 /*
@@ -1912,6 +1942,10 @@ struct  Bandera__Flags__V1__Alert
    * A guardrail warns, and nothing was stopped. The kind is `release_stopped`, because older clients reject other kinds.
    */
   protobuf_c_boolean is_warning;
+  /*
+   * The scheduled change set that did not run; 0 for other alerts. The kind is then `release_stopped`, too.
+   */
+  uint64_t change_set;
   Bandera__Flags__V1__Alert__AcknowledgedCase acknowledged_case;
   union {
     int64_t acknowledged_at_ms;
@@ -1919,7 +1953,7 @@ struct  Bandera__Flags__V1__Alert
 };
 #define BANDERA__FLAGS__V1__ALERT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__alert__descriptor) \
-    , 0, NULL, BANDERA__FLAGS__V1__ALERT_KIND__ALERT_KIND_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, BANDERA__FLAGS__V1__ALERT__ACKNOWLEDGED__NOT_SET, {0} }
+    , 0, NULL, BANDERA__FLAGS__V1__ALERT_KIND__ALERT_KIND_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, 0, BANDERA__FLAGS__V1__ALERT__ACKNOWLEDGED__NOT_SET, {0} }
 
 
 typedef enum {
@@ -4002,6 +4036,25 @@ Bandera__Flags__V1__Proposal *
 void   bandera__flags__v1__proposal__free_unpacked
                      (Bandera__Flags__V1__Proposal *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__ProposalComment methods */
+void   bandera__flags__v1__proposal_comment__init
+                     (Bandera__Flags__V1__ProposalComment         *message);
+size_t bandera__flags__v1__proposal_comment__get_packed_size
+                     (const Bandera__Flags__V1__ProposalComment   *message);
+size_t bandera__flags__v1__proposal_comment__pack
+                     (const Bandera__Flags__V1__ProposalComment   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__proposal_comment__pack_to_buffer
+                     (const Bandera__Flags__V1__ProposalComment   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__ProposalComment *
+       bandera__flags__v1__proposal_comment__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__proposal_comment__free_unpacked
+                     (Bandera__Flags__V1__ProposalComment *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__Flags__V1__Delivery methods */
 void   bandera__flags__v1__delivery__init
                      (Bandera__Flags__V1__Delivery         *message);
@@ -4868,6 +4921,9 @@ typedef void (*Bandera__Flags__V1__Release_Closure)
 typedef void (*Bandera__Flags__V1__Proposal_Closure)
                  (const Bandera__Flags__V1__Proposal *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__ProposalComment_Closure)
+                 (const Bandera__Flags__V1__ProposalComment *message,
+                  void *closure_data);
 typedef void (*Bandera__Flags__V1__Delivery_Closure)
                  (const Bandera__Flags__V1__Delivery *message,
                   void *closure_data);
@@ -5044,6 +5100,7 @@ extern const ProtobufCMessageDescriptor bandera__flags__v1__release_step__descri
 extern const ProtobufCMessageDescriptor bandera__flags__v1__release_approval__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__release__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__proposal__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__proposal_comment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__delivery__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__alert__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__change__descriptor;

@@ -909,10 +909,14 @@ struct  Bandera__Peer__V1__Forward
    * A LogCommand, packed by the origin.
    */
   ProtobufCBinaryData payload;
+  /*
+   * The number of revisions that the leader reserves before it, for the parts of a change set.
+   */
+  uint32_t reserved;
 };
 #define BANDERA__PEER__V1__FORWARD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__forward__descriptor) \
-    , NULL, {0,NULL} }
+    , NULL, {0,NULL}, 0 }
 
 
 struct  Bandera__Peer__V1__ForwardRefusal

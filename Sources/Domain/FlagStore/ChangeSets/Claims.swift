@@ -1,0 +1,139 @@
+package import Flags
+
+/// The objects and fields that a waiting change set will change: another change of them is a conflict.
+struct Claims: Sendable {
+    /// The claim on one object; only flags have fields.
+    struct Claim: Sendable {
+        var fields: FieldSet<Flag.Field> = []
+        var overrides: [Override] = []
+    }
+
+    /// The fields that decide whom a release or an experiment reaches.
+    static let reach: FieldSet<Flag.Field> = [
+        .enabled, .status, .archived, .rollout, .plans, .roles, .companies, .regions, .start, .end,
+        .variations, .onVariation, .offVariation, .prerequisites, .rules, .weights, .release,
+    ]
+
+    private(set) var objects: [ChangedObject: Claim] = [:]
+    /// The segments in new rules, which reviewers approve as they are.
+    private(set) var segments: Set<ChangedObject> = []
+
+    init(of parts: some Sequence<ChangePart>) {
+        for part in parts {
+            var claim = self.objects[part.object] ?? Claim()
+            var keys: [String] = []
+            switch part.command {
+            case .updateFlag(_, _, let patch):
+                claim.fields = claim.fields.union(patch.fields).union([.archived])
+                keys = patch.values.targeting.segmentKeys
+            case .setOverride(_, _, let override):
+                claim.fields.insert(.archived)
+                claim.overrides.append(override)
+            case .removeOverride(_, _, let level, let subject):
+                claim.fields.insert(.archived)
+                claim.overrides.append(Override(level: level, subject: subject, variation: ""))
+            case .createFlag(_, let flag), .restoreFlag(_, _, let flag, _):
+                claim.fields = FieldSet(Flag.Field.inOrder)
+                keys = flag.targeting.segmentKeys
+            case .putSegment(_, let segment): keys = segment.segmentKeys
+            case .archiveFlag: claim.fields = claim.fields.union(ChangeImpact.evaluatedFields)
+            default: claim.fields = claim.fields.union(Self.reach)
+            }
+            self.objects[part.object] = claim
+            for key in keys {
+                self.segments.insert(ChangedObject(.segment, key, in: part.command.environment))
+            }
+        }
+    }
+
+    /// The conflict with a change; `nil` if both can be made.
+    func conflict(with change: Alteration, isProposed: Bool) -> ChangeConflict? {
+        let object = change.object
+        guard let claim = self.objects[object] else {
+            return isProposed && self.segments.contains(object) ? change.conflict : nil
+        }
+        guard let row = change.row, let before = row.before, row.action != .remove else {
+            return change.conflict
+        }
+        var conflict = change.conflict
+        conflict.isRollback = row.isRollback
+        conflict.fields = row.after.changedFields(since: before).filter { field in
+            claim.fields.contains(field) || field == .overrides && claim.overridesDiffer(in: row)
+        }.map(\.rawValue)
+        return conflict.isRollback || !conflict.fields.isEmpty ? conflict : nil
+    }
+}
+
+extension Claims.Claim {
+    fileprivate func overridesDiffer(in row: HistoryRow) -> Bool {
+        let (removed, set) = Override.changes(
+            from: row.before?.targeting.overrides ?? [],
+            to: row.after.targeting.overrides
+        )
+        return (removed + set).contains { changed in
+            self.overrides.contains { $0.hasPlace(of: changed) }
+        }
+    }
+}
+
+/// A change that was made, as far as it can conflict with a waiting one.
+struct Alteration {
+    let object: ChangedObject
+    let actor: String
+    let revision: Revision
+    /// `nil` unless the object is a flag.
+    var row: HistoryRow?
+
+    init?(_ effect: Effect) {
+        switch effect {
+        case .flag(let row):
+            let key = row.after.key.rawValue
+            self.object = ChangedObject(.flag, key, in: row.environment.environment)
+            (self.actor, self.revision, self.row) = (row.actor, row.revision, row)
+        case .history(let row):
+            guard let kind = ChangedObject.Kind(rawValue: row.kindName) else { return nil }
+            self.object = ChangedObject(
+                kind,
+                row.subject,
+                in: kind == .segment ? row.environment : ""
+            )
+            (self.actor, self.revision) = (row.actor, row.revision)
+        default: return nil
+        }
+    }
+
+    var conflict: ChangeConflict {
+        ChangeConflict(
+            kind: self.object.kind.rawValue,
+            environment: self.object.environment,
+            subject: self.object.subject,
+            actor: self.actor,
+            revision: self.revision
+        )
+    }
+}
+
+extension HistoryRow {
+    /// Whether the flag was taken back, which is not the same as leaving the archive.
+    var isRollback: Bool {
+        self.action == .emergencyRollback
+            || self.action == .rollback && self.before?.isArchived == false
+    }
+}
+
+extension ChangeConflict {
+    /// The change in words, such as `ana changed rollout_percentage of flag x at revision 12`.
+    package var phrase: Phrase {
+        let object = ChangedObject(.init(rawValue: self.kind) ?? .flag, self.subject).phrase
+        if self.isRollback { return .conflictRollback(self.actor, object, self.revision) }
+        guard !self.fields.isEmpty else {
+            return .conflictObject(self.actor, object, self.revision)
+        }
+        return .conflictFields(
+            self.actor,
+            object,
+            self.revision,
+            self.fields.joined(separator: ", ")
+        )
+    }
+}

@@ -1,0 +1,105 @@
+internal import BanderaReleases
+package import Flags
+internal import HashTreeCollections
+
+/// The consequences of a change for the changes that wait: only one that conflicts stops them.
+extension FlagStore {
+    /// Marks the change sets that conflict with a command's effects, and keeps other proposals current.
+    mutating func followWaitingChanges(
+        of organization: String,
+        after effects: [Effect],
+        _ stamp: CommandStamp
+    ) -> [Effect] {
+        guard self.cluster.format >= FormatLevel.events else { return [] }
+        var noted = self.rebaseProposals(of: organization, after: effects)
+        for (id, conflict) in self.conflicts(in: organization, with: effects) {
+            guard var stored = self.changeSets[organization, id] else { continue }
+            (stored.set.conflict, stored.set.revision) = (conflict, stamp.revision)
+            noted += self.keep(stored)
+        }
+        return noted
+    }
+
+    /// The waiting change sets that conflict with effects, by ascending ID.
+    ///
+    /// Scheduled sets do not conflict with each other: 25 % on Monday and 50 % on Tuesday is one plan.
+    package func conflicts(
+        in organization: String,
+        with effects: [Effect]
+    ) -> [(id: Revision, conflict: ChangeConflict)] {
+        guard let waiting = self.changeSets.claims[organization] else { return [] }
+        let changes = Dictionary(grouping: effects.compactMap(Alteration.init), by: \.object)
+        guard !changes.isEmpty else { return [] }
+        let wasScheduled = effects.appliedChangeSet?.at != nil
+        return waiting.sorted { $0.key < $1.key }.compactMap { id, claims in
+            guard let set = self.changeSets[organization, id]?.set, !wasScheduled || set.at == nil
+            else { return nil }
+            // The smaller side is searched, so that neither a large set nor many sets cost much.
+            let objects =
+                changes.count <= claims.objects.count
+                ? Array(changes.keys) : Array(claims.objects.keys) + claims.segments
+            return objects.flatMap { changes[$0] ?? [] }
+                .compactMap { claims.conflict(with: $0, isProposed: set.state == .proposed) }
+                .min { ($0.revision, $0.subject) < ($1.revision, $1.subject) }.map { (id, $0) }
+        }
+    }
+
+    /// Carries changes of other fields into the open proposals of their flags.
+    private mutating func rebaseProposals(
+        of organization: String,
+        after effects: [Effect]
+    ) -> [Effect] {
+        guard self.tenants[organization]?.proposals.hasUnended == true,
+            let proposals = self.tenants[organization]?.proposals
+        else { return [] }
+        var rows: [Revision: [HistoryRow]] = [:]
+        for case .flag(let row) in effects {
+            if let before = row.before { rows[before.revision, default: []].append(row) }
+        }
+        let affected = proposals.values.filter { $0.state == .open && rows[$0.basedOn] != nil }
+        return affected.sorted { $0.id < $1.id }.compactMap { before in
+            var proposal = before
+            // A change set can change one flag several times.
+            while let row = rows[proposal.basedOn]?.first(where: proposal.isAboutFlag(of:)),
+                row.revision > proposal.basedOn, proposal.rebase(over: row)
+            {}
+            guard proposal.basedOn != before.basedOn else { return nil }
+            _ = self.store(proposal)
+            return .proposal(proposal)
+        }
+    }
+}
+
+extension Proposal {
+    fileprivate func isAboutFlag(of row: HistoryRow) -> Bool {
+        ["flag", "release", "experiment"].contains(self.kind) && self.environment == row.environment
+            && self.subject == row.after.key.rawValue
+    }
+
+    /// Bases it on the flag after `row`; `false` if the two conflict.
+    fileprivate mutating func rebase(over row: HistoryRow) -> Bool {
+        guard let before = row.before, !row.isRollback, row.action != .remove else { return false }
+        let changed = FieldSet(row.after.changedFields(since: before))
+        guard var flag = self.flag else {
+            let claimed = self.kind == "flag" ? ChangeImpact.evaluatedFields : Claims.reach
+            guard changed.isDisjoint(with: claimed) else { return false }
+            self.basedOn = row.revision
+            return true
+        }
+        // A release or an experiment that began or ended decides which fields can be changed.
+        let claimed = flag.changes(since: before.definition).union([.archived, .release, .phase])
+        guard changed.isDisjoint(with: claimed) else { return false }
+        for field in changed.inOrder { flag.take(field, from: row.after.definition) }
+        guard (try? flag.validatedInAnyStatus()) != nil else { return false }
+        (self.flag, self.basedOn) = (flag, row.revision)
+        return true
+    }
+}
+
+extension [Effect] {
+    /// The change set that these effects apply.
+    package var appliedChangeSet: ChangeSet? {
+        for case .changeSet(let set) in self.reversed() where set.state == .applied { return set }
+        return nil
+    }
+}

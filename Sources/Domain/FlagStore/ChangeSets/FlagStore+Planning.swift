@@ -1,0 +1,83 @@
+internal import BanderaReleases
+package import Flags
+
+/// The parts of a plan that follow from the state.
+extension FlagStore {
+    /// The permissions that a part requires in this state.
+    package func rights(for part: ChangePart) -> [AccessQuestion] {
+        let command = part.command
+        var actions = [command.leastAction]
+        switch command {
+        case .createFlag(_, let flag): actions = flag.accessActions()
+        case .updateFlag(let environment, let key, let patch):
+            actions = [patch.accessAction(on: self.flag(environment, key)?.flag.status ?? .draft)]
+        case .archiveFlag(let environment, let key)
+        where self.flag(environment, key)?.flag.status != .draft:
+            actions = [.release]
+        case .putSegment(let environment, let segment)
+        where self.isServed(segment: segment.key, in: environment):
+            actions = [.release]
+        case .putOrganization(let organization):
+            actions = [organization.accessAction(replacing: self.organization(organization.id))]
+        default: break
+        }
+        return actions.map {
+            AccessQuestion($0, organization: command.organization, environment: command.environment)
+        }
+    }
+
+    /// Warnings about the scheduled and proposed change sets that effects would stop.
+    ///
+    /// - Parameter time: the time for which the effects are scheduled; `nil` for now.
+    package func conflictWarnings(
+        in organization: String,
+        with effects: [Effect],
+        at time: Timestamp? = nil
+    ) -> [Phrase] {
+        self.conflicts(in: organization, with: effects).compactMap { id, _ in
+            guard let set = self.changeSets[organization, id]?.set else { return nil }
+            guard let at = set.at else { return .outdatesProposal(id, set.author) }
+            return time == nil ? .stopsSchedule(id, set.author, at.rfc3339) : nil
+        }
+    }
+
+    /// The impact on users of the effects that led from `before` to this state.
+    package func impact(
+        of effects: [Effect],
+        since before: FlagStore,
+        at now: Timestamp
+    ) -> ChangeImpact {
+        var edits:
+            [EnvironmentID: (flags: Set<FlagKey>, segments: Set<String>, releases: Set<Revision>)] =
+                [:]
+        for effect in effects {
+            switch effect {
+            case .flag(let row):
+                edits[row.environment, default: ([], [], [])].flags.insert(row.after.key)
+            case .segment(let place, let segment):
+                edits[place, default: ([], [], [])].segments.insert(segment.key)
+            case .release(let release):
+                edits[release.environment, default: ([], [], [])].releases.insert(release.id)
+            default: continue
+            }
+        }
+        var impact = ChangeImpact()
+        for (environment, edit) in edits.sorted(by: { $0.key < $1.key }) {
+            guard let view = self.view(of: environment) else { continue }
+            let old = before.view(of: environment).map { FlagSource($0, at: now) }
+            // Only the first flags are analyzed: those that users already have can lose something.
+            let flags = edit.flags.sorted()
+            let isServed = { (key: FlagKey) in old?.flag(key)?.isServing == true }
+            let own = self.impact(
+                flags: flags.filter(isServed) + flags.filter { !isServed($0) },
+                segments: edit.segments.sorted(),
+                releases: edit.releases.sorted(),
+                in: environment,
+                from: old ?? FlagSource(at: now, flag: { _ in nil }, segment: { _ in nil }),
+                to: FlagSource(view, at: now)
+            )
+            impact.add(own, in: edits.count > 1 ? environment : nil)
+        }
+        return impact
+    }
+}

@@ -1,0 +1,182 @@
+package import BanderaReleases
+package import Flags
+internal import HashTreeCollections
+
+/// The ends of change sets that wait: approval, their time, or cancellation.
+extension FlagStore {
+    /// The change set of a proposal; `nil` if it proposes a single change.
+    package func changeSet(of proposal: Proposal) -> StoredChangeSet? {
+        proposal.kind == ChangeSet.kind
+            ? self.changeSets[proposal.environment.organization, proposal.id] : nil
+    }
+
+    /// The environments in which a reviewer of a proposal needs the permission to release.
+    package func places(of proposal: Proposal) -> [EnvironmentID] {
+        let others = self.changeSet(of: proposal)?.set.places ?? []
+        return [proposal.environment] + others.filter { $0 != proposal.environment }
+    }
+
+    /// The number of approvals that a proposal needs: that of its strictest environment.
+    package func approvalsNeeded(for proposal: Proposal) -> Int {
+        self.places(of: proposal).reduce(1) { max($0, self.approvals(of: $1)) }
+    }
+
+    /// Applies an approved set, or lets it wait for its time.
+    mutating func adopt(
+        _ stored: StoredChangeSet,
+        reason: String,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        guard let at = stored.set.at else {
+            let author = try self.authorStamp(of: stored.set, reason: reason, stamp)
+            return try self.run(stored, as: author, isApproved: true)
+        }
+        try Self.checkScheduling(at, now: self.time)
+        var scheduled = stored
+        (scheduled.set.state, scheduled.set.revision) = (.scheduled, stamp.revision)
+        // The history must name the reviewers, even if the proposal is forgotten by then.
+        (scheduled.set.reason, scheduled.set.isApproved) = (reason, true)
+        return self.keep(scheduled)
+    }
+
+    /// By the leader: runs a set whose time has come, or raises an alert that says why not.
+    mutating func runChangeSet(
+        _ id: Revision,
+        of organization: String,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        guard let stored = self.changeSets[organization, id], let deadline = stored.set.deadline,
+            deadline.time <= self.time
+        else { throw Refusal(code: .stale, message: "change set \(id) is not due") }
+        let set = stored.set
+        guard set.state != .staging else { return self.discard(set) }
+        var problem = set.conflict?.phrase ?? .notApprovedInTime
+        if set.state == .scheduled, set.conflict == nil {
+            do {
+                let author = try self.authorStamp(of: set, reason: set.reason, stamp)
+                return try self.run(stored, as: author, isApproved: set.isApproved)
+            } catch {
+                guard error.retryAfterMilliseconds == 0 else { throw error }
+                problem = error.phrase
+            }
+        }
+        var stamp = stamp
+        stamp.reason = String(problem.english.unicodeScalars.prefix(FlagsLimits.reasonBytesMax / 2))
+        let alert = Alert(
+            id: stamp.revision,
+            environment: set.homeEnvironment,
+            flag: FlagKey(set.flags.first ?? ChangeSet.kind),
+            kind: .releaseStopped,
+            message: Phrase.changeSetFailed(id, set.at?.rfc3339 ?? "", stamp.reason).english,
+            raisedAt: stamp.time,
+            raisedBy: stamp.actor,
+            changeSet: id
+        )
+        return self.raise(alert, stamp) + self.end(set, as: .failed, stamp)
+    }
+
+    /// Ends a set that waits; its author may, and whoever could approve it.
+    mutating func cancelChangeSet(
+        _ id: Revision,
+        of organization: String,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        let own = stamp.authority.organization
+        guard own.isEmpty || own == organization, let set = self.changeSets[organization, id]?.set,
+            set.state != .staging || set.author == stamp.actor
+        else { throw .missing(.changeSet(id), in: organization) }
+        guard set.state != .staging else { return self.discard(set) }
+        if set.author != stamp.actor {
+            for place in set.places.isEmpty ? [set.homeEnvironment] : set.places {
+                try stamp.authority.demand(.release, in: place)
+            }
+        }
+        guard set.state != .cancelled else { return [] }
+        guard set.isWaiting else {
+            let message: Phrase = set.state == .applied ? .changeSetApplied : .changeSetEnded
+            throw Refusal(code: .illegalTransition, message: message(id))
+        }
+        return self.end(set, as: .cancelled, stamp)
+    }
+
+    /// Ends a set without applying it, and its proposal if that is open; the stamp has the reason.
+    mutating func end(
+        _ set: ChangeSet,
+        as state: ChangeSet.State,
+        _ stamp: CommandStamp
+    ) -> [Effect] {
+        var ended = set
+        ended.problem = stamp.reason
+        ended.finish(state, by: stamp.actor, at: self.time, stamp.revision)
+        let effects = self.keep(StoredChangeSet(ended))
+        guard set.state == .proposed, let before = self.tenants[set.organization]?.proposals[set.id]
+        else { return effects + [self.history(of: ended, .revoke, stamp)] }
+        var after = before
+        after.revision = stamp.revision
+        after.finish(.rejected, by: stamp.hand, at: self.time, reason: stamp.reason)
+        return effects + self.keep(after, since: before, .revoke, stamp)
+    }
+
+    /// The stamp with which a set runs later: in its author's name, with the rights that the author has now.
+    ///
+    /// A person's token may expire meanwhile, but its limits hold, and revoking it stops the set.
+    package func authorStamp(
+        of set: ChangeSet,
+        reason: String,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> CommandStamp {
+        var authority: Authority? = self.authority(of: set.author)
+        let isMember = set.author.hasPrefix("member/")
+        if isMember, !set.authorToken.isEmpty, set.authorToken != SignIn.providerToken {
+            authority = self.tokens[set.organization, set.authorToken].flatMap {
+                self.authority(of: $0, now: set.createdAt)
+            }
+        }
+        guard let authority, authority.permits(.openSession) else {
+            throw Refusal(code: .illegalTransition, message: .authorLostRight(set.author))
+        }
+        var own = CommandStamp(
+            revision: stamp.revision,
+            time: stamp.time,
+            actor: set.author,
+            authority: authority,
+            reason: reason
+        )
+        own.reserved = stamp.reserved
+        if isMember { own.memberToken = set.authorToken }
+        return own
+    }
+
+    /// Adds a comment to a proposal.
+    mutating func comment(
+        _ message: String,
+        on id: Revision,
+        in environment: EnvironmentID,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        var proposal = try self.proposal(id, in: environment)
+        try Refusal.checking { () throws(FlagsError) in try Command.checkReason(message) }
+        guard message.contains(where: { !$0.isWhitespace }) else {
+            throw Refusal(code: .invalid, message: .emptyComment)
+        }
+        guard proposal.comments.count < ChangeSetLimits.commentsMax else {
+            throw .tooMany(.commentsOn(Phrase.proposal(id)), ChangeSetLimits.commentsMax)
+        }
+        let comment = Proposal.Comment(actor: stamp.actor, time: self.time, body: message)
+        proposal.comments.append(comment)
+        // Its revision stays: a comment must not refuse an approval that is under way.
+        self.tenants[environment.organization]?.proposals.set(proposal, for: id)
+        var stamp = stamp
+        stamp.reason = message
+        let row = self.history(
+            .proposal,
+            id.description,
+            of: environment.organization,
+            in: proposal.environment,
+            .update,
+            after: .document(["comment": comment.document]),
+            stamp
+        )
+        return [.proposal(proposal), row]
+    }
+}

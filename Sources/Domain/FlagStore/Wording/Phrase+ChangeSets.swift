@@ -1,0 +1,89 @@
+package import Flags
+
+/// Change sets.
+extension Phrase {
+    package static let changeSet = Phrase(en: "change set {0}", es: "el conjunto de cambios {0}")
+    static let objectIn = Phrase(en: "{0} in {1}", es: "{0} en {1}")
+    static let inPart = Phrase(
+        en: "nothing was changed, because of change {0} of {1} ({2}): {3}",
+        es: "no se cambió nada, a causa del cambio {0} de {1} ({2}): {3}"
+    )
+    static let notInChangeSet = Phrase(
+        en: "\"{0}\" cannot be scheduled or be part of a change set: do it by itself",
+        es: "\"{0}\" no se puede programar ni incluir en un conjunto de cambios: hazlo por separado"
+    )
+    static let otherOrganization = Phrase(
+        en: "a change set of {0} cannot change another organization",
+        es: "un conjunto de cambios de {0} no puede cambiar otra organización"
+    )
+    static let changeSetTooLarge = Phrase(
+        en: "a change set can have at most {0} changes and {1} MiB: split it",
+        es: "un conjunto de cambios admite como máximo {0} cambios y {1} MiB: divídelo"
+    )
+    static let tooManyChangeSets = Phrase(
+        en:
+            "{0} can have at most {1} change sets and {2} MiB that are proposed or scheduled: cancel some",
+        es:
+            "{0} admite como máximo {1} conjuntos de cambios y {2} MiB propuestos o programados: cancela algunos"
+    )
+    package static let stagingLost = Phrase(
+        en: "the change set was interrupted, and nothing was changed: send it again",
+        es: "el conjunto de cambios se interrumpió y no se cambió nada: envíalo de nuevo"
+    )
+    static let revisionsNotReserved = Phrase(
+        en: "the node did not know the size of the change set yet: try again",
+        es: "el nodo aún no conocía el tamaño del conjunto de cambios: vuelve a intentarlo"
+    )
+    static let scheduledInPast = Phrase(
+        en: "the time {0} has passed; it is now {1}",
+        es: "la hora {0} ya pasó; ahora es {1}"
+    )
+    static let scheduledTooLate = Phrase(
+        en: "the time {0} is more than {1} days ahead",
+        es: "faltan más de {1} días para la hora {0}"
+    )
+    package static let notApprovedInTime = Phrase(
+        en: "it was not approved in time",
+        es: "no se aprobó a tiempo"
+    )
+    package static let authorLostRight = Phrase(
+        en: "its author, {0}, may no longer make changes",
+        es: "su autor, {0}, ya no puede hacer cambios"
+    )
+    package static let changeSetFailed = Phrase(
+        en: "Change set {0}, scheduled for {1}, does not run: {2}",
+        es: "El conjunto de cambios {0}, programado para {1}, no se ejecuta: {2}"
+    )
+    static let changeSetApplied = Phrase(
+        en: "change set {0} was already applied: undo it instead",
+        es: "el conjunto de cambios {0} ya se aplicó: deshazlo en su lugar"
+    )
+    static let changeSetEnded = Phrase(
+        en: "change set {0} has failed, and will not run",
+        es: "el conjunto de cambios {0} falló y no se ejecutará"
+    )
+    static let conflictRollback = Phrase(
+        en: "{0} rolled back {1} at revision {2}",
+        es: "{0} revirtió {1} en la revisión {2}"
+    )
+    static let conflictObject = Phrase(
+        en: "{0} changed {1} at revision {2}",
+        es: "{0} cambió {1} en la revisión {2}"
+    )
+    static let conflictFields = Phrase(
+        en: "{0} changed {3} of {1} at revision {2}",
+        es: "{0} cambió {1} ({3}) en la revisión {2}"
+    )
+    static let stopsSchedule = Phrase(
+        en: "this stops change set {0}, which {1} scheduled for {2}: it changes the same fields",
+        es:
+            "esto detiene el conjunto de cambios {0}, que {1} programó para {2}: cambia los mismos campos"
+    )
+    static let outdatesProposal = Phrase(
+        en: "this outdates proposal {0} by {1}: it changes the same fields",
+        es: "esto deja obsoleta la propuesta {0} de {1}: cambia los mismos campos"
+    )
+    static let inEnvironment = Phrase(en: "{0}: {1}", es: "{0}: {1}")
+    static let emptyComment = Phrase(en: "the comment is empty", es: "el comentario está vacío")
+    static let commentsOn = Phrase(en: "comments on {0}", es: "comentarios sobre {0}")
+}

@@ -1,0 +1,75 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Service
+
+/// Plans a change set on a worker thread, and commits it entry by entry, so that other writes go between them.
+extension ClientLoop {
+    func plan(_ job: PlanningJob, for call: any ServiceCall, _ caller: Caller) {
+        let proceed = { (prepared: PreparedChangeSet) in
+            self.checkQueries(prepared.queried[...], of: prepared, for: call, caller)
+        }
+        guard job.readsRecords else {
+            let prepare = { @Sendable () throws(Status) in try job.prepare(nil) }
+            return self.compute(call, for: job.organization, prepare, then: proceed)
+        }
+        self.readRecords(
+            call,
+            of: job.organization,
+            { ledger, _ throws(Status) in try job.prepare(ledger) },
+            then: proceed
+        )
+    }
+
+    private func checkQueries(
+        _ writes: ArraySlice<WriteRequest>,
+        of prepared: PreparedChangeSet,
+        for call: any ServiceCall,
+        _ caller: Caller
+    ) {
+        guard let write = writes.first else { return self.commit(prepared, for: call, caller) }
+        self.checkQueries(of: write, for: call) { warnings in
+            var prepared = prepared
+            prepared.answer.warnings += warnings.map(\.english)
+            self.checkQueries(writes.dropFirst(), of: prepared, for: call, caller)
+        }
+    }
+
+    private func commit(_ prepared: PreparedChangeSet, for call: any ServiceCall, _ caller: Caller)
+    {
+        guard let write = prepared.next else {
+            let answer = prepared.answer
+            guard answer.changes.count > ServiceLimits.listedChanges else {
+                return call.answer(answer)
+            }
+            return self.compute(call, for: "") { answer }
+        }
+        let pending = PendingCall.changeSet(call) { result in
+            var prepared = prepared
+            switch result {
+            case .success(let revision):
+                prepared.committed(as: revision, in: self.store)
+                self.commit(prepared, for: call, caller)
+            case .failure(let status):
+                // Whether staging went on does not matter; a submission with an unknown outcome must stay.
+                let isUnknown = status.code == .unknown
+                if let write = prepared.discarding, prepared.isStaging || !isUnknown,
+                    status.code != .unavailable
+                {
+                    self.submitOwn(write, .background { _ in }, as: caller)
+                }
+                call.refuse(isUnknown && prepared.isStaging ? .stagingInterrupted : status)
+            }
+        }
+        self.submitOwn(write, pending, as: caller)
+    }
+}
+
+extension Status {
+    fileprivate static let stagingInterrupted = Status(
+        code: .unavailable,
+        message: .stagingLost,
+        detail: ErrorDetail(reason: "NO_LEADER")
+    )
+}

@@ -1,0 +1,48 @@
+package import Flags
+
+/// A request that makes a change set.
+package protocol ChangeSetMessage: JSONRequest where Answer == ChangeResponse {
+    /// The organization that all changes belong to.
+    var organization: String { get }
+    var terms: ChangeTerms { get set }
+}
+
+extension ChangeSetMessage {
+    /// Each change is checked by itself, so this only excludes those who can change nothing anywhere.
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.openSession, organization: self.organization)
+    }
+
+    /// A plan from an old state could leave out a change, or undo one.
+    package var freshness: Freshness { Freshness(isLinearizable: true) }
+}
+
+extension ChangeRequest: ChangeSetMessage {}
+extension PromoteRequest: ChangeSetMessage {}
+extension CloneFlagRequest: ChangeSetMessage {}
+extension UndoRequest: ChangeSetMessage {}
+
+extension ChangeSetsRequest {
+    /// Without an environment it is about the caller's own.
+    package func question(own: Authority) -> AccessQuestion {
+        let environment = self.environment.or(own.environment)
+        return AccessQuestion(
+            .readReleases,
+            organization: self.organization,
+            environment: environment
+        )
+    }
+}
+
+extension InboxRequest {
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readReleases, organization: self.organization, environment: own.environment)
+    }
+}
+
+extension ChangeResponse {
+    /// The `state` of a dry run.
+    package static let planned = "planned"
+    /// The `state` if nothing would change.
+    package static let unchanged = "unchanged"
+}

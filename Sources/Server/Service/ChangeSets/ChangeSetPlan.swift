@@ -1,0 +1,186 @@
+package import BanderaClientProtocol
+package import BanderaWire
+package import FlagStore
+package import Flags
+internal import Ledger
+internal import TimeZones
+
+/// The consequences of a change set, found by applying it to a copy of the state.
+package struct ChangeSetPlan: Sendable {
+    package let organization: String
+    package let draft: ChangeDraft
+    /// The state that the plan starts from.
+    package let before: FlagStore
+    /// The state after all changes, as if they were approved.
+    package private(set) var after: FlagStore
+    /// The time for which it is scheduled.
+    package let at: Timestamp?
+    /// The changes to commit.
+    package private(set) var parts: [ChangePart] = []
+    package private(set) var objects = ChangedObjects()
+    package private(set) var warnings: [Phrase]
+    package private(set) var impact = ChangeImpact()
+    /// The permissions that the changes require, each once.
+    package private(set) var rights: [AccessQuestion] = []
+    /// An environment that takes the changes only as a proposal; `nil` if none does.
+    package private(set) var environmentToAsk: EnvironmentID?
+    /// The position of each object's first part.
+    private var firstParts: [ChangedObject: Int] = [:]
+
+    /// Plans a draft; throws the refusal of the first change that would fail.
+    package init(
+        _ draft: ChangeDraft,
+        of organization: String,
+        _ terms: ChangeTerms,
+        in context: PlanningContext
+    ) throws(Status) {
+        (self.organization, self.draft, self.warnings) = (organization, draft, draft.warnings)
+        (self.before, self.after) = (context.store, context.store)
+        self.at = try context.time(terms.at, of: organization)
+        try Status.refusing { () throws(Refusal) in
+            try FlagStore.checkSize(parts: draft.writes.count, bytes: 0)
+        }
+        let stamp = WriteRequest(command: .openSession, reason: terms.reason)
+            .stamp(after: context.store, by: context.caller, at: context.now)
+        var run = ChangeSetRun(draft.writes.count, of: organization, on: context.store, stamp)
+        var effects: [Effect] = []
+        for write in draft.writes { effects += try self.add(write, to: &run, in: context) }
+        (self.after, self.environmentToAsk) = (run.store, run.environmentToAsk)
+        self.impact = run.store.impact(
+            of: effects,
+            since: context.store,
+            at: self.at ?? context.now
+        )
+        self.warnings += context.store.conflictWarnings(
+            in: organization,
+            with: effects,
+            at: self.at
+        )
+        if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
+            self.warnings.append(.tokenExpiresFirst(expiry.rfc3339))
+        }
+    }
+
+    /// The number of approvals that it requires.
+    package var approvals: Int {
+        guard self.environmentToAsk != nil else { return 0 }
+        return Set(self.parts.compactMap(\.place)).map(self.before.approvals(of:)).max() ?? 0
+    }
+
+    /// The environment that lists its proposal and its alert; `nil` if the organization has none.
+    var home: EnvironmentID? {
+        self.environmentToAsk
+            ?? self.parts.lazy.compactMap(\.place).first { self.before.environment($0) != nil }
+            ?? self.before.environments(of: self.organization).first?.id
+    }
+
+    private mutating func add(
+        _ write: WriteRequest,
+        to run: inout ChangeSetRun,
+        in context: PlanningContext
+    ) throws(Status) -> [Effect] {
+        var part = ChangePart(write.command, basedOn: write.basedOn)
+        do throws(Status) {
+            // Another tenant's records and state must not even be looked at.
+            if part.isAllowed, part.command.organization == self.organization {
+                part.command = try write.completed(on: run.store, in: context)
+            }
+        } catch {
+            throw Status(
+                code: error.code,
+                message: run.naming(part, in: error.phrase),
+                detail: error.detail
+            )
+        }
+        // The set's own earlier parts are no change by somebody else.
+        let first = self.firstParts[part.object]
+        if first != nil { part.basedOn = nil }
+        let (rights, warnings) = (
+            run.store.rights(for: part), self.warnings(about: part, write, run.store, context)
+        )
+        let effects: [Effect]
+        do throws(Refusal) {
+            effects = try run.apply(part)
+        } catch {
+            throw Status(error, to: context.caller.authority, in: context.store)
+        }
+        self.warnings += warnings.filter { !self.warnings.contains($0) }
+        // A scheduled change can matter by then, although it changes nothing today.
+        guard !effects.isEmpty || self.at != nil else { return [] }
+        if first == nil { self.firstParts[part.object] = self.parts.count }
+        self.rights += rights.filter { !self.rights.contains($0) }
+        self.objects.add(effects, ofPart: self.parts.count)
+        self.parts.append(part)
+        return effects
+    }
+
+    private func warnings(
+        about part: ChangePart,
+        _ write: WriteRequest,
+        _ store: FlagStore,
+        _ context: PlanningContext
+    ) -> [Phrase] {
+        guard self.warnings.count < ServiceLimits.planWarningsMax else { return [] }
+        var completed = write
+        completed.command = part.command
+        let all =
+            store.warnings(about: part.command) + completed.floatWarnings(in: store)
+            + (context.clientLevels?.warnings(about: part.command, in: store) ?? [])
+        return self.draft.writes.count > 1 ? all.map { .aboutObject(part.phrase, $0) } : all
+    }
+}
+
+extension WriteRequest {
+    /// The command as a node would log it for a single write.
+    fileprivate func completed(
+        on store: FlagStore,
+        in context: PlanningContext
+    ) throws(Status) -> Command {
+        try self.checkCommand(at: store.cluster.format)
+        var completed = self
+        if let hidden = self.commandHidingNewFlag(in: store) { completed.command = hidden }
+        if case .restoreFlag(let environment, let key, _, let past) = self.command,
+            let ledger = context.ledger
+        {
+            try context.demand(.release, in: environment)
+            guard past <= store.applied else { throw .notYet(past, store.applied) }
+            let flag = try ledger.pastFlag(key, in: environment, asOf: past)
+            completed.command = .restoreFlag(environment, key, flag.definition, from: past)
+        }
+        if let declared = completed.commandDeclaringFloats(in: store) {
+            completed.command = declared
+        }
+        try completed.checkPatterns()
+        return completed.command
+    }
+}
+
+extension PlanningContext {
+    /// The time of a schedule as people write it; `nil` for an empty text.
+    fileprivate func time(_ text: String, of organization: String) throws(Status) -> Timestamp? {
+        guard !text.isEmpty else { return nil }
+        let zone = try self.zone(of: organization)
+        let time: Timestamp
+        do throws(FlagsError) {
+            time = try WrittenTime(parsing: text).onlyMoment(in: zone)
+        } catch {
+            throw Status(Refusal(code: .invalid, message: error.phrase))
+        }
+        try Status.refusing { () throws(Refusal) in
+            try FlagStore.checkScheduling(time, now: self.now)
+        }
+        return time
+    }
+}
+
+extension Status {
+    /// Runs a check of the state machine, and words its refusal.
+    static func refusing<Checked>(_ check: () throws(Refusal) -> Checked) throws(Status) -> Checked
+    {
+        do {
+            return try check()
+        } catch {
+            throw Status(error)
+        }
+    }
+}

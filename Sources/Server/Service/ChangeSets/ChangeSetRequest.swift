@@ -1,0 +1,114 @@
+package import BanderaClientProtocol
+package import BanderaWire
+package import FlagStore
+package import Flags
+package import Ledger
+package import TimeZones
+
+/// A request that makes a change set. It only says which changes it wants: planning, approvals, scheduling and
+/// committing are the same for all.
+package protocol ChangeSetRequest: ServedRequest, ChangeSetMessage {
+    /// Whether `draft(in:)` reads the history.
+    var readsRecords: Bool { get }
+
+    /// The changes, given the current state. It runs on a worker thread, and checks the caller's right to read.
+    func draft(in context: PlanningContext) throws(Status) -> ChangeDraft
+}
+
+extension ChangeSetRequest {
+    package var readsRecords: Bool { false }
+
+    package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<ChangeResponse> {
+        guard self.terms.isDryRun || context.store.cluster.format >= FormatLevel.events else {
+            throw .formatTooLow
+        }
+        // The first attempt may have changed the state, so that a second plan would be refused.
+        if let session = context.store.session(self.terms.session),
+            session.actor == context.caller.actor, session.lastSequence == self.terms.sequence,
+            case .done(let id)? = session.lastOutcome,
+            let set = context.store.changeSet(id, of: self.organization)?.set
+        {
+            var answer = ChangeResponse(revision: .zero, state: "", counts: set.counts)
+            answer.complete(with: set)
+            return .state(answer)
+        }
+        let planning = PlanningContext(context)
+        let job = PlanningJob(organization: self.organization, readsRecords: self.readsRecords) {
+            ledger throws(Status) in
+            var context = planning
+            context.ledger = ledger
+            let draft = try self.draft(in: context)
+            let plan = try ChangeSetPlan(draft, of: self.organization, self.terms, in: context)
+            return try PreparedChangeSet(plan, self.terms)
+        }
+        return .node(.changeSet(job))
+    }
+}
+
+/// The changes that a request asks for, before they are checked.
+package struct ChangeDraft: Sendable {
+    /// The changes, in order.
+    package var writes: [WriteRequest]
+    /// As in `ChangeSet`.
+    package var source: String
+    package var warnings: [Phrase] = []
+    /// As in `ChangeSet`.
+    package var undoes = Revision.zero
+
+    package init(_ writes: [WriteRequest], source: String = "") {
+        self.writes = writes
+        self.source = source
+    }
+}
+
+/// The inputs of a plan, which any thread can use.
+package struct PlanningContext: Sendable {
+    package let store: FlagStore
+    package let caller: Caller
+    /// The cluster's time.
+    package let now: Timestamp
+    /// The name of the cluster.
+    package var cluster = ""
+    /// The time zone with an IANA name; `nil` if the machine has none.
+    package var timeZone: @Sendable (String) -> TimeZoneRules? = { _ in nil }
+    /// The records, which hold at least the state; `nil` unless the request reads them.
+    package var ledger: Ledger?
+    var clientLevels: ClientLevels?
+
+    package init(store: FlagStore, caller: Caller, now: Timestamp) {
+        self.store = store
+        self.caller = caller
+        self.now = max(now, store.time)
+    }
+
+    package init(_ context: ServiceContext) {
+        self.init(store: context.store, caller: context.caller, now: context.now)
+        self.cluster = context.cluster
+        self.timeZone = context.timeZone
+        self.clientLevels = context.clientLevels
+    }
+
+    /// The time zone of an organization.
+    package func zone(of organization: String) throws(Status) -> TimeZoneRules {
+        let name = self.store.organization(organization)?.timeZone ?? ""
+        guard let zone = name.isEmpty ? .utc : self.timeZone(name) else {
+            throw Status(code: .failedPrecondition, message: .timeZoneMissing(name))
+        }
+        return zone
+    }
+
+    /// Refuses a caller who lacks a permission in an environment, and says who has it.
+    package func demand(_ action: AccessAction, in environment: EnvironmentID) throws(Status) {
+        let authority = self.caller.authority
+        guard !authority.permits(action, in: environment) else { return }
+        throw Status(authority.refusal(action, environment), to: authority, in: self.store)
+    }
+}
+
+/// Planning that a node does on a worker thread.
+package struct PlanningJob: Sendable {
+    package let organization: String
+    /// Whether `prepare` needs the records.
+    package let readsRecords: Bool
+    package let prepare: @Sendable (Ledger?) throws(Status) -> PreparedChangeSet
+}

@@ -1,0 +1,94 @@
+package import BanderaClientProtocol
+package import FlagStore
+package import Flags
+
+/// The objects that effects change, each once, in the order of their first change.
+package struct ChangedObjects: Sendable {
+    /// The first and the last change of one object.
+    package struct Item: Sendable {
+        package let kind: String
+        package let environment: String
+        package let subject: String
+        package let first: Effect
+        package fileprivate(set) var last: Effect
+        /// The position of the part with its last change.
+        package fileprivate(set) var part: Int
+    }
+
+    package private(set) var items: [Item] = []
+    private var positions: [[String]: Int] = [:]
+
+    package init() {}
+
+    /// Adds the effects of one part.
+    package mutating func add(_ effects: [Effect], ofPart part: Int) {
+        for effect in effects {
+            let (kind, environment, subject): (String, String, String)
+            switch effect {
+            case .flag(let row):
+                (kind, environment, subject) = (
+                    "flag", row.environment.description, row.after.key.rawValue
+                )
+            case .history(let row):
+                (kind, subject) = (row.kindName, row.subject)
+                environment =
+                    row.environment.isEmpty ? "" : "\(row.organization)/\(row.environment)"
+            default: continue
+            }
+            if let position = self.positions[[kind, environment, subject]] {
+                (self.items[position].last, self.items[position].part) = (effect, part)
+                continue
+            }
+            self.positions[[kind, environment, subject]] = self.items.count
+            self.items.append(
+                Item(
+                    kind: kind,
+                    environment: environment,
+                    subject: subject,
+                    first: effect,
+                    last: effect,
+                    part: part
+                )
+            )
+        }
+    }
+
+    /// Their number by action and kind.
+    package var counts: [ChangeTally] {
+        self.items.reduce(into: []) { $0.add($1.action, $1.kind) }
+    }
+}
+
+extension ChangedObjects.Item {
+    /// `create`, `update`, `archive` or `remove`.
+    package var action: String {
+        switch (self.first, self.last) {
+        case (.flag(let first), .flag(let last)):
+            if last.action == .remove { return "remove" }
+            return first.before == nil ? "create" : last.after.isArchived ? "archive" : "update"
+        case (.history(let first), .history(let last)):
+            return last.after == .null ? "remove" : first.before == .null ? "create" : "update"
+        default: return "update"
+        }
+    }
+
+    /// The change as answers list it. A flag's documents are those of files, so an archived flag has none.
+    package var change: ObjectChange {
+        var (before, after) = (Value.null, Value.null)
+        switch (self.first, self.last) {
+        case (.flag(let first), .flag(let last)):
+            if let flag = first.before, !flag.isArchived { before = flag.definition.document }
+            if !last.after.isArchived { after = last.after.definition.document }
+        case (.history(let first), .history(let last)): (before, after) = (first.before, last.after)
+        default: break
+        }
+        return ObjectChange(
+            action: self.action,
+            kind: self.kind,
+            environment: self.environment,
+            subject: self.subject,
+            before: before,
+            after: after
+        )
+    }
+}
