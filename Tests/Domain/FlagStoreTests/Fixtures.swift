@@ -42,8 +42,9 @@ struct Log {
         after milliseconds: Int64 = 1
     ) -> Applied {
         self.time += milliseconds
+        let reserved = self.store.revisionsToReserve(for: command, isProposal: isProposal)
         let stamp = CommandStamp(
-            revision: Revision(self.store.applied.rawValue + 1),
+            revision: Revision(self.store.applied.rawValue + UInt64(reserved) + 1),
             time: Timestamp(milliseconds: self.time),
             actor: actor,
             authority: authority,

@@ -59,9 +59,7 @@ import Testing
         var log = self.guarded()
         log.apply(self.rollout, actor: "ana", isProposal: true)
         let id = log.store.applied
-        var patch = FlagPatch()
-        patch.name = "Another name"
-        #expect(log.apply(.updateFlag(Log.production, Self.key, patch)).refusal == nil)
+        #expect(log.apply(.emergencyRollback(Log.production, Self.key)).refusal == nil)
         #expect(log.apply(self.decide(id), actor: "luis").refusal == .stale)
         #expect(log.apply(self.decide(id, false), actor: "luis").refusal == nil)
         #expect(log.store.proposals(in: Log.production, includeFinished: false) == [])

@@ -132,7 +132,10 @@ extension FlagStore {
                 self.authority(of: $0, now: set.createdAt)
             }
         }
-        guard let authority, authority.permits(.openSession) else {
+        let isRevoked = self.cluster.revocations.contains {
+            $0.certificates == .holder(set.author) && $0.revision > set.id
+        }
+        guard let authority, authority.permits(.openSession), !isRevoked else {
             throw Refusal(code: .illegalTransition, message: .authorLostRight(set.author))
         }
         var own = CommandStamp(

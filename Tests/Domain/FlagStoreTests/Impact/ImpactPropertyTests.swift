@@ -83,7 +83,7 @@ struct ImpactPropertyTests {
 }
 
 /// Changes of three flags and two segments, over few enough values to try all contexts.
-private struct RandomChanges {
+struct RandomChanges {
     static let keys: [FlagKey] = ["a", "b", "c"]
     private static let variations = ["on", "off", "alt"]
     private static let (users, plans) = (["ana", "bob"], ["A", "B"])
