@@ -84,8 +84,8 @@ let layers: KeyValuePairs<String, [Target]> = [
         library(
             "Ledger",
             """
-            BanderaChecksum BanderaReleases BanderaUsage CSQLiteFiles FlagStore Flags GRDB
-            GRDBSQLite
+            BanderaChecksum BanderaClientProtocol BanderaReleases BanderaUsage BanderaWire
+            CSQLiteFiles FlagStore Flags GRDB GRDBSQLite
             """
         ),
         library(

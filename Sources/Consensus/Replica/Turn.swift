@@ -139,7 +139,7 @@ package struct AppliedRecord: Sendable {
     package let revision: Revision
     package let applied: Applied
     /// The number of revisions before it that were reserved for it.
-    let reserved: UInt64
+    package let reserved: UInt64
 
     package init(revision: Revision, applied: Applied, reserved: UInt64 = 0) {
         self.reserved = reserved

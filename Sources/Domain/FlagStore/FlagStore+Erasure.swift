@@ -30,7 +30,7 @@ extension FlagStore {
         for environment in self.environments(of: organization) {
             effects += self.erase(person, in: environment.id)
         }
-        effects += self.eraseDecisions(of: person)
+        effects += self.eraseDecisions(of: person) + self.eraseChangeSets(of: person)
         for var token in self.tokens.all(of: organization) {
             let before = token
             if token.member == name { token.member = person.alias }
@@ -73,6 +73,23 @@ extension FlagStore {
         return effects
     }
 
+    private mutating func eraseChangeSets(of person: ErasedPerson) -> [Effect] {
+        var effects: [Effect] = []
+        for var stored in self.changeSets.sets[person.organization]?.sorted ?? [] {
+            let before = stored.set
+            person.erase(&stored.set.author)
+            person.erase(&stored.set.finishedBy)
+            person.erase(&stored.set.reason)
+            person.erase(&stored.set.problem)
+            if var conflict = stored.set.conflict {
+                person.erase(&conflict.actor)
+                stored.set.conflict = conflict
+            }
+            if stored.set != before { effects += self.keep(stored) }
+        }
+        return effects
+    }
+
     /// Releases, proposals, experiments and alerts.
     private mutating func eraseDecisions(of person: ErasedPerson) -> [Effect] {
         let organization = person.organization
@@ -95,6 +112,10 @@ extension FlagStore {
             person.erase(&proposal.finishedReason)
             for index in proposal.approvals.indices {
                 person.erase(&proposal.approvals[index].actor)
+            }
+            for index in proposal.comments.indices {
+                person.erase(&proposal.comments[index].actor)
+                person.erase(&proposal.comments[index].body)
             }
             guard proposal != before else { continue }
             self.tenants[organization]?.proposals.set(proposal, for: proposal.id)

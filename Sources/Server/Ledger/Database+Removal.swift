@@ -26,6 +26,10 @@ extension Database {
         )
         if try LedgerSchema.has(FormatLevel.events, self) {
             try self.remove(UncountedEvents.self, [id.organization, id.environment])
+            try self.removeChangeSets(
+                where: "organization = ? AND home = ?",
+                [id.organization, id.environment]
+            )
         }
         try self.remove(Flags.Environment.self, [id.organization, id.environment])
     }
@@ -34,9 +38,9 @@ extension Database {
     ///
     /// Not the counted calls: they are the platform's records, and end by themselves.
     func removeAll(of id: String) throws {
-        let ofEvents =
-            try LedgerSchema.has(FormatLevel.events, self)
-            ? ["event_batches", "uncounted_events"] : []
+        let hasEvents = try LedgerSchema.has(FormatLevel.events, self)
+        let ofEvents = hasEvents ? ["event_batches", "uncounted_events"] : []
+        if hasEvents { try self.removeChangeSets(where: "organization = ?", [id]) }
         for table in Self.inEnvironments + Self.inOrganizations + ofEvents {
             try self.execute(sql: "DELETE FROM \(table) WHERE organization = ?", arguments: [id])
         }

@@ -23,7 +23,7 @@ extension FlagStoreContents {
             Self.ascend(self.uncounted, { Self.path($0.environment, "") }),
             zip(self.marks, self.marks.dropFirst()).allSatisfy({ $0.marks.place < $1.marks.place }),
             Self.ascend(self.releases.map(\.id)), Self.ascend(self.alerts.map(\.id)),
-            Self.ascend(self.proposals.map(\.id)),
+            Self.ascend(self.proposals.map(\.id)), Self.ascend(self.changeSets.map(\.set.id)),
             Self.ascend(self.sessions.map(\.id)), Self.ascend(self.cluster.epochs.map(\.start))
         else { return "it has duplicate rows" }
         if self.hasStrangers {
@@ -52,6 +52,8 @@ extension FlagStoreContents {
             self.totals.map(\.environment), self.proposals.map(\.environment),
             self.codeScans.map(\.environment), self.experiments.map(\.experiment.environment),
             self.uncounted.map(\.environment),
+            // A set without a home can be about to create its organization.
+            self.changeSets.filter { !$0.set.home.isEmpty }.map(\.set.homeEnvironment),
         ]
         return !owners.joined().allSatisfy(organizations.contains)
             || !places.joined().allSatisfy(environments.contains)
@@ -68,7 +70,8 @@ extension FlagStoreContents {
             self.proposals.map(\.revision), self.proposals.map(\.id),
             self.codeScans.map(\.revision), self.experiments.map(\.experiment.revision),
             self.sessions.map(\.lastUsed), self.cluster.epochs.map(\.start),
-            self.marks.map(\.marks.revision),
+            self.marks.map(\.marks.revision), self.changeSets.map(\.set.id),
+            self.changeSets.map(\.set.revision),
         ]
         return Array(revisions.joined())
     }

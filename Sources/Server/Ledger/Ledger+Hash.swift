@@ -45,6 +45,8 @@ extension Ledger {
             if try LedgerSchema.has(FormatLevel.events, database) {
                 try state.feed("SELECT * FROM event_batches ORDER BY 1, 2, 3")
                 try state.feed("SELECT * FROM uncounted_events ORDER BY 1, 2")
+                try state.feed("SELECT * FROM change_sets ORDER BY id")
+                try state.feed("SELECT * FROM change_set_portions ORDER BY 1, 2")
             }
             let revision = try Self.applied(database)
             var history = RowDigest(database)

@@ -34,6 +34,8 @@ extension Ledger {
             alerts: try database.objects(),
             proposals: try LedgerSchema.has(FormatLevel.epochs, database)
                 ? try database.objects() : [],
+            changeSets: try LedgerSchema.has(FormatLevel.events, database)
+                ? try database.changeSets() : [],
             totals: try database.objects(),
             windows: try Self.windows(database),
             dropped: UInt64(bitPattern: try state.integer("dropped_usage")),

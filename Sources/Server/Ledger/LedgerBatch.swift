@@ -26,8 +26,12 @@ struct LedgerBatch {
     private(set) var sessions: [Session] = []
     /// Sessions that have ended.
     private(set) var endedSessions: [Revision] = []
-    /// The ids of rows whose flags were deleted, removed or changed otherwise later in the batch.
+    /// The ids of rows whose environments were removed later in the batch.
     private var gone: Set<UInt64> = []
+    /// For each flag that was deleted or changed without a row, the id of the batch's last row before that.
+    private var superseded: [FlagName: UInt64] = [:]
+    /// The index in `totals` of the last totals of each flag that still exists.
+    private var lastTotals: [FlagName: Int] = [:]
     /// Names to take out of the history before a revision.
     private(set) var erasures: [(person: ErasedPerson, revision: Revision)] = []
 
@@ -40,7 +44,7 @@ struct LedgerBatch {
             }
         }
         self.chooseFlags()
-        self.chooseTotals()
+        self.totals = self.lastTotals.values.sorted().map { self.totals[$0] }
         self.chooseSessions(records)
     }
 
@@ -50,7 +54,9 @@ struct LedgerBatch {
             self.history.append(.flag(row, id: Self.id(row.revision, &rows)))
         case .history(let row):
             self.history.append(.object(row, id: Self.id(row.revision, &rows)))
-        case .totals(let totals): self.totals.append(totals)
+        case .totals(let totals):
+            self.lastTotals[FlagName(totals.environment, totals.flag)] = self.totals.count
+            self.totals.append(totals)
         case .usage, .denied, .reads: self.counted.append((effect, clock))
         // `writeInParts` ends a batch here, and then prunes.
         case .pruning: break
@@ -60,40 +66,29 @@ struct LedgerBatch {
             self.counted.append((effect, clock))
         case .flagErased(let environment, let flag):
             self.objects.append(effect)
-            self.supersede { $0 == environment && $1 == flag.key }
+            self.superseded[FlagName(environment, flag.key)] = self.history.last?.id
         case .flagDeleted(let environment, let key):
             self.objects.append(effect)
-            self.forget { $0 == environment && $1 == key }
+            self.superseded[FlagName(environment, key)] = self.history.last?.id
+            self.lastTotals[FlagName(environment, key)] = nil
         case .environmentRemoved(let id):
             self.objects.append(effect)
-            self.forget { environment, _ in environment == id }
-            self.forgetUsage { $0 == id }
+            self.forget { $0 == id }
         case .organizationRemoved(let id):
             self.objects.append(effect)
-            self.forget { environment, _ in environment.organization == id }
-            self.forgetUsage { $0.organization == id }
+            self.forget { $0.organization == id }
             self.history.removeAll { $0.organization == id }
             self.erasures.removeAll { $0.person.organization == id }
         default: self.objects.append(effect)
         }
     }
 
-    /// Forgets what the batch would write of flags after it has removed them.
-    private mutating func forget(_ isGone: (EnvironmentID, FlagKey) -> Bool) {
-        self.supersede(isGone)
-        self.totals.removeAll { isGone($0.environment, $0.flag) }
-    }
-
-    /// What rows say of flags is not what the flags are at their end.
-    private mutating func supersede(_ isGone: (EnvironmentID, FlagKey) -> Bool) {
-        for row in self.history {
-            if case .flag(let change, let id) = row, isGone(change.environment, change.after.key) {
-                self.gone.insert(id)
-            }
+    /// Forgets the flags and the usage that the batch would write of environments that it has removed.
+    private mutating func forget(_ isGone: (EnvironmentID) -> Bool) {
+        for case .flag(let change, let id) in self.history where isGone(change.environment) {
+            self.gone.insert(id)
         }
-    }
-
-    private mutating func forgetUsage(_ isGone: (EnvironmentID) -> Bool) {
+        self.lastTotals = self.lastTotals.filter { !isGone($0.key.environment) }
         self.counted = self.counted.map { counted in
             guard case .usage(let rows) = counted.effect else { return counted }
             return (.usage(rows.filter { !isGone($0.environment) }), counted.clock)
@@ -116,13 +111,22 @@ struct LedgerBatch {
     /// Each row names the revision that it replaces: the rows that nobody names are the last ones.
     private mutating func chooseFlags() {
         let places = self.history.indices.compactMap { FlagPlace(self.history[$0], at: $0) }
-        var isReplaced = places.map { $0.isRemoval || self.gone.contains($0.id) }
+        var isReplaced = places.map { $0.isRemoval || self.isOutdated($0) }
         for place in places {
             if let replaced = self.replaced(by: place, among: places) {
                 isReplaced[replaced] = true
             }
         }
         self.flags = places.indices.filter { !isReplaced[$0] }.map { places[$0].index }
+    }
+
+    /// Whether the row's flag was removed, or changed without a row, later in the batch.
+    private func isOutdated(_ place: FlagPlace) -> Bool {
+        if self.gone.contains(place.id) { return true }
+        guard !self.superseded.isEmpty, case .flag(let row, _) = self.history[place.index],
+            let last = self.superseded[FlagName(row.environment, row.after.key)]
+        else { return false }
+        return place.id <= last
     }
 
     /// Which of `places` is the previous row of the same flag; `nil` when it is not in the batch.
@@ -147,17 +151,6 @@ struct LedgerBatch {
         self.counted.reduce(0) { sum, counted in
             if case .usage(let rows) = counted.effect { sum + rows.count } else { sum }
         }
-    }
-
-    private mutating func chooseTotals() {
-        var seen: Set<[String]> = []
-        var last: [UsageTotals] = []
-        for totals in self.totals.reversed() {
-            let environment = totals.environment
-            let key = [environment.organization, environment.environment, totals.flag.rawValue]
-            if seen.insert(key).inserted { last.append(totals) }
-        }
-        self.totals = last.reversed()
     }
 
     private mutating func chooseSessions(_ records: [LedgerRecord]) {
@@ -186,9 +179,24 @@ extension LedgerBatch.History {
         }
     }
 
+    fileprivate var id: UInt64 {
+        switch self {
+        case .flag(_, let id), .object(_, let id): id
+        }
+    }
+
     fileprivate func isOfSameFlag(as other: Self) -> Bool {
         guard case .flag(let row, _) = self, case .flag(let other, _) = other else { return false }
         return row.after.key == other.after.key && row.environment == other.environment
+    }
+}
+
+private struct FlagName: Hashable {
+    let environment: EnvironmentID
+    let key: FlagKey
+
+    init(_ environment: EnvironmentID, _ key: FlagKey) {
+        (self.environment, self.key) = (environment, key)
     }
 }
 

@@ -98,7 +98,9 @@ struct LedgerTransaction {
         case .releaseForgotten(let id): try self.database.remove(Release.self, id)
         case .proposal(let proposal): try self.database.write(proposal)
         case .proposalForgotten(let id): try self.database.remove(Proposal.self, id)
-        case .changeSet, .changeSetPortion, .changeSetForgotten: break
+        case .changeSet(let set): try self.database.write(changeSet: set)
+        case .changeSetPortion(let portion, let id): try self.database.write(portion, of: id)
+        case .changeSetForgotten(let id): try self.database.remove(changeSet: id)
         case .flagDeleted(let environment, let key):
             try self.database.remove(
                 FlagStoreContents.EnvironmentFlag.self,

@@ -26,8 +26,9 @@ struct RecordedLog {
         after milliseconds: Int64 = 1
     ) -> Applied {
         self.time += milliseconds
+        let reserved = self.store.revisionsToReserve(for: command, isProposal: isProposal)
         let stamp = CommandStamp(
-            revision: Revision(self.store.applied.rawValue + 1),
+            revision: Revision(self.store.applied.rawValue + UInt64(reserved) + 1),
             time: Timestamp(milliseconds: self.time),
             actor: actor,
             isProposal: isProposal,

@@ -9,11 +9,17 @@ extension Alert {
     }
 
     /// The kind as one word for tables and filters, the same in every language.
-    package var label: String { self.isWarning ? "warning" : self.kind.rawValue }
+    package var label: String {
+        self.isAboutSchedule ? "schedule_failed" : self.isWarning ? "warning" : self.kind.rawValue
+    }
+
+    /// Whether a scheduled change set did not run; the kind is that of a stopped release.
+    package var isAboutSchedule: Bool { self.changeSet != .zero }
 
     /// The kind as a heading, such as "Emergency rollback".
     package var heading: Phrase {
         guard !self.isWarning else { return .warningHeading }
+        guard !self.isAboutSchedule else { return .scheduleHeading }
         return switch self.kind {
         case .emergencyRollback: .emergencyHeading
         case .rollback: .rollbackHeading
@@ -23,6 +29,7 @@ extension Alert {
 
     /// The event as a sentence; `guarded` is `nil` unless a guardrail raised the alert.
     package func summary(guarded: Guarded?) -> Phrase {
+        guard !self.isAboutSchedule else { return .scheduleDidNotRun(self.changeSet) }
         let entry: Phrase =
             switch (self.kind, guarded) {
             case (.emergencyRollback, _): .flagRolledBack
@@ -90,6 +97,14 @@ extension Phrase {
     fileprivate static let stoppedHeading = Phrase(
         en: "Release stopped",
         es: "Lanzamiento detenido"
+    )
+    fileprivate static let scheduleHeading = Phrase(
+        en: "Scheduled change failed",
+        es: "Cambio programado fallido"
+    )
+    fileprivate static let scheduleDidNotRun = Phrase(
+        en: "The scheduled change set {0} did not run",
+        es: "El conjunto de cambios programado {0} no se ejecutó"
     )
     fileprivate static let flagRolledBack = Phrase(
         en: "{0} was rolled back",

@@ -99,7 +99,14 @@ final class LedgerRecorder: @unchecked Sendable {
     private func record() {
         self.digestWhatIsDue()
         while !self.hasFailed, self.holds.isEmpty, self.backlogThrough > self.recorded {
-            let stop = self.digests.map(\.revision).min() ?? self.backlogThrough
+            var stop = self.digests.map(\.revision).min() ?? self.backlogThrough
+            // A node that started from the middle of a change set would find too few revisions reserved.
+            if stop < self.backlogThrough,
+                let next = self.backlog.first(where: { $0.revision > stop }),
+                next.revision.rawValue - next.reserved <= stop.rawValue
+            {
+                stop = next.revision
+            }
             guard self.record(through: min(stop, self.backlogThrough)) else { return }
             self.digestWhatIsDue()
         }

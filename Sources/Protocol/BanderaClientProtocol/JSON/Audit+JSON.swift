@@ -1,7 +1,7 @@
 package import Flags
 
 extension AuditRow: JSONAnswer {
-    /// Everything that the row's hash contains.
+    /// Everything that the row's hash contains, and its change set.
     package func write(to json: inout JSONWriter) {
         json.beginObject()
         json.member("id", self.id)
@@ -22,8 +22,27 @@ extension AuditRow: JSONAnswer {
         json.member("previous_hash", self.previousHash)
         json.member("hash", self.hash)
         if self.isErased { json.member("erased", true) }
+        if self.changeSet != .zero { json.member("change_set", self.changeSet.rawValue) }
         json.endObject()
     }
+}
+
+extension AuditRow {
+    /// The row as a line of an export, which has only what is recorded.
+    package var exportLine: String {
+        var row = self
+        row.changeSet = .zero
+        return row.json + "\n"
+    }
+
+    /// The change set that the row applies, schedules or ends; `nil` for a row of another kind.
+    package var recordedSet: ChangeSet? {
+        guard self.kind == ChangeSet.kind else { return nil }
+        return try? ChangeSet(document: JSONReader.value(self.after))
+    }
+
+    /// Whether it is one of the rows that the row of an applied change set stands for.
+    package var isPartOfSet: Bool { self.changeSet != .zero && self.kind != ChangeSet.kind }
 }
 
 extension Difference {

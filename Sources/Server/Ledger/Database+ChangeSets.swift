@@ -1,0 +1,88 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import FoundationEssentials
+internal import GRDB
+
+extension ChangeSet: StoredObject {
+    static let table = "change_sets"
+    static let columns = ["id", "organization", "home", "state", "author", "revision"]
+    static let keyCount = 1
+
+    var values: [DatabaseValue] {
+        [
+            self.id.stored, self.organization.databaseValue, self.home.databaseValue,
+            self.state.rawValue.databaseValue, self.author.databaseValue, self.revision.stored,
+        ]
+    }
+}
+
+/// The tables `change_sets` and `change_set_portions`.
+extension Database {
+    func write(changeSet set: ChangeSet) throws {
+        try self.write(set)
+        if set.isFinished { try self.removePortions(of: set.id) }
+    }
+
+    func write(_ portion: ChangeSetPortion, of id: Revision) throws {
+        let write = WriteRequest(command: .tenancy(TenancyCommand(kind: .stageChanges(portion))))
+        try self.cachedStatement(sql: "INSERT OR REPLACE INTO change_set_portions VALUES (?, ?, ?)")
+            .execute(arguments: [id.stored, portion.offset, Data(write.encode())])
+    }
+
+    func remove(changeSet id: Revision) throws {
+        try self.remove(ChangeSet.self, id)
+        try self.removePortions(of: id)
+    }
+
+    /// Removes the sets that meet an SQL condition.
+    func removeChangeSets(where condition: String, _ arguments: StatementArguments) throws {
+        let sets = "FROM change_sets WHERE \(condition)"
+        for sql in [
+            "DELETE FROM change_set_portions WHERE change_set IN (SELECT id \(sets))",
+            "DELETE \(sets)",
+        ] { try self.execute(sql: sql, arguments: arguments) }
+    }
+
+    /// All sets with their remaining parts, sorted by ID.
+    func changeSets() throws -> [StoredChangeSet] {
+        var portions: [Revision: [[ChangePart]]] = [:]
+        let rows = try Row.fetchCursor(self, sql: "SELECT * FROM change_set_portions ORDER BY 1, 2")
+        while let row = try rows.next() {
+            let bytes = [UInt8](try row.decode(Data.self, forColumn: "portion"))
+            guard case .tenancy(let command)? = try? WriteRequest.decode(bytes).command,
+                case .stageChanges(let portion) = command.kind,
+                try row.integer("first_part") == Int64(portion.offset)
+            else { throw Self.invalidPortion }
+            portions[try row.revision("change_set"), default: []].append(portion.parts)
+        }
+        let sets = try self.objects(ChangeSet.self).map {
+            StoredChangeSet($0, portions: portions.removeValue(forKey: $0.id) ?? [])
+        }
+        // A set that lacks a portion would run differently than on the other nodes.
+        guard portions.isEmpty, sets.allSatisfy(\.isWhole) else { throw Self.invalidPortion }
+        return sets
+    }
+
+    private func removePortions(of id: Revision) throws {
+        try self.cachedStatement(sql: "DELETE FROM change_set_portions WHERE change_set = ?")
+            .execute(arguments: [id.stored])
+    }
+
+    private static var invalidPortion: DatabaseError {
+        DatabaseError(
+            resultCode: .SQLITE_CORRUPT,
+            message: "change_set_portions does not match change_sets"
+        )
+    }
+}
+
+extension StoredChangeSet {
+    /// Whether it has exactly the parts that its state and its counts call for.
+    fileprivate var isWhole: Bool {
+        guard !self.set.isFinished else { return self.portions.isEmpty }
+        return !self.parts.isEmpty && self.parts.count == self.set.count
+            && self.set.bytes <= ChangeSetLimits.bytesMax
+    }
+}

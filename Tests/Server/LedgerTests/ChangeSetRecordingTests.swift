@@ -1,0 +1,177 @@
+import FlagStore
+import Flags
+import Ledger
+import Testing
+
+/// A store that is loaded from its records has the same change sets, and runs them the same.
+struct ChangeSetRecordingTests {
+    private static let production = RecordedLog.production
+
+    /// Applies each command to the store, and to a second one that is loaded before each command.
+    private final class Twin {
+        let folder: TemporaryFolder
+        let ledger: Ledger
+        var log = RecordedLog.furnished()
+
+        init() throws {
+            self.folder = try TemporaryFolder()
+            self.ledger = try self.folder.open()
+            for raise in Command.formatRaises { self.log.apply(raise) }
+            try self.log.record(in: self.ledger)
+        }
+
+        @discardableResult
+        func apply(
+            _ command: Command,
+            actor: String = "ana",
+            isProposal: Bool = false,
+            after: Int64 = 1
+        ) throws -> Revision {
+            var loaded = self.log
+            loaded.store = FlagStore(restoring: try self.ledger.load())
+            let applied = self.log.apply(
+                command,
+                actor: actor,
+                isProposal: isProposal,
+                after: after
+            )
+            let again = loaded.apply(command, actor: actor, isProposal: isProposal, after: after)
+            try #require(!applied.effects.isEmpty, "\(applied.outcome)")
+            #expect(again.effects == applied.effects)
+            try self.log.record(in: self.ledger)
+            #expect(try self.ledger.load() == self.log.store.contents())
+            #expect(try self.ledger.stateHash() == loaded.store.contents().stateHash())
+            return self.log.store.applied
+        }
+
+        @discardableResult
+        func apply(_ kind: TenancyCommand.Kind, after: Int64 = 1) throws -> Revision {
+            try self.apply(.tenancy(TenancyCommand(kind: kind)), after: after)
+        }
+
+        /// Creates the flags `name_1` and `name_2`, in a portion each.
+        @discardableResult
+        func submit(
+            _ name: String,
+            actor: String = "ana",
+            isProposal: Bool = false,
+            isScheduled: Bool = false
+        ) throws -> Revision {
+            var portion = ChangeSetPortion(organization: "acme", parts: [creation(name + "_1")])
+            let staging = TenancyCommand(kind: .stageChanges(portion))
+            portion.id = try self.apply(.tenancy(staging), actor: actor)
+            (portion.offset, portion.parts) = (1, [creation(name + "_2")])
+            let submission = ChangeSubmission(
+                organization: "acme",
+                portion: portion,
+                home: "production",
+                at: isScheduled ? self.log.store.time.advanced(by: 60_000) : nil
+            )
+            let command = TenancyCommand(kind: .submitChanges(submission))
+            try self.apply(.tenancy(command), actor: actor, isProposal: isProposal)
+            return portion.id
+        }
+
+        func state(of id: Revision) -> ChangeSet.State? {
+            self.log.store.changeSet(id, of: "acme")?.set.state
+        }
+
+        func portionCount() throws -> Int {
+            try self.folder.count("SELECT count(*) FROM change_set_portions")
+        }
+    }
+
+    @Test func setsRunTheSameAfterLoading() throws {
+        let twin = try Twin()
+        let now = try twin.submit("now")
+        let later = try twin.submit("later", isScheduled: true)
+        let cancelled = try twin.submit("cancelled", isScheduled: true)
+        let stopped = try twin.submit("stopped", isScheduled: true)
+        let proposed = try twin.submit("proposed", isProposal: true)
+        #expect(try twin.portionCount() == 8)
+        try twin.apply(.cancelChangeSet("acme", cancelled))
+        try twin.apply(creation("stopped_2").command)
+        try twin.apply(.runChangeSet("acme", stopped))
+        try twin.apply(.runChangeSet("acme", later), after: 60_000)
+        let approval = TenancyCommand(
+            kind: .decideProposal(Self.production, proposed, isApproved: true)
+        )
+        try twin.apply(.tenancy(approval), actor: "bob")
+        let states = [now, later, cancelled, stopped, proposed].map(twin.state)
+        #expect(states == [.applied, .applied, .cancelled, .failed, .applied])
+        #expect(try twin.portionCount() == 0)
+        #expect(try twin.ledger.verifyHistory("acme").firstBad == nil)
+    }
+
+    @Test func setsGoWithTheirTimeTheirHomeAndTheirOrganization() throws {
+        let twin = try Twin()
+        let portion = ChangeSetPortion(organization: "acme", parts: [creation("staged")])
+        let staged = try twin.apply(.stageChanges(portion))
+        try twin.apply(
+            .runChangeSet("acme", staged),
+            after: ChangeSetLimits.stagingMilliseconds
+        )
+        #expect(try twin.portionCount() == 0)
+        try twin.apply(.stageChanges(portion))
+        try twin.submit("later", isScheduled: true)
+        try twin.apply(.removeEnvironment(Self.production))
+        #expect(try twin.portionCount() == 1)
+        try twin.apply(.removeOrganization("acme"))
+        #expect(try twin.portionCount() == 0)
+    }
+
+    @Test func aSetChangesOneFlagSeveralTimes() throws {
+        let twin = try Twin()
+        let key = FlagKey("plain")
+        let deletion = TenancyCommand(kind: .deleteFlag(Self.production, key))
+        let parts = [
+            ChangePart(.archiveFlag(Self.production, key)), ChangePart(.tenancy(deletion)),
+            creation("plain"), ChangePart(.archiveFlag(Self.production, key)),
+        ]
+        let portion = ChangeSetPortion(organization: "acme", parts: parts)
+        try twin.apply(.submitChanges(ChangeSubmission(organization: "acme", portion: portion)))
+        #expect(try twin.ledger.verifyHistory("acme").firstBad == nil)
+    }
+
+    @Test func aNameIsErasedFromSetsAndComments() throws {
+        let twin = try Twin()
+        let (name, actor) = ("eva@acme.example", "member/acme/eva@acme.example")
+        try twin.apply(
+            .putMember(TeamMember(organization: "acme", name: name, role: .organizationAdmin))
+        )
+        try twin.submit("now", actor: actor)
+        let id = try twin.submit("proposed", actor: actor, isProposal: true)
+        try twin.apply(creation("proposed_1").command, actor: actor)
+        let comment = TenancyCommand(
+            kind: .commentOnProposal(Self.production, id, "ask \(name)")
+        )
+        try twin.apply(.tenancy(comment), actor: actor)
+        try twin.apply(.removeMember("acme", name))
+        try twin.apply(.erasePerson("acme", name))
+        let sources = [
+            ("change_sets", "document"), ("proposals", "document"),
+            ("release_history", "new_value"),
+        ]
+        for (table, column) in sources {
+            let sql = "SELECT count(*) FROM \(table) WHERE \(column) LIKE '%eva@%'"
+            #expect(try twin.folder.count(sql) == 0, "\(table)")
+        }
+    }
+
+    @Test(arguments: [
+        "DELETE FROM change_set_portions WHERE first_part = 1", "DELETE FROM change_sets",
+        "UPDATE change_set_portions SET portion = x'ff'",
+    ])
+    func damagedPortionsAreRefused(damage: String) throws {
+        let twin = try Twin()
+        try twin.submit("later", isScheduled: true)
+        let digest = try twin.ledger.digest()
+        try twin.folder.edit(damage)
+        #expect(try twin.ledger.digest() != digest)
+        #expect(throws: LedgerError.self) { try twin.ledger.load() }
+    }
+}
+
+private func creation(_ key: String) -> ChangePart {
+    ChangePart(.createFlag(RecordedLog.production, FlagDefinition(key: FlagKey(key))))
+}
