@@ -1,4 +1,5 @@
 internal import Flags
+internal import Service
 
 extension ApplyPlan {
     /// The steps that apply a flag; empty if the flag matches.
@@ -21,7 +22,7 @@ extension ApplyPlan {
                 of: place.organization,
                 in: place,
                 basis: .zero,
-                self.creation(of: wanted, in: place),
+                wanted.creation(in: place),
                 needs: self.needs(of: wanted, in: place)
             )
             step.definition = wanted
@@ -33,22 +34,7 @@ extension ApplyPlan {
         if wanted.salt.isEmpty { wanted.salt = present.salt }
         if wanted.bucketBy.isEmpty { wanted.bucketBy = present.bucketBy }
         wanted.keepUnsaid(of: present, said: item.said)
-        // A running release controls these fields.
-        if known.release != nil {
-            wanted.rollout = present.rollout
-            wanted.audience = present.audience
-            wanted.targeting.weights = present.targeting.weights
-        }
-        if known.experiment != nil {
-            (wanted.salt, wanted.bucketBy) = (present.salt, present.bucketBy)
-            wanted.rollout = present.rollout
-            wanted.targeting.weights = present.targeting.weights
-            wanted.targeting.prerequisites = present.targeting.prerequisites
-        }
-        if known.release != nil || known.experiment != nil {
-            wanted.targeting.hashing = present.targeting.hashing
-            wanted.targeting.weightsHashing = present.targeting.weightsHashing
-        }
+        wanted.keepControlled(of: known)
         wanted = try self.completed(wanted)
         let difference = Difference(
             kind: "flag",
@@ -57,7 +43,12 @@ extension ApplyPlan {
             after: wanted.document
         )
         guard !difference.isEmpty else { return [] }
-        let commands = try self.update(from: present, to: wanted, in: place)
+        let commands: [Command]
+        do throws(FlagsError) {
+            commands = try wanted.update(from: present, in: place)
+        } catch {
+            throw .usage(error.message)
+        }
         var step = ApplyStep(
             .update,
             difference,
@@ -93,55 +84,6 @@ extension ApplyPlan {
         } catch {
             throw .usage(error.message)
         }
-    }
-
-    /// The commands that create a flag with any status.
-    ///
-    /// A flag can only be created as draft or active. To reach another status, it passes through
-    /// these while it is disabled, so that no user gets it.
-    private static func creation(
-        of wanted: FlagDefinition,
-        in place: EnvironmentID
-    ) -> [Command] {
-        guard wanted.status != .draft, wanted.status != .active else {
-            return [.createFlag(place, wanted)]
-        }
-        var first = wanted
-        first.status = .active
-        first.enabled = false
-        var last = FlagPatch()
-        last.status = wanted.status
-        last.enabled = wanted.enabled
-        return [.createFlag(place, first), .updateFlag(place, wanted.key, last)]
-    }
-
-    private static func update(
-        from present: FlagDefinition,
-        to wanted: FlagDefinition,
-        in place: EnvironmentID
-    ) throws(CommandFailure) -> [Command] {
-        let patch: FlagPatch
-        do throws(FlagsError) {
-            patch = try FlagPatch(from: present, to: wanted)
-        } catch {
-            throw .usage(error.message)
-        }
-        let overrides = Override.changes(
-            from: present.targeting.overrides,
-            to: wanted.targeting.overrides
-        )
-        // Overrides of removed variations must be removed before the patch, and overrides of new
-        // variations set after it.
-        let lasting = wanted.variations.map(\.name)
-        let replaced = present.targeting.overrides.filter { old in
-            !lasting.contains(old.variation)
-                && overrides.set.contains { $0.level == old.level && $0.subject == old.subject }
-        }
-        return (overrides.removed + replaced).map { override in
-            .removeOverride(place, wanted.key, override.level, subject: override.subject)
-        }
-            + (patch.isEmpty ? [] : [.updateFlag(place, wanted.key, patch)])
-            + overrides.set.map { .setOverride(place, wanted.key, $0) }
     }
 
     /// The commands that the cluster can check on the current flag.

@@ -1,0 +1,56 @@
+package import Flags
+
+/// The commands that give a flag a definition.
+extension FlagDefinition {
+    /// The commands that create the flag with any status.
+    ///
+    /// A flag can only be created as draft or active. To reach another status, it passes through
+    /// these while it is disabled, so that no user gets it.
+    package func creation(in place: EnvironmentID) -> [Command] {
+        guard self.status != .draft, self.status != .active else {
+            return [.createFlag(place, self)]
+        }
+        var first = self
+        first.status = .active
+        first.enabled = false
+        var last = FlagPatch()
+        last.status = self.status
+        last.enabled = self.enabled
+        return [.createFlag(place, first), .updateFlag(place, self.key, last)]
+    }
+
+    /// The commands that turn `present` into this definition; none if they are equal.
+    package func update(
+        from present: FlagDefinition,
+        in place: EnvironmentID
+    ) throws(FlagsError) -> [Command] {
+        let patch = try FlagPatch(from: present, to: self)
+        let overrides = Override.changes(
+            from: present.targeting.overrides,
+            to: self.targeting.overrides
+        )
+        // Overrides of removed variations must be removed before the patch, and overrides of new
+        // variations set after it.
+        let lasting = self.variations.map(\.name)
+        let replaced = present.targeting.overrides.filter { old in
+            !lasting.contains(old.variation)
+                && overrides.set.contains { $0.level == old.level && $0.subject == old.subject }
+        }
+        return (overrides.removed + replaced).map { override in
+            .removeOverride(place, self.key, override.level, subject: override.subject)
+        }
+            + (patch.isEmpty ? [] : [.updateFlag(place, self.key, patch)])
+            + overrides.set.map { .setOverride(place, self.key, $0) }
+    }
+
+    /// Takes the fields that a running release or experiment controls from the flag that has it.
+    package mutating func keepControlled(of flag: Flag) {
+        guard flag.release != nil || flag.phase != nil else { return }
+        let fields: FieldSet<Flag.Field> =
+            flag.release == nil
+            ? [.salt, .bucketBy, .prerequisites] : [.plans, .roles, .companies, .regions]
+        for field in fields.union([.rollout, .weights, .hashing, .weightsHashing]).inOrder {
+            self.take(field, from: flag.definition)
+        }
+    }
+}

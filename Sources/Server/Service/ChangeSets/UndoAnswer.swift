@@ -1,0 +1,261 @@
+package import BanderaClientProtocol
+package import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Ledger
+
+extension UndoRequest: ChangeSetRequest {
+    package var readsRecords: Bool { true }
+
+    package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
+        let nothing = Status(Refusal(code: .notFound, message: .nothingToUndo(self.id)))
+        guard let ledger = context.ledger, self.id > .zero, self.id <= context.store.applied else {
+            throw nothing
+        }
+        if let set = context.store.changeSet(self.id, of: self.organization)?.set,
+            set.state != .applied
+        {
+            throw .notApplied(set)
+        }
+        let changes = try PastChange.all(of: self.id, in: self.organization, ledger)
+        guard changes.contains(where: { ![.organization, .environment].contains($0.object.kind) })
+        else { throw nothing }
+        var undoing = Undoing(context: context, ledger: ledger, organization: self.organization)
+        for change in changes.reversed() { try undoing.add(change) }
+        var draft = ChangeDraft(undoing.writes, source: "undo")
+        (draft.warnings, draft.undoes) = (undoing.warnings, self.id)
+        return draft
+    }
+}
+
+/// Collects the writes that take changes back, field by field.
+private struct Undoing {
+    /// The order of the writes: an object returns before, and goes after, those that refer to it.
+    enum Stage: CaseIterable {
+        case restorePlans, restoreObjects, unarchiveFlags, updateFlags, archiveFlags, removeObjects
+        case removePlans
+    }
+
+    /// The members that every change sets.
+    static let stamps: Set = [
+        "revision", "level", "created_at", "created_by", "updated_at", "updated_by",
+    ]
+
+    let context: PlanningContext
+    let ledger: Ledger
+    let organization: String
+    var stages: [Stage: [WriteRequest]] = [:]
+    var warnings: [Phrase] = []
+
+    var writes: [WriteRequest] { Stage.allCases.flatMap { self.stages[$0] ?? [] } }
+
+    mutating func add(_ change: PastChange) throws(Status) {
+        let (store, id) = (self.context.store, change.object.subject)
+        let place = EnvironmentID(
+            organization: self.organization,
+            environment: change.object.environment
+        )
+        let isPlaced = !change.object.environment.isEmpty
+        // Refusals tell of the object, so the right to see it comes first.
+        try self.context.demand(isPlaced ? .readFlags : .manageTenancy, in: place)
+        switch change.object.kind {
+        case .flag: try self.addFlag(change, in: place)
+        case .segment:
+            let present = store.segment(place, id)
+            try self.add(change, present, present?.revision, .removeSegment(place, key: id)) {
+                .putSegment(place, $0.definition)
+            }
+        case .company:
+            let present = store.company(id, of: self.organization)
+            let removal = Command.removeCompany(self.organization, id)
+            try self.add(change, present, present?.revision, removal) { .putCompany($0) }
+        case .plan:
+            let present = store.plans(of: self.organization).first { $0.id == id }
+            let removal = Command.removePlan(self.organization, id)
+            try self.add(change, present, present?.revision, removal) { .putPlan($0) }
+        case .organization, .environment: self.warnings.append(.notUndone(change.object.phrase))
+        }
+    }
+
+    /// Takes back the change of an object whose rows hold whole documents.
+    private mutating func add<Object: Documented>(
+        _ change: PastChange,
+        _ object: Object?,
+        _ revision: Revision?,
+        _ removal: Command,
+        put: (Object) -> Command
+    ) throws(Status) {
+        // Written and read again, equal numbers have one form.
+        func normal(_ members: PastChange.Members?) throws(Status) -> PastChange.Members? {
+            guard let members else { return nil }
+            return PastChange.Members((try members.object() as Object).document)
+        }
+        func differing(_ one: PastChange.Members?, _ other: PastChange.Members?) -> Set<String> {
+            Set((one ?? [:]).keys).union((other ?? [:]).keys).subtracting(Self.stamps)
+                .filter { one?[$0] != other?[$0] }
+        }
+        let (before, after) = (try normal(change.before), try normal(change.after))
+        let present = object.map { PastChange.Members($0.document) }
+        let isUpdate = before != nil && after != nil
+        var fields = differing(present, before)
+        if isUpdate { fields.formIntersection(differing(before, after)) }
+        guard !fields.isEmpty else { return }
+        guard present != nil || after == nil else { throw change.refusal(.undoRemoved) }
+        let since = differing(present, after)
+        try change.checkUnchanged((isUpdate ? since.intersection(fields) : since).sorted())
+        let isPlan = change.object.kind == .plan
+        guard let before else {
+            self.stages[isPlan ? .removePlans : .removeObjects, default: []]
+                .append(WriteRequest(command: removal, basedOn: revision))
+            return
+        }
+        var wanted = present ?? before
+        for field in fields { wanted[field] = before[field] }
+        self.stages[isPlan ? .restorePlans : .restoreObjects, default: []]
+            .append(WriteRequest(command: put(try wanted.object()), basedOn: revision ?? .zero))
+    }
+
+    private mutating func addFlag(_ change: PastChange, in place: EnvironmentID) throws(Status) {
+        let last = change.revisions.upperBound
+        guard let after = change.after else { throw change.refusal(.undoDeletion) }
+        guard let present = self.context.store.flag(place, FlagKey(change.object.subject))?.flag,
+            present.createdRevision <= last
+        else {
+            if change.before == nil { return }
+            throw change.refusal(.undoRemoved)
+        }
+        guard let before = change.before else {
+            return try self.archive(present, created: try after.object(), change, in: place)
+        }
+        let ledger = self.ledger
+        let rollback = try Status.reading { () throws(LedgerError) in
+            try ledger.rollback(of: present, in: place, after: last)
+        }
+        if let rollback {
+            throw change.refusal(.undoRolledBack, rollback.actor, rollback.revision.description)
+        }
+        let members = PastChange.Members(present.document)
+        let earlier: Flag = try members.merging(before) { $1 }.object()
+        let later: Flag = try members.merging(after) { $1 }.object()
+        if earlier.isArchived, !later.isArchived {
+            return try self.archive(present, created: later, change, in: place)
+        }
+        try self.checkProcesses(earlier, later, present, change)
+        var current = present.definition
+        var wanted = try self.reverted(current, from: later.definition, to: earlier, change)
+        if present.isArchived {
+            if !later.isArchived, wanted == current { return }
+            guard later.isArchived else { throw change.refusal(.undoConflict, "archived") }
+            let past = Revision(present.revision.rawValue - 1)
+            self.stages[.unarchiveFlags, default: []].append(
+                WriteRequest(
+                    command: .restoreFlag(place, present.key, current, from: past),
+                    basedOn: present.revision
+                )
+            )
+            // A flag leaves the archive disabled.
+            current.enabled = false
+        }
+        if wanted.status == .draft, [.active, .paused].contains(current.status) {
+            (wanted.status, wanted.enabled) = (current.status, false)
+            self.warnings.append(.draftNoMore(change.object.phrase))
+        }
+        self.stages[.updateFlags, default: []] += try wanted.writes(
+            from: current,
+            at: present.revision,
+            in: place
+        )
+    }
+
+    /// Archives a flag that was created, unless somebody changed more than its descriptions since.
+    private mutating func archive(
+        _ present: Flag,
+        created: Flag,
+        _ change: PastChange,
+        in place: EnvironmentID
+    ) throws(Status) {
+        guard !present.isArchived else { return }
+        guard present.release == nil else { throw change.refusal(.undoRelease) }
+        var since = present.definition.changes(since: created.definition)
+        since.subtract([.name, .description, .tags, .owner, .temporaryUntil])
+        try change.checkUnchanged(since.inOrder.map(\.rawValue))
+        self.stages[.archiveFlags, default: []].append(
+            WriteRequest(command: .archiveFlag(place, present.key), basedOn: present.revision)
+        )
+    }
+
+    /// Refuses to undo rollbacks, releases and experiments, which have their own ways back.
+    private mutating func checkProcesses(
+        _ earlier: Flag,
+        _ later: Flag,
+        _ present: Flag,
+        _ change: PastChange
+    ) throws(Status) {
+        if present.status == .rolledBack, earlier.status != .rolledBack {
+            throw change.refusal(.undoRollback)
+        }
+        guard earlier.release != later.release else {
+            if earlier.phase?.experiment != later.phase?.experiment {
+                throw change.refusal(.undoExperiment)
+            }
+            return
+        }
+        guard present.release == nil else { throw change.refusal(.undoRelease) }
+        if earlier.release != nil { self.warnings.append(.releaseStaysEnded(change.object.phrase)) }
+    }
+
+    /// The definition with the earlier values of the fields and overrides that the change set.
+    private func reverted(
+        _ present: FlagDefinition,
+        from later: FlagDefinition,
+        to earlier: Flag,
+        _ change: PastChange
+    ) throws(Status) -> FlagDefinition {
+        var wanted = present
+        let (pending, since) = (
+            present.changes(since: earlier.definition), present.changes(since: later)
+        )
+        let fields = later.changes(since: earlier.definition).inOrder
+            .filter { pending.contains($0) && $0 != .overrides }
+        try change.checkUnchanged(fields.filter(since.contains).map(\.rawValue))
+        for field in fields { wanted.take(field, from: earlier.definition) }
+        guard pending.contains(.overrides) else { return wanted }
+        func byPlace(_ flag: FlagDefinition) -> [[String]: Override] {
+            Dictionary(flag.targeting.overrides.map { ([$0.level.rawValue, $0.subject], $0) }) {
+                $1
+            }
+        }
+        let (old, new) = (byPlace(earlier.definition), byPlace(later))
+        var overrides = byPlace(present)
+        for place in Set(old.keys).union(new.keys) where old[place] != new[place] {
+            guard [old[place], new[place]].contains(overrides[place]) else {
+                throw change.refusal(.undoConflict, Flag.Field.overrides.rawValue)
+            }
+            overrides[place] = old[place]
+        }
+        wanted.targeting.overrides = overrides.values.sorted { $0.precedes($1) }
+        return wanted
+    }
+}
+
+extension PastChange {
+    /// A refusal whose first argument is the object.
+    fileprivate func refusal(
+        _ phrase: Phrase,
+        _ first: String = "",
+        _ second: String = ""
+    ) -> Status {
+        let name: Phrase =
+            self.object.environment.isEmpty
+            ? self.object.phrase : .objectOf(self.object.phrase, self.object.environment)
+        let cause = phrase(name, first, second)
+        return Status(Refusal(code: .illegalTransition, message: .nothingUndone(cause)))
+    }
+
+    /// Refuses if there are fields that somebody changed since.
+    fileprivate func checkUnchanged(_ fields: [String]) throws(Status) {
+        guard fields.isEmpty else {
+            throw self.refusal(.undoConflict, fields.joined(separator: ", "))
+        }
+    }
+}

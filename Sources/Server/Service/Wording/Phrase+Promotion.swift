@@ -1,0 +1,59 @@
+internal import Flags
+
+/// Promotion and cloning.
+extension Phrase {
+    static let unarchiveFirst = Phrase(
+        en: "flag {0} in {1} is archived: unarchive it first",
+        es: "el flag {0} de {1} está archivado: desarchívalo primero"
+    )
+    static let sameEnvironment = Phrase(
+        en: "{0} is both the source and the target: name two environments",
+        es: "{0} es a la vez el origen y el destino: indica dos entornos"
+    )
+    static let nothingToPromote = Phrase(
+        en: "name at least one flag to promote",
+        es: "indica al menos un flag para promover"
+    )
+    static let includedAndExcluded = Phrase(
+        en: "the field {0} is both included and excluded",
+        es: "el campo {0} está incluido y excluido a la vez"
+    )
+    static let noPromotedField = Phrase(
+        en: "'{0}' is not a field that can be promoted",
+        es: "«{0}» no es un campo que se pueda promover"
+    )
+    static let nearestField = Phrase(
+        en: "{0}; did you mean '{1}'?",
+        es: "{0}; ¿quisiste decir «{1}»?"
+    )
+    static let fieldsAre = Phrase(
+        en: "{0}; the fields are {1}",
+        es: "{0}; los campos son {1}"
+    )
+    static let prerequisiteDiffers = Phrase(
+        en:
+            "the prerequisite {0} differs in {1} ({2}) and stays as it is: promote it too to change it",
+        es:
+            "el prerrequisito {0} es distinto en {1} ({2}) y queda como está: promuévelo también para cambiarlo"
+    )
+    static let prerequisiteCreatedOff = Phrase(
+        en:
+            "the prerequisite {0} is new in {1}, and off: the flags that need it stay off until you turn it on",
+        es:
+            "el prerrequisito {0} es nuevo en {1} y está apagado: los flags que lo necesitan quedan apagados hasta que lo enciendas"
+    )
+    static let segmentDiffers = Phrase(
+        en:
+            "the segment {0} differs in {1} and stays as it is, unless you choose to replace segments",
+        es:
+            "el segmento {0} es distinto en {1} y queda como está, salvo que elijas reemplazar los segmentos"
+    )
+    static let bucketingStays = Phrase(
+        en: "flag {0} keeps its bucket_by in {1}, because it cannot be changed",
+        es: "el flag {0} conserva su bucket_by en {1}, porque no se puede cambiar"
+    )
+    static let controlledFieldsStay = Phrase(
+        en: "flag {0} keeps {2} in {1}, because a release or an experiment is running",
+        es: "el flag {0} conserva {2} en {1}, porque hay un lanzamiento o un experimento en curso"
+    )
+}

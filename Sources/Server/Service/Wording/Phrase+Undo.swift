@@ -1,0 +1,71 @@
+internal import Flags
+
+/// Undoing.
+extension Phrase {
+    static let objectOf = Phrase(
+        en: "{0} in {1}",
+        es: "{0} de {1}"
+    )
+    static let nothingUndone = Phrase(
+        en: "nothing was undone: {0}",
+        es: "no se deshizo nada: {0}"
+    )
+    static let nothingToUndo = Phrase(
+        en:
+            "{0} is neither a change set nor a revision that changed a flag, a segment, a plan or a company of this organization",
+        es:
+            "{0} no es un conjunto de cambios ni una revisión que haya cambiado un flag, un segmento, un plan o una empresa de esta organización"
+    )
+    static let setStillWaits = Phrase(
+        en: "change set {0} is not applied yet: cancel it instead",
+        es: "el conjunto de cambios {0} aún no se aplicó: cancélalo"
+    )
+    static let setNeverApplied = Phrase(
+        en: "change set {0} was never applied, so there is nothing to undo",
+        es: "el conjunto de cambios {0} nunca se aplicó, así que no hay nada que deshacer"
+    )
+    static let rowUnreadable = Phrase(
+        en: "nothing was undone: the history does not have the earlier values",
+        es: "no se deshizo nada: el historial no tiene los valores anteriores"
+    )
+    static let undoConflict = Phrase(
+        en: "{1} of {0} changed again since",
+        es: "{0} volvió a cambiar después ({1})"
+    )
+    static let undoRemoved = Phrase(
+        en: "{0} was removed since",
+        es: "{0} se eliminó después"
+    )
+    static let undoDeletion = Phrase(
+        en: "{0} was deleted for good: create it again",
+        es: "{0} se eliminó definitivamente: créalo de nuevo"
+    )
+    static let undoRolledBack = Phrase(
+        en: "{1} rolled back {0} at revision {2}",
+        es: "{1} revirtió {0} en la revisión {2}"
+    )
+    static let undoRollback = Phrase(
+        en: "{0} is rolled back: reopen it, or restore an earlier revision",
+        es: "{0} está revertido: reábrelo o restaura una revisión anterior"
+    )
+    static let undoRelease = Phrase(
+        en: "a release of {0} is running: abort it first",
+        es: "hay un lanzamiento en curso para {0}: abórtalo primero"
+    )
+    static let undoExperiment = Phrase(
+        en: "an experiment of {0} started or stopped: stop it, or start a new one",
+        es: "se inició o se detuvo un experimento para {0}: detenlo o inicia uno nuevo"
+    )
+    static let notUndone = Phrase(
+        en: "{0} stays as it is: only flags, segments, plans and companies are undone",
+        es: "{0} queda como está: solo se deshacen flags, segmentos, planes y empresas"
+    )
+    static let draftNoMore = Phrase(
+        en: "{0} cannot become a draft again, so it is turned off instead",
+        es: "{0} no puede volver a ser un borrador, así que se apaga"
+    )
+    static let releaseStaysEnded = Phrase(
+        en: "the release of {0} does not start again",
+        es: "el lanzamiento para {0} no se reinicia"
+    )
+}
