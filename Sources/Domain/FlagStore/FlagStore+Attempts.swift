@@ -7,6 +7,8 @@ package enum ReleaseAttempt: Sendable {
     case started(Release)
     /// The release was proposed, and has not started.
     case proposed(Proposal)
+    /// The release is part of a change set that was not applied.
+    case postponed(ChangeSet)
 }
 
 extension FlagStore {
@@ -17,6 +19,12 @@ extension FlagStore {
         in environment: EnvironmentID
     ) -> ReleaseAttempt? {
         var id = id
+        if let set = self.changeSets[environment.organization, id]?.set {
+            guard set.state != .staging, set.places.contains(environment) else { return nil }
+            guard set.state == .applied else { return .postponed(set) }
+            return self.releases(in: environment, flag: key)?
+                .first { (set.firstRevision...set.revision).contains($0.id) }.map { .started($0) }
+        }
         if let proposal = self.tenants[environment.organization]?.proposals[id] {
             guard proposal.environment == environment, proposal.releases(key) else { return nil }
             guard proposal.state == .applied else { return .proposed(self.current(proposal)) }
@@ -37,7 +45,16 @@ extension FlagStore {
         if let unfinished = flag.release { return unfinished }
         let started = self.releases(in: environment, flag: key)?.first?.id
         let proposed = self.proposals(in: environment)?.first { $0.releases(key) }?.id
-        return [started, proposed].compactMap { $0 }.filter { $0 > flag.createdRevision }.max()
+        let object = ChangedObject(.flag, key.rawValue, in: environment.environment)
+        let postponed = self.changeSets(changing: object, of: environment.organization).last {
+            set in
+            self.changeSet(set.id, of: set.organization)?.parts.contains { part in
+                if case .startRelease = part.command { part.object == object } else { false }
+            } == true
+        }
+        return [started, proposed, postponed?.id].compactMap { $0 }.filter {
+            $0 > flag.createdRevision
+        }.max()
     }
 }
 

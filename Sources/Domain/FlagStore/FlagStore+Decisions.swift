@@ -1,4 +1,4 @@
-internal import BanderaReleases
+package import BanderaReleases
 internal import Flags
 internal import HashTreeCollections
 
@@ -68,6 +68,17 @@ extension FlagStore {
             self.places(of: proposal).contains(environment)
         else { throw .missing(.proposal(id), in: environment) }
         return proposal
+    }
+
+    /// The open proposals of an organization that the stamp's actor can approve, oldest first.
+    package func proposals(of organization: String, awaiting stamp: CommandStamp) -> [Proposal] {
+        (self.tenants[organization]?.proposals.sorted ?? []).filter { proposal in
+            guard self.current(proposal).state == .open,
+                self.places(of: proposal).allSatisfy({ stamp.authority.permits(.release, in: $0) })
+            else { return false }
+            var trial = proposal
+            return (try? trial.approve(by: stamp.hand, at: self.time, identities: self)) != nil
+        }
     }
 
     /// How many approved who may still do so.

@@ -106,6 +106,8 @@ enum NodeLimits {
     static let recordReadsMax = 256
     static let recordReadsPerOrganizationMax = 16
     static let recordReadRetryMilliseconds: UInt32 = 500
+    /// The bytes that a piece of an answer needs beside its data.
+    static let transferOverheadBytes = 64
     /// Reads for charts, and updates of open pages, that one organization runs at once: a reader
     /// stays free for others.
     static let pageReadsPerOrganizationMax = max(1, Self.recordReaders - 1)

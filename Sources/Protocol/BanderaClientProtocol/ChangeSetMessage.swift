@@ -8,9 +8,10 @@ package protocol ChangeSetMessage: JSONRequest where Answer == ChangeResponse {
 }
 
 extension ChangeSetMessage {
-    /// Each change is checked by itself, so this only excludes those who can change nothing anywhere.
+    /// Each change is checked by itself, so this only excludes those who can change nothing in the organization.
     package func question(own: Authority) -> AccessQuestion {
-        AccessQuestion(.openSession, organization: self.organization)
+        let isForeign = !own.organization.isEmpty && own.organization != self.organization
+        return AccessQuestion(isForeign ? .prepare : .openSession, organization: self.organization)
     }
 
     /// A plan from an old state could leave out a change, or undo one.
@@ -45,4 +46,14 @@ extension ChangeResponse {
     package static let planned = "planned"
     /// The `state` if nothing would change.
     package static let unchanged = "unchanged"
+}
+
+extension ClientMethod {
+    /// Whether its request or its answer can be larger than a frame, so that clients call it through `transfer`.
+    package var isTransferred: Bool {
+        switch self {
+        case .change, .promote, .cloneFlag, .undo, .compareEnvironments, .changeSets: true
+        default: false
+        }
+    }
 }

@@ -22,6 +22,8 @@ package enum ClientProtocolLimits {
     package static let clauseValuesMax = 16_384
     /// The longest document in a row of history, as JSON.
     package static let auditDocumentBytesMax = 2 << 20
+    /// The size of a piece of a request that is larger than a frame.
+    package static let transferPieceBytes = 512 << 10
     /// How many rows of usage one message may carry.
     package static let usageRowsMax = 65_536
     /// How many sketches of usage one message may carry.

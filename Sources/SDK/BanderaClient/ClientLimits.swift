@@ -58,6 +58,9 @@ package enum ClientLimits {
     package static let sessionsRestingMax = 1_024
     /// Sessions that one write tries before it is given up.
     package static let sessionAttemptsMax = 4
+    /// The bytes of a change set that lengthen its timeout by a millisecond, and the most that they add.
+    static let changeBytesPerMillisecond = 16
+    static let changeTimeMax = Duration.seconds(600)
     /// Doublings of a back-off before it stays at its maximum.
     package static let backoffDoublingsMax = 16
     /// How often all nodes are compared again when one could not hold its recording long enough.

@@ -39,17 +39,22 @@ extension ProposalsRequest: ServedRequest {
             proposals.lazy.filter { self.after == .zero || $0.id < self.after },
             for: context
         ) { ProposalsResponse(revision: revision, proposals: [$0]) }
-        let impact = proposals.first { $0.id == self.effectsOf }.map {
-            context.store.impact(of: $0, now: context.now)
-        }
-        return .state(
-            ProposalsResponse(
-                revision: revision,
-                proposals: page.elements,
-                hasMore: page.hasMore,
-                effects: impact?.effects ?? []
-            )
+        let answer = ProposalsResponse(
+            revision: revision,
+            proposals: page.elements,
+            hasMore: page.hasMore
         )
+        let (store, now, authority) = (context.store, context.now, context.caller.authority)
+        guard let proposal = proposals.first(where: { $0.id == self.effectsOf }),
+            store.places(of: proposal).allSatisfy({ authority.permits(.readReleases, in: $0) })
+        else { return .state(answer) }
+        let explained = { @Sendable () -> ProposalsResponse in
+            var answer = answer
+            answer.effects = store.impact(of: proposal, now: now).effects
+            return answer
+        }
+        guard store.changeSet(of: proposal) != nil else { return .state(explained()) }
+        return .computed(for: self.environment.organization) { explained() }
     }
 }
 

@@ -53,6 +53,15 @@ extension ReleaseWaitRequest: ServedRequest {
                 id: id,
                 summary: "proposal \(id) to release flag \(self.key) is \(proposal.state.rawValue)"
             )
+        case .postponed(let set):
+            let isOutdated = set.isWaiting && set.conflict != nil
+            return ReleaseWaitResponse(
+                outcome: set.isWaiting && !isOutdated ? .timedOut : .unreachable,
+                id: id,
+                summary: "change set \(id) to release flag \(self.key) "
+                    + (set.state == .failed
+                        ? "has failed" : "is \(isOutdated ? "outdated" : set.state.rawValue)")
+            )
         }
     }
 

@@ -43,6 +43,10 @@ package enum NodeWork: Sendable {
     case checkQueries(WriteRequest, packed: [UInt8])
     /// Plan a change set, and have it committed.
     case changeSet(PlanningJob)
+    /// Take a piece of a large request, or send a piece of its answer.
+    case transfer(TransferRequest)
+    /// Prepare further work for an organization on another thread.
+    case prepare(for: String, @Sendable () -> NodeWork)
     /// Have the leader change the cluster.
     case administer(ClusterAction)
     /// Suffer a fault.

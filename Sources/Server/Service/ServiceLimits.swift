@@ -21,6 +21,13 @@ package enum ServiceLimits {
     static let historyRowsMax = 1_000
     /// The changed objects that the answer to a change set lists, unless the request says another number.
     package static let listedChanges = 100
+    /// The size of a request, and of an answer, that is sent in pieces.
+    static let transferBytesMax = 64 << 20
+    /// The bytes of such transfers that a node keeps for one organization, and for all.
+    static let transferBytesPerOrganizationMax = 128 << 20
+    static let transferBytesInAllMax = 512 << 20
+    /// The time for which a node keeps a transfer after its last piece.
+    static let transferMilliseconds: Int64 = 30_000
     /// The warnings of one plan.
     static let planWarningsMax = 200
     /// A node that has applied this many entries less than it should is reported as lagging: more

@@ -72,50 +72,72 @@ extension WriteRequest: ServedRequest {
         if !self.command.queries.isEmpty, context.signals != nil, context.queryWarnings == nil {
             return .node(.checkQueries(self, packed: context.packed))
         }
-        guard !self.isDryRun else { return .state(try self.preview(in: context)) }
+        let (store, caller, now) = (context.store, context.caller, context.now)
+        let warnings = context.warnings(about: self.command) + self.floatWarnings(in: store)
+        // Trying a change set can take long.
+        let set = store.changeSet(approvedBy: self.command)
+        guard !self.isDryRun else {
+            guard let set else {
+                return .state(try self.preview(on: store, by: caller, at: now, warnings))
+            }
+            return .computed(for: set.organization) { () throws(Status) in
+                try self.preview(on: store, by: caller, at: now, warnings)
+            }
+        }
         do throws(Refusal) {
-            try context.store.checkWriteQuota(
+            try store.checkWriteQuota(
                 of: self.command,
                 session: self.session,
                 sequence: self.sequence,
-                now: context.now
+                now: now
             )
         } catch {
             throw Status(error)
         }
-        let answer = WriteResponse(
-            revision: .zero,
-            warnings: self.warnings(in: context).map(\.english),
-            effects: self.command.mayAffectUsers ? self.effects(in: context) : []
-        )
-        return .node(.write(self, packed: context.packed, answer: answer))
+        let packed = context.packed
+        let work = { @Sendable () -> NodeWork in
+            let answer = self.forecast(on: store, by: caller, at: now, warnings)
+            return .write(self, packed: packed, answer: answer)
+        }
+        guard let set else { return .node(work()) }
+        return .node(.prepare(for: set.organization, work))
     }
 
-    /// The effects that the write has on users, as far as this node's state tells.
-    private func effects(in context: ServiceContext) -> [UserEffect] {
-        let stamp = self.stamp(after: context.store, by: context.caller, at: context.now)
-        let impact = context.store.impact(of: self.command, stamp: stamp)
-        return (self.isProposal ? impact.onceApproved : impact).effects
-    }
-
-    private func warnings(in context: ServiceContext) -> [Phrase] {
-        context.warnings(about: self.command) + self.floatWarnings(in: context.store)
+    /// The warnings of the write and its effects on users, as far as this node's state tells.
+    private func forecast(
+        on store: FlagStore,
+        by caller: Caller,
+        at now: Timestamp,
+        _ warnings: [Phrase]
+    ) -> WriteResponse {
+        let stamp = self.stamp(after: store, by: caller, at: now)
+        let warnings = warnings + store.conflictWarnings(about: self.command, stamp: stamp)
+        var answer = WriteResponse(revision: .zero, warnings: warnings.map(\.english))
+        guard self.isDryRun || self.command.mayAffectUsers else { return answer }
+        let impact = store.impact(of: self.command, stamp: stamp)
+        answer.effects = (self.isProposal ? impact.onceApproved : impact).effects
+        return answer
     }
 
     /// Applies the write to a copy of the state, which costs nothing, and says what it changed.
-    private func preview(in context: ServiceContext) throws(Status) -> WriteResponse {
-        var copy = context.store
-        let stamp = self.stamp(after: copy, by: context.caller, at: context.now)
-        let applied = copy.apply(self.command, stamp: stamp)
+    private func preview(
+        on store: FlagStore,
+        by caller: Caller,
+        at now: Timestamp,
+        _ warnings: [Phrase]
+    ) throws(Status) -> WriteResponse {
+        var copy = store
+        let applied = copy.apply(self.command, stamp: self.stamp(after: store, by: caller, at: now))
         if case .refused(let refusal) = applied.outcome {
-            throw Status(refusal, to: context.caller.authority, in: context.store)
+            throw Status(refusal, to: caller.authority, in: store)
         }
-        return WriteResponse(
-            revision: context.store.applied,
-            previews: applied.effects.compactMap { WritePreview($0) },
-            warnings: self.warnings(in: context).map(\.english),
-            effects: self.effects(in: context)
-        )
+        var answer = self.forecast(on: store, by: caller, at: now, warnings)
+        answer.revision = store.applied
+        // The parts of a change set are listed by its plan, which has a limit.
+        let isSet = applied.effects.appliedChangeSet != nil
+        answer.previews = applied.effects.suffix(isSet ? ServiceLimits.listedChanges : .max)
+            .compactMap { WritePreview($0) }
+        return answer
     }
 }
 

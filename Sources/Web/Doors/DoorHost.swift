@@ -90,7 +90,14 @@ package protocol HoldableCall: ServiceCall {
 extension MethodCall {
     /// Whether it is a write, and no dry run.
     package var isChange: Bool {
-        if case .write(let write) = self { !write.isDryRun } else { false }
+        switch self {
+        case .write(let write): !write.isDryRun
+        case .change(let request): !request.terms.isDryRun
+        case .promote(let request): !request.terms.isDryRun
+        case .cloneFlag(let request): !request.terms.isDryRun
+        case .undo(let request): !request.terms.isDryRun
+        default: false
+        }
     }
 }
 

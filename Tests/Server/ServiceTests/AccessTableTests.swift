@@ -14,20 +14,24 @@ struct AccessTableTests {
 
     /// What each role may call on its own organization's things.
     static let allowed: [Role: Set<ClientMethod>] = {
-        let everybody: Set<ClientMethod> = [.whoAmI, .topology, .evaluate, .evaluateAll]
+        let everybody: Set<ClientMethod> = [.whoAmI, .topology, .evaluate, .evaluateAll, .transfer]
         let reads: Set<ClientMethod> = [
             .getFlag, .listFlags, .staleFlags, .segments, .rules, .history, .audit, .verifyHistory,
             .watch, .codeScans, .codeReferences, .removalList,
             .releases, .proposals, .waitForRelease, .experiments,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
+            .compareEnvironments, .changeSets, .inbox,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
-        let developer = viewer.union([.write, .scanKeys])
+        let developer = viewer.union([.write, .scanKeys, .change, .promote, .cloneFlag, .undo])
         let administrator = developer.union([.callCounts])
         return [
             .clientSDK: everybody.union([.reportUsage]),
             .serverSDK: everybody.union(
-                [.getFlag, .listFlags, .staleFlags, .segments, .rules, .watch, .reportUsage]
+                [
+                    .getFlag, .listFlags, .staleFlags, .segments, .rules, .watch, .reportUsage,
+                    .compareEnvironments,
+                ]
             ),
             .viewer: viewer,
             .developer: developer,
@@ -51,7 +55,8 @@ struct AccessTableTests {
     func nobodyReachesAnotherOrganization(_ role: Role) throws {
         let caller = Self.caller(role)
         // About the caller and the nodes only.
-        let placeless: Set<ClientMethod> = [.whoAmI, .topology, .status, .signInLink]
+        // A transfer is checked as the call that it makes.
+        let placeless: Set<ClientMethod> = [.whoAmI, .topology, .status, .signInLink, .transfer]
         for method in ClientMethod.allCases where !placeless.contains(method) {
             let call = try Self.call(method, in: Self.foreign)
             #expect(!Self.permits(caller, call), "\(role) \(method)")
@@ -62,7 +67,8 @@ struct AccessTableTests {
     }
 
     @Test func aRefusalNamesNoForeignObject() throws {
-        for method in ClientMethod.allCases where method != .whoAmI && method != .topology {
+        for method in ClientMethod.allCases where ![.whoAmI, .topology, .transfer].contains(method)
+        {
             let call = try Self.call(method, in: Self.foreign)
             let status = Self.refusal(Self.caller(.clientSDK), call)
             #expect(status?.code == .permissionDenied, "\(method)")
@@ -272,6 +278,34 @@ struct AccessTableTests {
         case .stateHash: StateHashRequest.hold.encode()
         case .revocations: RevocationsRequest().encode()
         case .inject: InjectRequest(fault: .none).encode()
+        case .change:
+            ChangeRequest(
+                organization: organization,
+                changes: [WriteRequest(command: .archiveFlag(environment, key))],
+                terms: ChangeTerms()
+            ).encode()
+        case .promote:
+            PromoteRequest(
+                organization: organization,
+                from: environment.environment,
+                to: "other",
+                flags: [key.rawValue],
+                terms: ChangeTerms()
+            ).encode()
+        case .cloneFlag:
+            CloneFlagRequest(
+                organization: organization,
+                environment: environment.environment,
+                key: key,
+                newKey: FlagKey("copy"),
+                terms: ChangeTerms()
+            ).encode()
+        case .undo:
+            UndoRequest(organization: organization, id: Revision(1), terms: ChangeTerms()).encode()
+        case .compareEnvironments: CompareRequest(environment: environment, other: "other").encode()
+        case .changeSets: ChangeSetsRequest(organization: organization).encode()
+        case .inbox: InboxRequest(organization: organization).encode()
+        case .transfer: TransferRequest().encode()
         }
     }
 }

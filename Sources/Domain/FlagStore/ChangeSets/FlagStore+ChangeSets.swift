@@ -115,7 +115,7 @@ extension FlagStore {
         ]
     }
 
-    private func trial(
+    func trial(
         of stored: StoredChangeSet,
         _ stamp: CommandStamp,
         checksBases: Bool

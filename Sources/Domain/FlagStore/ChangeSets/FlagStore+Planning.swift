@@ -1,5 +1,6 @@
 internal import BanderaReleases
 package import Flags
+internal import HashTreeCollections
 
 /// The parts of a plan that follow from the state.
 extension FlagStore {
@@ -39,6 +40,47 @@ extension FlagStore {
             guard let at = set.at else { return .outdatesProposal(id, set.author) }
             return time == nil ? .stopsSchedule(id, set.author, at.rfc3339) : nil
         }
+    }
+
+    /// Warnings about the waiting change sets that one command would stop; free if there are none.
+    package func conflictWarnings(about command: Command, stamp: CommandStamp) -> [Phrase] {
+        guard self.changeSets.claims[command.organization] != nil, !stamp.isProposal,
+            command.place != nil || ChangePart(command).isAllowed
+        else { return [] }
+        let (trial, effects) = self.trial(of: command, stamp)
+        return trial.conflictWarnings(in: command.organization, with: effects)
+    }
+
+    /// The change set whose proposal a command approves.
+    package func changeSet(approvedBy command: Command) -> ChangeSet? {
+        guard case .tenancy(let command) = command,
+            case .decideProposal(let environment, let id, isApproved: true) = command.kind
+        else { return nil }
+        return self.changeSets[environment.organization, id]?.set
+    }
+
+    /// The state without a waiting set, so that its plan does not conflict with itself.
+    package func without(_ set: ChangeSet) -> FlagStore {
+        var store = self
+        _ = store.discard(set)
+        return store
+    }
+
+    /// The impact on users of a waiting set, if it ran now.
+    func impact(of stored: StoredChangeSet, _ stamp: CommandStamp) -> ChangeImpact {
+        guard let (run, effects) = try? self.trial(of: stored, stamp, checksBases: false) else {
+            return ChangeImpact()
+        }
+        return run.store.impact(of: effects, since: self, at: stored.set.at ?? stamp.time)
+    }
+
+    /// A copy of the state after a command, and its effects; none if it is refused.
+    func trial(of command: Command, _ stamp: CommandStamp) -> (FlagStore, [Effect]) {
+        var (trial, stamp) = (self, stamp)
+        trial.time = max(self.time, stamp.time)
+        stamp.reserved = self.revisionsToReserve(for: command)
+        let effects = (try? trial.effects(of: command, stamp)) ?? []
+        return (trial, effects)
     }
 
     /// The impact on users of the effects that led from `before` to this state.

@@ -8,6 +8,10 @@ extension FlagStore {
     package func impact(of command: Command, stamp: CommandStamp) -> ChangeImpact {
         let now = max(self.time, stamp.time)
         guard let environment = command.place else { return ChangeImpact() }
+        if self.changeSet(approvedBy: command) != nil {
+            let (trial, effects) = self.trial(of: command, stamp)
+            return trial.impact(of: effects, since: self, at: now)
+        }
         return self.impact(of: self.result(of: command, stamp, at: now), in: environment, at: now)
     }
 
@@ -21,6 +25,9 @@ extension FlagStore {
             time: trial.time,
             actor: proposal.proposedBy
         )
+        if let stored = self.changeSet(of: proposal) {
+            return self.impact(of: stored, stamp).onceApproved
+        }
         let effects = (try? trial.make(proposal, stamp)) ?? []
         return self.impact(of: effects.result, in: proposal.environment, at: stamp.time)
             .onceApproved

@@ -2,22 +2,37 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
+internal import Ledger
 internal import Service
 
 /// Plans a change set on a worker thread, and commits it entry by entry, so that other writes go between them.
 extension ClientLoop {
     func plan(_ job: PlanningJob, for call: any ServiceCall, _ caller: Caller) {
-        let proceed = { (prepared: PreparedChangeSet) in
-            self.checkQueries(prepared.queried[...], of: prepared, for: call, caller)
+        let prepare = { @Sendable (ledger: Ledger?) -> Result<PreparedChangeSet, Status> in
+            Result { () throws(Status) in try job.prepare(ledger) }
+        }
+        let proceed = { (result: Result<PreparedChangeSet, Status>) in
+            switch result {
+            case .success(let prepared):
+                self.checkQueries(prepared.queried[...], of: prepared, for: call, caller)
+            case .failure(let status):
+                if status.code == .permissionDenied {
+                    let (method, format) = (job.method.rawValue, self.store.cluster.format)
+                    self.surroundings.usage.denied(
+                        caller.counted(method, of: job.organization, at: format)
+                    )
+                }
+                if !job.isDryRun { self.countRefusedWrite(status) }
+                call.refuse(status)
+            }
         }
         guard job.readsRecords else {
-            let prepare = { @Sendable () throws(Status) in try job.prepare(nil) }
-            return self.compute(call, for: job.organization, prepare, then: proceed)
+            return self.compute(call, for: job.organization, { prepare(nil) }, then: proceed)
         }
         self.readRecords(
             call,
             of: job.organization,
-            { ledger, _ throws(Status) in try job.prepare(ledger) },
+            { ledger, _ in prepare(ledger) },
             then: proceed
         )
     }
@@ -49,6 +64,7 @@ extension ClientLoop {
             var prepared = prepared
             switch result {
             case .success(let revision):
+                if !prepared.isStaging { self.metrics.count { $0.writesApplied += 1 } }
                 prepared.committed(as: revision, in: self.store)
                 self.commit(prepared, for: call, caller)
             case .failure(let status):
@@ -59,6 +75,7 @@ extension ClientLoop {
                 {
                     self.submitOwn(write, .background { _ in }, as: caller)
                 }
+                self.countRefusedWrite(status)
                 call.refuse(isUnknown && prepared.isStaging ? .stagingInterrupted : status)
             }
         }

@@ -179,6 +179,15 @@ extension ClientLoop {
                 try self.finish(call, caller, from: try write.answer(in: context))
             }
         case .changeSet(let job): self.plan(job, for: call, caller)
+        case .transfer(let piece): try self.transfer(piece, for: call, caller)
+        case .prepare(let organization, let prepare):
+            self.compute(call, for: organization, { prepare() }) { work in
+                do throws(Status) {
+                    try self.perform(work, for: call, caller)
+                } catch {
+                    call.refuse(error)
+                }
+            }
         case .administer(let action):
             self.ask(.administer(call)) { .administer($0, action) }
         case .count(let report): try self.count(report, for: call, caller)

@@ -146,7 +146,10 @@ final class ClientLoop: DoorHost {
             self.repeats(every: NodeLimits.certificateInterval) {
                 $0.surroundings.certificates.lookSoon()
             }
-            self.repeats(every: BackupDownloads.sweepInterval) { $0.surroundings.downloads.sweep() }
+            self.repeats(every: BackupDownloads.sweepInterval) { loop in
+                loop.surroundings.downloads.sweep()
+                loop.surroundings.transfers.sweep(now: loop.now)
+            }
         }
         return port
     }

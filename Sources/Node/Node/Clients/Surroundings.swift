@@ -25,6 +25,7 @@ extension ClientLoop {
         let ledger: LedgerThread
         let answers: AnswerThread
         let downloads: BackupDownloads
+        let transfers = Transfers()
         let usage: UsageCounter
         let notifier: Notifier
         let signals: SignalCollector

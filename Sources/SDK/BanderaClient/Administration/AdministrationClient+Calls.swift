@@ -24,21 +24,45 @@ extension AdministrationClient {
     }
 
     /// Makes a call, at one endpoint after the other until one answers.
+    ///
+    /// A change set is made once, and can have any size.
     package func call<Request: MethodRequest>(
         _ request: Request,
         until deadline: Moment? = nil
     ) async throws(BanderaError) -> Request.Answer {
+        guard var set = request as? any ChangeSetMessage, !set.terms.isDryRun else {
+            return try await self.exchange(request, until: deadline)
+        }
+        let limit = deadline ?? self.deadline(nil)
+        return try await self.inSession(until: limit) { lease throws(BanderaError) in
+            set.terms.isDryRun = lease == nil
+            set.terms.session = lease?.session ?? .zero
+            set.terms.sequence = lease?.sequence ?? 0
+            return try await self.exchange(set as? Request ?? request, until: deadline)
+        }
+    }
+
+    /// Sends a request as it is, at one endpoint after the other until one answers.
+    func exchange<Request: MethodRequest>(
+        _ request: Request,
+        until deadline: Moment?
+    ) async throws(BanderaError) -> Request.Answer {
         let method = Request.method
         let body = request.encode()
-        let limit = deadline ?? self.deadline(nil)
+        let time = method.isTransferred ? self.timeout(forBytes: body.count) : nil
+        let limit = deadline ?? self.deadline(time)
         let write = request as? WriteRequest
         let format = write?.format ?? FormatLevel.first
         // Nobody needs to know what became of a trial, or of a session that is never used.
-        let isWrite = method.isWrite && write?.isDryRun != true && write?.command != .openSession
+        let isDryRun = write?.isDryRun ?? (request as? any ChangeSetMessage)?.terms.isDryRun
+        let isWrite = method.isWrite && isDryRun != true && write?.command != .openSession
         let ask: @Sendable (TransportConnection, Int64) async throws -> End = {
             connection,
             timeout in
             try connection.checkKnows(format)
+            guard !method.isTransferred else {
+                return try await connection.transfer(body, to: method, until: .now + timeout)
+            }
             return await connection.result(
                 of: method.rawValue,
                 body: body,
@@ -65,6 +89,12 @@ extension AdministrationClient {
         } catch {
             throw BanderaError(.protocolViolation, "\(method.rawValue): \(error.message)")
         }
+    }
+
+    /// The timeout of a call whose work grows with its request.
+    private func timeout(forBytes count: Int) -> Duration {
+        let extra = Duration.milliseconds(count / ClientLimits.changeBytesPerMillisecond)
+        return self.configuration.timeout + min(extra, ClientLimits.changeTimeMax)
     }
 
     /// Whether another node may know better.

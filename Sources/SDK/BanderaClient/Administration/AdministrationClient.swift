@@ -81,25 +81,32 @@ package final class AdministrationClient: Sendable {
         if command == .openSession || terms.isDryRun || needsNoSession {
             return try await self.send(request, until: deadline)
         }
+        return try await self.inSession(until: deadline) { lease throws(BanderaError) in
+            request.isDryRun = lease == nil
+            (request.session, request.sequence) = (lease?.session ?? .zero, lease?.sequence ?? 0)
+            return try await self.send(request, until: deadline)
+        }
+    }
+
+    /// Sends a write with a session and a sequence; without a lease, `send` only tries it.
+    func inSession<Answer>(
+        until deadline: Moment,
+        _ send: (WriteSessions.Lease?) async throws(BanderaError) -> Answer
+    ) async throws(BanderaError) -> Answer {
         for _ in 0..<ClientLimits.sessionAttemptsMax {
             let lease: WriteSessions.Lease
             do throws(BanderaError) {
                 lease = try await self.lease(until: deadline)
             } catch {
                 // Who may not even open a session is told what the change itself takes.
-                if error.code == .unauthorized {
-                    request.isDryRun = true
-                    _ = try await self.send(request, until: deadline)
-                }
+                if error.code == .unauthorized { _ = try await send(nil) }
                 guard error.isOutage else { throw error }
                 var unchanged = BanderaError(error.code, error.message + CallPlan.unchanged)
                 unchanged.reason = error.reason
                 throw unchanged
             }
-            request.session = lease.session
-            request.sequence = lease.sequence
             do throws(BanderaError) {
-                let response = try await self.send(request, until: deadline)
+                let response = try await send(lease)
                 self.state.withLock { $0.sessions.finished(lease) }
                 return response
             } catch  where error.code == .sessionExpired {
@@ -132,7 +139,7 @@ package final class AdministrationClient: Sendable {
         _ request: WriteRequest,
         until deadline: Moment
     ) async throws(BanderaError) -> WriteResponse {
-        try await self.call(request, until: deadline)
+        try await self.exchange(request, until: deadline)
     }
 
     // MARK: - Reads

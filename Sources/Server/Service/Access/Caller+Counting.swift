@@ -37,6 +37,7 @@ extension Caller {
         guard self.authority.role.isHuman, format >= FormatLevel.epochs else { return nil }
         switch call {
         case .write, .administer, .reportUsage: return nil
+        case .change, .promote, .cloneFlag, .undo, .transfer: return nil
         // Programs call these all the time, and they show nothing that is stored.
         case .whoAmI, .topology, .evaluate, .evaluateAll, .watch: return nil
         default: break

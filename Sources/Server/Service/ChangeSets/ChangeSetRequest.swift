@@ -33,7 +33,7 @@ extension ChangeSetRequest {
             return .state(answer)
         }
         let planning = PlanningContext(context)
-        let job = PlanningJob(organization: self.organization, readsRecords: self.readsRecords) {
+        var job = PlanningJob(organization: self.organization, readsRecords: self.readsRecords) {
             ledger throws(Status) in
             var context = planning
             context.ledger = ledger
@@ -41,6 +41,7 @@ extension ChangeSetRequest {
             let plan = try ChangeSetPlan(draft, of: self.organization, self.terms, in: context)
             return try PreparedChangeSet(plan, self.terms)
         }
+        (job.method, job.isDryRun) = (Self.method, self.terms.isDryRun)
         return .node(.changeSet(job))
     }
 }
@@ -108,6 +109,8 @@ package struct PlanningContext: Sendable {
 /// Planning that a node does on a worker thread.
 package struct PlanningJob: Sendable {
     package let organization: String
+    package var method = ClientMethod.change
+    package var isDryRun = false
     /// Whether `prepare` needs the records.
     package let readsRecords: Bool
     package let prepare: @Sendable (Ledger?) throws(Status) -> PreparedChangeSet

@@ -4,6 +4,10 @@ internal import Flags
 extension Phrase {
     static let aboutObject = Phrase(en: "{0}: {1}", es: "{0}: {1}")
     static let fieldOf = Phrase(en: "{0} of {1}", es: "{1} ({0})")
+    static let noChangeSet = Phrase(
+        en: "there is no change set {0} in {1}",
+        es: "no existe el conjunto de cambios {0} en {1}"
+    )
     static let partsConflict = Phrase(
         en: "nothing was changed: changes {0} and {1} set {2} differently",
         es: "no se cambió nada: los cambios {0} y {1} definen {2} de forma distinta"

@@ -118,6 +118,43 @@ enum EveryMethod {
         case .readBackup: _ = try await client.call(ReadBackupRequest(id: 1, offset: 0))
         case .stateHash: _ = try await client.stateHash(StateHashRequest.hold)
         case .revocations: _ = try await client.call(RevocationsRequest())
+        case .change:
+            _ = try await client.call(
+                ChangeRequest(
+                    organization: owner,
+                    changes: [WriteRequest(command: .archiveFlag(place, FlagKey(subject)))],
+                    terms: ChangeTerms()
+                )
+            )
+        case .promote:
+            _ = try await client.call(
+                PromoteRequest(
+                    organization: owner,
+                    from: place.environment,
+                    to: "other",
+                    flags: [FlagKey(subject).rawValue],
+                    terms: ChangeTerms()
+                )
+            )
+        case .cloneFlag:
+            _ = try await client.call(
+                CloneFlagRequest(
+                    organization: owner,
+                    environment: place.environment,
+                    key: FlagKey(subject),
+                    newKey: FlagKey("copy"),
+                    terms: ChangeTerms()
+                )
+            )
+        case .undo:
+            _ = try await client.call(
+                UndoRequest(organization: owner, id: Revision(1), terms: ChangeTerms())
+            )
+        case .compareEnvironments:
+            _ = try await client.call(CompareRequest(environment: place, other: "other"))
+        case .changeSets: _ = try await client.call(ChangeSetsRequest(organization: owner))
+        case .inbox: _ = try await client.call(InboxRequest(organization: owner))
+        case .transfer: _ = try await client.call(TransferRequest())
         case .inject: _ = try await client.call(InjectRequest(fault: .none))
         case .tenancy: _ = try await client.tenancy(organization: owner)
         case .signInLink: _ = try await client.call(SignInLinkRequest())
@@ -158,7 +195,7 @@ enum EveryMethod {
         .oldRows, .oldUsage, .diskUse,
         .notifications, .testNotification,
         .whoAmI, .topology, .status, .administer, .stateHash, .revocations, .inject, .signInLink,
-        .startBackup, .readBackup,
+        .startBackup, .readBackup, .transfer,
     ]
 }
 
