@@ -41,10 +41,10 @@ extension FlagStore {
     package func approvalRefusal(in environment: EnvironmentID) -> Refusal {
         let count = self.approvals(of: environment)
         let approvals: Phrase = count == 1 ? .oneApproval : .approvalCount(count)
-        return Refusal(
-            code: .illegalTransition,
-            message: .changeNeedsApproval(environment, approvals)
-        )
+        // Sessions store refusals, so nodes of earlier releases must get the same words.
+        let phrase: Phrase =
+            self.cluster.format >= FormatLevel.events ? .changeMustBeProposed : .changeNeedsApproval
+        return Refusal(code: .illegalTransition, message: phrase(environment, approvals))
     }
 
     /// Applies a command as if it were approved: for dry runs on a copy of the state.

@@ -79,6 +79,7 @@ extension ServiceContext {
     /// The warnings of the state, and those that need the node's signals.
     func warnings(about command: Command) -> [Phrase] {
         self.store.warnings(about: command) + (self.queryWarnings ?? [])
+            + self.store.startDateWarnings(about: command, now: self.now)
             + self.store.skipWarnings(about: command, source: self.signals, now: self.now)
             + (self.clientLevels?.warnings(about: command, in: self.store) ?? [])
     }

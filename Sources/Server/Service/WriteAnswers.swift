@@ -73,7 +73,9 @@ extension WriteRequest: ServedRequest {
             return .node(.checkQueries(self, packed: context.packed))
         }
         let (store, caller, now) = (context.store, context.caller, context.now)
-        let warnings = context.warnings(about: self.command) + self.floatWarnings(in: store)
+        let warnings =
+            context.warnings(about: self.command) + self.floatWarnings(in: store)
+            + self.repetitionWarnings(in: context)
         // Trying a change set can take long.
         let set = store.changeSet(approvedBy: self.command)
         guard !self.isDryRun else {

@@ -24,7 +24,7 @@ struct Bandera: AsyncParsableCommand {
             NotificationCommand.self,
             DrillCommand.self,
             FlagCommand.self, EvaluateCommand.self, SegmentCommand.self, ReleaseCommand.self,
-            ExperimentCommand.self, ProposalCommand.self,
+            ExperimentCommand.self, ProposalCommand.self, ScheduleCommand.self, UndoCommand.self,
             AlertCommand.self, OrganizationCommand.self, EnvironmentCommand.self,
             PlanCommand.self, CompanyCommand.self, MemberCommand.self, TokenCommand.self,
             WhoAmICommand.self, ApplyCommand.self, DiffCommand.self, ExportCommand.self,

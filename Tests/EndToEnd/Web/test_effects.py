@@ -47,7 +47,7 @@ def test_a_proposal_shows_its_effects_while_it_can_be_approved(shop):
     assert messages(bandera("proposal", "show", proposal, *shop.place)) == [loss]
     assert f"effect: {loss}" in run("proposal", "show", proposal, "-o", "table", *shop.place).stdout
     assert messages(shop.operator.get(f"{shop.environment}/proposals", params={"effects_of": proposal}).json()) == [loss]
-    revision = shop.operator.change("PATCH", f"{shop.flags}/pay", {"enabled": False})["revision"]
+    revision = shop.operator.change("PATCH", f"{shop.flags}/pay", {"rollout_percentage": 90})["revision"]
     assert "effects" not in shop.operator.get(f"{shop.environment}/proposals", params={"effects_of": proposal, "at_least": revision}).json()
 
 

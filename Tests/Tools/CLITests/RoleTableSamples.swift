@@ -142,6 +142,12 @@ struct RoleTableSamples {
     }
     private static let releases: Calls = { [.releases(ReleasesRequest(environment: $0))] }
     private static let proposals: Calls = { [.proposals(ProposalsRequest(environment: $0))] }
+    private static let sets: Calls = {
+        [.changeSets(ChangeSetsRequest(organization: $0.organization))]
+    }
+    private static let draftFlag = Self.write {
+        .createFlag($0, FlagDefinition(key: FlagKey("new")))
+    }
     private static let experiments: Calls = { [.experiments(ExperimentsRequest(environment: $0))] }
     private static let activeFlag = Self.write {
         .createFlag($0, FlagDefinition(key: FlagKey("new"), enabled: true, status: .active))
@@ -191,6 +197,11 @@ struct RoleTableSamples {
             [.waitForRelease(ReleaseWaitRequest(environment: $0, key: FlagKey("f")))]
         },
         "proposal list": Self.proposals, "proposal show": Self.proposals,
+        "schedule list": Self.sets, "schedule show": Self.sets,
+        "environment diff": { place in
+            let other = EnvironmentID(organization: place.organization, environment: "staging")
+            return Self.list(place) + Self.list(other)
+        },
         "alert list": { [.alerts(AlertsRequest(organization: $0.organization))] },
         "usage query": { place in
             let start = Timestamp(milliseconds: 0)
@@ -219,6 +230,10 @@ struct RoleTableSamples {
         "segment put": Self.write { .putSegment($0, SegmentDefinition(key: "new")) },
         "segment remove": Self.write { .removeSegment($0, key: "beta") },
         "apply": Self.write { .createFlag($0, FlagDefinition(key: FlagKey("new"))) },
+        "flag promote": Self.draftFlag, "flag clone": Self.draftFlag,
+        "undo": Self.write { .archiveFlag($0, Self.draft) },
+        "schedule cancel": Self.decide(false),
+        "proposal comment": Self.tenancy { .commentOnProposal($0, Revision(1), "why?") },
         "flag activate": Self.patch(Self.draft) { $0.status = .active },
         "flag pause": Self.patch(Self.live) { $0.status = .paused },
         "flag resume": Self.patch(Self.live) { $0.status = .active },

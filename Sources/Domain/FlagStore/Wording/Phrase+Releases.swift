@@ -51,6 +51,12 @@ extension Phrase {
         es:
             "el entorno {0} requiere {1} para cambiar lo que reciben los usuarios: propón el cambio para que otros lo aprueben"
     )
+    static let changeMustBeProposed = Phrase(
+        en:
+            "{0} asks for {1} of every change of what users get: propose it (in the command line, add --propose), and let others approve it",
+        es:
+            "el entorno {0} requiere {1} para cambiar lo que reciben los usuarios: propón el cambio (en la línea de comandos, agrega --propose) para que otros lo aprueben"
+    )
     static let oneApproval = Phrase(en: "an approval", es: "una aprobación")
     static let approvalCount = Phrase(en: "{0} approvals", es: "{0} aprobaciones")
     static let nothingToPropose = Phrase(

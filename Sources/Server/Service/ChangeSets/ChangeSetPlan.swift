@@ -125,6 +125,7 @@ package struct ChangeSetPlan: Sendable {
         completed.command = part.command
         let all =
             store.warnings(about: part.command) + completed.floatWarnings(in: store)
+            + store.startDateWarnings(about: part.command, now: self.at ?? context.now)
             + (context.clientLevels?.warnings(about: part.command, in: store) ?? [])
         return self.draft.writes.count > 1 ? all.map { .aboutObject(part.phrase, $0) } : all
     }

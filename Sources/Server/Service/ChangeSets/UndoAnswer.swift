@@ -8,6 +8,11 @@ extension UndoRequest: ChangeSetRequest {
     package var readsRecords: Bool { true }
 
     package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
+        let own = context.caller.authority.environment
+        try context.demand(
+            .readHistory,
+            in: EnvironmentID(organization: self.organization, environment: own)
+        )
         let nothing = Status(Refusal(code: .notFound, message: .nothingToUndo(self.id)))
         guard let ledger = context.ledger, self.id > .zero, self.id <= context.store.applied else {
             throw nothing

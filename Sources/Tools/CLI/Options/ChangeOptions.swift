@@ -30,10 +30,8 @@ struct YesOption: ParsableArguments {
     var yes = false
 }
 
-/// The options of commands that could overwrite somebody else's change.
-struct ChangeOptions: ParsableArguments {
-    @OptionGroup var why: ReasonOptions
-
+/// The option of commands that could overwrite somebody else's change.
+struct RevisionOption: ParsableArguments {
     @Option(
         name: .customLong("if-revision"),
         help: ArgumentHelp(
@@ -43,23 +41,84 @@ struct ChangeOptions: ParsableArguments {
     )
     var ifRevision: UInt64?
 
+    var revision: Revision? { self.ifRevision.map { Revision($0) } }
+}
+
+/// The options of changes that can wait for approvals or for a time.
+struct WaitingOptions: ParsableArguments {
     @ArgumentParser.Flag(
         name: .customLong("propose"),
         help: ArgumentHelp(
-            "Propose the change of a flag, a segment, a release, an experiment or an environment: "
-                + "it is made when others have approved it. See 'bandera help proposal'."
+            "Propose the change: it is made when others have approved it. See 'bandera help proposal'."
         )
     )
+    var isProposal = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Make the change at this time, such as '2027-03-01 09:00' in the organization's time "
+                + "zone. See 'bandera help schedule'.",
+            valueName: "time"
+        )
+    )
+    var at: String?
+
+    /// An unset variable in a script must not make the change at once.
+    func validate() throws {
+        guard self.at?.allSatisfy(\.isWhitespace) == true else { return }
+        throw ValidationError("--at needs a time, such as '2027-03-01 09:00'")
+    }
+}
+
+/// The options of commands that change several objects as one.
+struct ChangeSetOptions: ParsableArguments {
+    @OptionGroup var why: ReasonOptions
+    @OptionGroup var waiting: WaitingOptions
+    @OptionGroup var confirmation: YesOption
+
+    /// The terms that the options describe.
+    var terms: WriteTerms { WriteTerms(self.why, self.confirmation, self.waiting) }
+}
+
+/// The options of commands that change one object, and can be proposed or scheduled.
+struct ChangeOptions: ParsableArguments {
+    @OptionGroup var why: ReasonOptions
+    @OptionGroup var basis: RevisionOption
+    @OptionGroup var waiting: WaitingOptions
+    @OptionGroup var confirmation: YesOption
+
+    /// The terms that the options describe.
+    var terms: WriteTerms {
+        var terms = WriteTerms(self.why, self.confirmation, self.waiting)
+        terms.basedOn = self.basis.revision
+        return terms
+    }
+}
+
+/// The options of commands that change one object, always at once.
+struct ImmediateChangeOptions: ParsableArguments {
+    @OptionGroup var why: ReasonOptions
+    @OptionGroup var basis: RevisionOption
+
+    /// Earlier releases offered it; the cluster refuses it, and says why.
+    @ArgumentParser.Flag(name: .customLong("propose"), help: .private)
     var isProposal = false
 
     @OptionGroup var confirmation: YesOption
 
     /// The terms that the options describe.
     var terms: WriteTerms {
-        var terms = self.why.terms
-        terms.asksBeforeLoss = !self.confirmation.yes
-        terms.isProposal = self.isProposal
-        terms.basedOn = self.ifRevision.map { Revision($0) }
+        var terms = WriteTerms(self.why, self.confirmation, nil)
+        (terms.isProposal, terms.basedOn) = (self.isProposal, self.basis.revision)
         return terms
+    }
+}
+
+extension WriteTerms {
+    fileprivate init(_ why: ReasonOptions, _ confirmation: YesOption, _ waiting: WaitingOptions?) {
+        self = why.terms
+        self.asksBeforeLoss = !confirmation.yes
+        self.isProposal = waiting?.isProposal ?? false
+        self.at = waiting?.at ?? ""
     }
 }

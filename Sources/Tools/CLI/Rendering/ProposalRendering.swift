@@ -34,15 +34,10 @@ enum ProposalRendering {
         _ difference: Difference,
         _ effects: [UserEffect]
     ) -> Document {
-        let reason = proposal.reason.isEmpty ? "" : ": \(proposal.reason)"
-        let title = "proposal \(proposal.id) of \(proposal.proposedBy)\(reason)"
-        var heading = proposal.state.rawValue
-        if !proposal.finishedBy.isEmpty { heading += " by \(proposal.finishedBy)" }
-        if !proposal.finishedReason.isEmpty { heading += ": \(proposal.finishedReason)" }
         let changes = [difference].filter { !$0.isEmpty }
         return Document(
-            text: ([title, heading].map(Table.printable) + self.measurement(proposal))
-                .joined(separator: "\n") + "\n\(DifferenceRendering.text(changes))" + effects.lines
+            text: (self.title(proposal) + self.measurement(proposal)).joined(separator: "\n")
+                + "\n\(DifferenceRendering.text(changes))" + effects.lines + self.comments(proposal)
         ) { json in
             json.beginObject()
             json.member("proposal", self.heading(proposal))
@@ -50,6 +45,59 @@ enum ProposalRendering {
             effects.writeMember(to: &json)
             json.endObject()
         }
+    }
+
+    /// The proposal of a change set, and the set's plan.
+    static func document(
+        _ proposal: Proposal,
+        _ set: ChangeSetsResponse,
+        _ rendering: ScheduleRendering
+    ) -> Document {
+        let lines = self.title(proposal) + rendering.lines(of: set)
+        return Document(text: lines.joined(separator: "\n") + self.comments(proposal)) { json in
+            json.beginObject()
+            json.member("proposal", self.heading(proposal))
+            json.member("changes", set.plans.flatMap(\.changes).map(\.shownDifference))
+            set.plans.flatMap(\.effects).writeMember(to: &json)
+            if let found = set.changeSets.first { json.member("change_set", found.document) }
+            if !set.problem.isEmpty { json.member("problem", set.problem) }
+            json.endObject()
+        }
+    }
+
+    /// Proposals of several environments, a row each.
+    static func inbox(_ proposals: [Proposal]) -> Document {
+        let table = Table(
+            [
+                .numbers("ID"), .words("ENVIRONMENT"), .words("CHANGE"), .words("PROPOSED"),
+                .words("REASON"),
+            ],
+            rows: proposals.map { proposal in
+                [
+                    proposal.id.description, proposal.environment.description,
+                    self.sentence(proposal),
+                    "\(proposal.proposedAt.rfc3339) \(proposal.proposedBy)", proposal.reason,
+                ]
+            }
+        )
+        return Document(table: table, json: NamedList("proposals", proposals.map(self.heading)))
+    }
+
+    /// A line with its author, and one with its state.
+    private static func title(_ proposal: Proposal) -> [String] {
+        let reason = proposal.reason.isEmpty ? "" : ": \(proposal.reason)"
+        let title = "proposal \(proposal.id) of \(proposal.proposedBy)\(reason)"
+        var heading = proposal.state.rawValue
+        if !proposal.finishedBy.isEmpty { heading += " by \(proposal.finishedBy)" }
+        if !proposal.finishedReason.isEmpty { heading += ": \(proposal.finishedReason)" }
+        return [title, heading].map(Table.printable)
+    }
+
+    /// One line for each comment, each after a line break.
+    private static func comments(_ proposal: Proposal) -> String {
+        proposal.comments.map {
+            "\n" + Table.printable("comment of \($0.actor), \($0.time.rfc3339): \($0.body)")
+        }.joined()
     }
 
     /// The experiment that it starts or stops, or the guardrails of its release.
@@ -77,7 +125,8 @@ enum ProposalRendering {
 
     /// Such as `rollout_update of flag new_checkout`.
     private static func sentence(_ proposal: Proposal) -> String {
-        "\(proposal.action) of \(proposal.kind) \(proposal.subject)"
+        proposal.kind == ChangeSet.kind
+            ? "change set" : "\(proposal.action) of \(proposal.kind) \(proposal.subject)"
     }
 
     /// The proposal without what will come of it.

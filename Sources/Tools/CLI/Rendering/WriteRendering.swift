@@ -23,7 +23,7 @@ enum WriteRendering {
 
     /// What was done, in the past tense.
     static func sentence(_ answer: WriteAnswer) -> String {
-        let (kind, name) = (answer.kind, answer.name)
+        let (kind, name) = (answer.kind == ChangeSet.kind ? "change set" : answer.kind, answer.name)
         let object =
             ["release", "experiment"].contains(kind)
             ? "the \(kind) of flag \(name)" : "\(kind) \(name)"
@@ -46,6 +46,8 @@ enum WriteRendering {
         case "add", "start", "abort", "reopen": "\(action)ed"
         case "skip": "skipped a step of"
         case "approve": "approved a step of"
+        case "cancel": "cancelled"
+        case "comment": "commented on"
         case "stop": "stopped"
         case "reject": "rejected"
         case "override": "changed the overrides of"

@@ -11,6 +11,9 @@ extension Mutation {
         on terms: WriteTerms,
         waiting limit: Duration?
     ) async throws {
+        guard limit == nil || terms.at.isEmpty else {
+            throw CommandFailure.usage("--wait cannot be combined with --at")
+        }
         guard let limit, !terms.isDryRun, let environment = self.environment else {
             try await self.run(in: session, on: terms)
             return

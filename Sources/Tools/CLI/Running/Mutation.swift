@@ -61,12 +61,22 @@ struct Mutation: Sendable {
     func run(in session: ClusterSession, on terms: WriteTerms) async throws -> Revision {
         ClauseWarnings.all(about: self.command).forEach(StandardStreams.warn)
         await self.warnAboutSpelling(in: session)
+        guard !self.needsChangeSet(on: terms) else {
+            return try await ChangeRequest([self.command], of: self.organization, on: terms)
+                .submit(in: session, on: terms).revision
+        }
         let response = try await self.write(in: session, on: terms)
         session.answer(WriteRendering.document(self.answer(response, on: terms)))
         if !terms.isDryRun, !terms.isProposal, session.format == .table {
             await self.printDifferences(at: response.revision, in: session)
         }
         return response.revision
+    }
+
+    /// Whether the change can only wait as a change set.
+    func needsChangeSet(on terms: WriteTerms) -> Bool {
+        if case .removeSegment = self.command, terms.isProposal { return true }
+        return !terms.at.isEmpty
     }
 
     /// The answer that is printed, with the action as the command line names it.
@@ -85,7 +95,7 @@ struct Mutation: Sendable {
     private func printDifferences(at revision: Revision, in session: ClusterSession) async {
         let before = Revision(max(revision.rawValue, 1) - 1)
         let rows = await self.changes(since: before, in: session)
-        for row in rows where row.revision == revision {
+        for row in rows where row.revision == revision && row.kind != ChangeSet.kind {
             guard let change = try? Difference(row), !change.isEmpty else { continue }
             StandardStreams.output(DifferenceRendering.lines(change) + "\n")
         }
@@ -97,6 +107,9 @@ struct Mutation: Sendable {
             try self.command.checkPatterns()
         } catch {
             throw CommandFailure.usage(error.message)
+        }
+        guard terms.at.isEmpty else {
+            throw CommandFailure.usage("this change cannot be scheduled")
         }
         var terms = terms
         terms.basedOn = terms.basedOn ?? self.basis

@@ -48,6 +48,10 @@ struct ExperimentStartCommand: AsyncParsableCommand {
                 in: environment,
                 .tenancy(TenancyCommand(kind: .startExperiment(environment, key, plan)))
             )
+            guard !mutation.needsChangeSet(on: self.change.terms) else {
+                try await mutation.run(in: session, on: self.change.terms)
+                return
+            }
             let response = try await mutation.write(in: session, on: self.change.terms)
             let answer = ExperimentStartAnswer(
                 change: mutation.answer(response, on: self.change.terms),

@@ -18,7 +18,8 @@ struct FlagCommand: AsyncParsableCommand {
             FlagExplainCommand.self, FlagHistoryCommand.self, FlagDiffCommand.self,
             FlagWatchCommand.self, FlagStaleCommand.self, FlagUnarchiveCommand.self,
             FlagDeleteCommand.self, FlagReferencesCommand.self, FlagScansCommand.self,
-            FlagRemovalListCommand.self, FlagTypesCommand.self,
+            FlagRemovalListCommand.self, FlagTypesCommand.self, FlagPromoteCommand.self,
+            FlagCloneCommand.self,
         ]
     )
 }
@@ -31,8 +32,11 @@ struct FlagArgument: ParsableArguments {
     var key: String
 
     /// The key, checked.
-    func checked() throws(CommandFailure) -> FlagKey {
-        let key = FlagKey(self.key)
+    func checked() throws(CommandFailure) -> FlagKey { try Self.checked(self.key) }
+
+    /// A key from the command line, checked.
+    static func checked(_ text: String) throws(CommandFailure) -> FlagKey {
+        let key = FlagKey(text)
         do throws(FlagsError) { try key.validate() } catch { throw .usage(error.message) }
         return key
     }

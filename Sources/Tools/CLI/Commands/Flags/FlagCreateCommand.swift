@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BanderaClient
+internal import BanderaClientProtocol
 internal import Flags
 internal import TimeZones
 
@@ -37,6 +38,11 @@ struct FlagCreateCommand: AsyncParsableCommand {
     )
     var bucketBy: String = ""
 
+    @ArgumentParser.Flag(
+        help: "Create the flag in every environment of the organization, or in none."
+    )
+    var allEnvironments = false
+
     @OptionGroup var change: ChangeOptions
     @OptionGroup var connection: ConnectionOptions
 
@@ -48,9 +54,25 @@ struct FlagCreateCommand: AsyncParsableCommand {
         var terms = self.change.terms
         terms.choosesClientSide = self.fields.targeting.clientSide == true
         terms.writesFloats = self.fields.writesFloats
+        guard !self.allEnvironments else {
+            return try await self.createEverywhere(definition, on: terms)
+        }
         try await FlagChange.run(self.connection, "create", definition.key, on: terms) {
             environment in
             .createFlag(environment, definition)
+        }
+    }
+
+    private func createEverywhere(_ definition: FlagDefinition, on terms: WriteTerms) async throws {
+        let doing = Texts.cannot("create", "flag \(definition.key)")
+        try await ClusterSession.run(self.connection, doing: doing) { session in
+            let home = try session.settings.requiredEnvironment()
+            let all = try await session.client.tenancy(organization: home.organization).environments
+            let places = [home] + all.map(\.id).filter { $0 != home }
+            let commands = places.map { Command.createFlag($0, definition) }
+            commands.prefix(1).flatMap(ClauseWarnings.all(about:)).forEach(StandardStreams.warn)
+            try await ChangeRequest(commands, of: home.organization, on: terms)
+                .submit(in: session, on: terms)
         }
     }
 

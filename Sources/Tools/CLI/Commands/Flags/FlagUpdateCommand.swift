@@ -84,7 +84,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
                 )
                 mutation.basis = flag.revision
                 mutation.isTriedAgain =
-                    self.change.ifRevision == nil && attempt < ProgramLimits.attemptsMax
+                    self.change.basis.revision == nil && attempt < ProgramLimits.attemptsMax
                 do {
                     try await mutation.run(in: session, on: self.terms)
                     return

@@ -22,7 +22,7 @@ struct CompanyCommand: AsyncParsableCommand {
 
         @OptionGroup var fields: CompanyFieldOptions
         @OptionGroup var owner: OrganizationOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
@@ -63,7 +63,7 @@ struct CompanyCommand: AsyncParsableCommand {
         var id: String
 
         @OptionGroup var owner: OrganizationOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {

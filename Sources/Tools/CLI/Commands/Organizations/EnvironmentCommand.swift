@@ -8,7 +8,7 @@ struct EnvironmentCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "environment",
         abstract: "Manage environments, such as production and staging.",
-        subcommands: [Put.self, List.self, Remove.self]
+        subcommands: [Put.self, List.self, EnvironmentDiffCommand.self, Remove.self]
     )
 
     /// The command `bandera environment put`.
@@ -103,7 +103,7 @@ struct EnvironmentCommand: AsyncParsableCommand {
         var id: String
 
         @OptionGroup var removal: RemovalOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {

@@ -57,7 +57,7 @@ struct MemberCommand: AsyncParsableCommand {
         var exceptions: [String] = []
 
         @OptionGroup var owner: OrganizationOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
@@ -114,7 +114,7 @@ struct MemberCommand: AsyncParsableCommand {
         var name: String
 
         @OptionGroup var owner: OrganizationOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
@@ -149,7 +149,7 @@ struct MemberCommand: AsyncParsableCommand {
 
         @OptionGroup var removal: RemovalOption
         @OptionGroup var owner: OrganizationOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {

@@ -30,7 +30,7 @@ struct OrganizationCommand: AsyncParsableCommand {
         var id: String
 
         @OptionGroup var fields: OrganizationFieldOptions
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
@@ -63,7 +63,7 @@ struct OrganizationCommand: AsyncParsableCommand {
         var id: String
 
         @OptionGroup var removal: RemovalOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {

@@ -31,7 +31,7 @@ struct PlanCommand: AsyncParsableCommand {
         var description: String?
 
         @OptionGroup var owner: OrganizationOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
@@ -104,7 +104,7 @@ struct PlanCommand: AsyncParsableCommand {
         var id: String
 
         @OptionGroup var owner: OrganizationOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {

@@ -80,7 +80,7 @@ struct TokenCommand: AsyncParsableCommand {
         var isOnlyEnvironment = false
 
         @OptionGroup var owner: OrganizationOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {
@@ -247,7 +247,7 @@ struct TokenCommand: AsyncParsableCommand {
         var platform = false
 
         @OptionGroup var owner: OrganizationOption
-        @OptionGroup var change: ChangeOptions
+        @OptionGroup var change: ImmediateChangeOptions
         @OptionGroup var connection: ConnectionOptions
 
         func run() async throws {

@@ -19,11 +19,11 @@ struct ProposalCommand: AsyncParsableCommand {
               bandera proposal show 120
               bandera proposal approve 120
 
-            A proposal that is approved is made only if what it changes is still as it was. An \
+            A later change of the same fields, or a rollback of the flag, outdates a proposal. An \
             emergency rollback needs no approval.
             """,
         subcommands: [
-            List.self, Show.self, Decide<ProposalDecisions.Approve>.self,
+            List.self, Show.self, Comment.self, Decide<ProposalDecisions.Approve>.self,
             Decide<ProposalDecisions.Reject>.self,
         ]
     )
@@ -39,13 +39,29 @@ struct ProposalCommand: AsyncParsableCommand {
         @ArgumentParser.Flag(help: "Include proposals that were applied or rejected.")
         var finished = false
 
+        @ArgumentParser.Flag(
+            help: "List the proposals of all environments that you can approve, oldest first."
+        )
+        var inbox = false
+
         @OptionGroup var watch: WatchOptions
         @OptionGroup var connection: ConnectionOptions
+
+        func validate() throws {
+            guard self.inbox, self.finished else { return }
+            throw ValidationError("--inbox cannot be combined with --finished")
+        }
 
         func run() async throws {
             let doing = Texts.cannot("list", "proposals")
             try await self.watch.show(self.connection, doing: doing) { session in
                 let environment = try session.settings.requiredEnvironment()
+                if self.inbox {
+                    let request = InboxRequest(organization: environment.organization)
+                    return ProposalRendering.inbox(
+                        try await session.client.portions(request).proposals
+                    )
+                }
                 let request = ProposalsRequest(
                     environment: environment,
                     includeFinished: self.finished
@@ -67,8 +83,9 @@ struct ProposalCommand: AsyncParsableCommand {
             discussion: """
                 JSON fields: proposal (id, environment, kind, subject, action, based_on, state, \
                 reason, proposed_by, proposed_at, approvals, finished_at, finished_by, \
-                finished_reason), changes \
-                (kind, subject, differences (path, before, after)), effects (kind, flag, message).
+                finished_reason, comments), changes \
+                (kind, subject, differences (path, before, after)), effects (kind, flag, message), \
+                and for a change set: change_set, problem.
                 """
         )
 
@@ -78,13 +95,51 @@ struct ProposalCommand: AsyncParsableCommand {
         func run() async throws {
             let doing = Texts.cannot("show", "proposal \(self.proposal.id)")
             try await ClusterSession.run(self.connection, doing: doing) { session in
-                let environment = try session.settings.requiredEnvironment()
+                let environment = try await self.proposal.environment(in: session)
                 let (found, effects) = try await session.client.proposal(
                     self.proposal.revision,
                     in: environment
                 )
+                guard found.kind != ChangeSet.kind else {
+                    let set = try await session.changeSet(found.id, of: environment.organization)
+                    let zone = await session.displayZone(of: environment.organization)
+                    session.answer(
+                        ProposalRendering.document(found, set, ScheduleRendering(zone: zone))
+                    )
+                    return
+                }
                 let difference = try await session.client.difference(of: found)
                 session.answer(ProposalRendering.document(found, difference, effects))
+            }
+        }
+    }
+
+    /// The command `bandera proposal comment`.
+    struct Comment: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Comment on a proposal.")
+
+        @OptionGroup var proposal: ProposalArgument
+
+        @Argument(help: "The comment. 'bandera proposal show' and the panel show it.")
+        var text: String
+
+        @OptionGroup var trial: TrialOption
+        @OptionGroup var connection: ConnectionOptions
+
+        func run() async throws {
+            let id = self.proposal.revision
+            let doing = Texts.cannot("comment on", "proposal \(id)")
+            let terms = WriteTerms(isDryRun: self.trial.isDryRun)
+            try await Mutation.run(self.connection, doing: doing, on: terms) { session in
+                let environment = try await self.proposal.environment(in: session)
+                let command = TenancyCommand(kind: .commentOnProposal(environment, id, self.text))
+                return Mutation(
+                    "comment",
+                    "proposal",
+                    id.description,
+                    in: environment,
+                    .tenancy(command)
+                )
             }
         }
     }
@@ -109,7 +164,7 @@ struct ProposalCommand: AsyncParsableCommand {
             var terms = self.why.terms
             terms.asksBeforeLoss = !self.confirmation.yes
             try await Mutation.run(self.connection, doing: doing, on: terms) { session in
-                let environment = try session.settings.requiredEnvironment()
+                let environment = try await self.proposal.environment(in: session)
                 let kind = TenancyCommand.Kind.decideProposal(
                     environment,
                     id,
@@ -133,6 +188,18 @@ struct ProposalArgument: ParsableArguments {
     var id: UInt64
 
     var revision: Revision { Revision(self.id) }
+
+    /// The environment that lists the proposal: that of its change set, or else the chosen one.
+    func environment(in session: ClusterSession) async throws -> EnvironmentID {
+        let chosen = try session.settings.requiredEnvironment()
+        var request = ChangeSetsRequest(organization: chosen.organization)
+        request.includeFinished = true
+        request.after = Revision(min(self.id, .max - 1) + 1)
+        // Nodes of earlier releases have no change sets.
+        let set = try? await session.client.call(request).changeSets.first
+        guard let set, set.id == self.revision, !set.home.isEmpty else { return chosen }
+        return set.homeEnvironment
+    }
 }
 
 /// What can be said to a proposal.

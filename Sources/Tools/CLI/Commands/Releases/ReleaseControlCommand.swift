@@ -32,7 +32,7 @@ struct ReleaseControlCommand<Control: ReleaseControl>: AsyncParsableCommand {
     )
     var step: UInt32?
 
-    @OptionGroup var change: ChangeOptions
+    @OptionGroup var change: ImmediateChangeOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {

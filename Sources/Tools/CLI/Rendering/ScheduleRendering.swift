@@ -1,0 +1,114 @@
+internal import BanderaClientProtocol
+internal import FlagStore
+internal import Flags
+internal import TimeZones
+
+/// Prints change sets and their results, with times in the organization's zone.
+struct ScheduleRendering {
+    let zone: TimeZoneRules
+
+    /// The changes, their effects on users, and a sentence about the result.
+    func document(_ response: ChangeResponse) -> Document {
+        let lines = self.lines(of: response) + [self.sentence(response)]
+        return Document(text: lines.joined(separator: "\n"), json: response)
+    }
+
+    /// Change sets, a row each.
+    func list(_ response: ChangeSetsResponse) -> Document {
+        let table = Table(
+            [
+                .numbers("ID"), .words("AT"), .words("STATE"), .words("ENVIRONMENTS"),
+                .words("CHANGES"), .words("AUTHOR"), .words("REASON"),
+            ],
+            rows: response.changeSets.map { set in
+                let flags = set.flags.prefix(3).joined(separator: ", ")
+                let more = set.flags.count > 3 ? ", …" : ""
+                return [
+                    set.id.description, set.at.map(self.zone.rfc3339) ?? "", set.state.rawValue,
+                    set.environments.joined(separator: ", "),
+                    self.text(set.counts) + (flags.isEmpty ? "" : ": \(flags)\(more)"), set.author,
+                    set.reason,
+                ]
+            }
+        )
+        return Document(table: table, json: response)
+    }
+
+    /// One change set and its plan.
+    func details(_ response: ChangeSetsResponse) -> Document {
+        let heading = response.changeSets.flatMap { set in
+            [
+                "change set \(set.id) of \(set.author)"
+                    + (set.reason.isEmpty ? "" : ": \(set.reason)"),
+                set.state.rawValue + (set.finishedBy.isEmpty ? "" : " by \(set.finishedBy)"),
+            ]
+        }
+        let lines = heading.map(Table.printable) + self.lines(of: response)
+        return Document(text: lines.joined(separator: "\n"), json: response)
+    }
+
+    /// The time, the plan and the problem of a change set.
+    func lines(of response: ChangeSetsResponse) -> [String] {
+        guard let set = response.changeSets.first else { return [] }
+        let plan = response.plans.first
+        let problem = response.problem.isEmpty ? set.problem : response.problem
+        var lines = set.at.map { ["time: \(self.text($0))"] } ?? []
+        lines += plan.map { self.lines(of: $0) } ?? [self.text(set.counts)]
+        lines += (plan?.warnings ?? []).map { Table.printable("warning: \($0)") }
+        return lines + (problem.isEmpty ? [] : [Table.printable("problem: \(problem)")])
+    }
+
+    private func lines(of response: ChangeResponse) -> [String] {
+        var lines = response.changes.map { change in
+            let text = DifferenceRendering.lines(change.shownDifference)
+            guard !change.environment.isEmpty else { return text }
+            let end = text.firstIndex(of: "\n") ?? text.endIndex
+            return "\(text[..<end]) (\(change.environment))\(text[end...])"
+        }
+        let rest = response.counts.reduce(0) { $0 + Int($1.count) } - response.changes.count
+        if rest > 0 { lines.append("and \(rest) more; in all: \(self.text(response.counts))") }
+        return lines + response.effects.map(\.line)
+    }
+
+    private func sentence(_ response: ChangeResponse) -> String {
+        let (id, time) = (response.id, response.at.map { " for \(self.text($0))" } ?? "")
+        let already = response.isRepeated ? "already " : ""
+        switch ChangeSet.State(rawValue: response.state) {
+        case .proposed:
+            return "\(already)proposed change set \(id)\(time): others can approve it with "
+                + "'bandera proposal approve \(id)'"
+        case .scheduled:
+            return "\(already)scheduled change set \(id)\(time): cancel it with 'bandera schedule "
+                + "cancel \(id)'"
+        case .applied:
+            return "applied change set \(id), revision \(response.revision): undo it with "
+                + "'bandera undo \(id)'"
+        case .some(let state): return "change set \(id) is \(state.rawValue)"
+        case nil:
+            guard response.state == ChangeResponse.planned else { return "nothing to change" }
+            let count = response.approvals
+            let needs = count == 0 ? "" : "; needs \(count) approval\(count == 1 ? "" : "s")"
+            return "dry run: nothing was changed; checked at revision \(response.revision)\(time)"
+                + needs
+        }
+    }
+
+    private func text(_ time: Timestamp) -> String {
+        "\(self.zone.rfc3339(time)) (\(self.zone.name))"
+    }
+
+    /// Such as `create 2 flags, update 1 segment`.
+    private func text(_ counts: [ChangeTally]) -> String {
+        counts.map { tally in
+            let plural = tally.kind == "company" ? "companies" : "\(tally.kind)s"
+            return "\(tally.action) \(tally.count) \(tally.count == 1 ? tally.kind : plural)"
+        }.joined(separator: ", ")
+    }
+}
+
+extension ObjectChange {
+    /// The values that differ.
+    var shownDifference: Difference {
+        Difference(kind: self.kind, subject: self.subject, before: self.before, after: self.after)
+    }
+}

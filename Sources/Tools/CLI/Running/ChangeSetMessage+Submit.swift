@@ -1,0 +1,79 @@
+internal import BanderaClient
+internal import BanderaClientProtocol
+internal import Flags
+internal import TimeZones
+
+extension ChangeSetMessage {
+    /// Makes, plans, proposes or schedules the changes, and prints the result.
+    ///
+    /// On a terminal it asks before users lose a feature, and then makes only the changes of that plan.
+    @discardableResult
+    func submit(in session: ClusterSession, on terms: WriteTerms) async throws -> ChangeResponse {
+        var request = self
+        (request.terms.reason, request.terms.at) = (terms.reason, terms.at)
+        (request.terms.isDryRun, request.terms.isProposal) = (terms.isDryRun, terms.isProposal)
+        let mayLose = terms.asksBeforeLoss && !terms.isDryRun && !terms.isProposal
+        var shown: Set<String> = []
+        if mayLose, Confirmation.isPossible {
+            var trial = request
+            trial.terms.isDryRun = true
+            let plan = try await trial.send(in: session)
+            // The write itself reports missing approvals.
+            if plan.approvals == 0 {
+                plan.warnings.forEach(StandardStreams.warn)
+                shown.formUnion(plan.warnings)
+                try Confirmation.confirm(plan.effects)
+                request.terms.digest = plan.digest
+            }
+        }
+        let response = try await request.send(in: session)
+        response.warnings.filter { !shown.contains($0) }.forEach(StandardStreams.warn)
+        if mayLose, !Confirmation.isPossible {
+            response.effects.losses.forEach(StandardStreams.warn)
+        }
+        let zone = response.at == nil ? .utc : await session.displayZone(of: self.organization)
+        session.answer(ScheduleRendering(zone: zone).document(response))
+        return response
+    }
+
+    private func send(in session: ClusterSession) async throws(BanderaError) -> ChangeResponse {
+        do {
+            return try await session.client.call(self)
+        } catch {
+            guard error.code == .protocolViolation else { throw error }
+            throw BanderaError(
+                .refused,
+                "\(error.message); change sets need all nodes to run this version"
+            )
+        }
+    }
+}
+
+extension ChangeRequest {
+    /// A request for commands, each with the terms that concern a single write.
+    init(_ commands: [Command], of organization: String, on terms: WriteTerms) {
+        let writes = commands.map { command in
+            WriteRequest(
+                command: command,
+                basedOn: terms.basedOn,
+                choosesClientSide: terms.choosesClientSide,
+                writesFloats: terms.writesFloats
+            )
+        }
+        self.init(organization: organization, changes: writes, terms: ChangeTerms())
+    }
+}
+
+extension ClusterSession {
+    /// The time zone in which an organization's times are shown; UTC if it cannot be read.
+    func displayZone(of organization: String) async -> TimeZoneRules {
+        (try? await OrganizationTime.zone(of: organization, in: self)) ?? .utc
+    }
+
+    /// A change set, with its plan if it still waits.
+    func changeSet(_ id: Revision, of organization: String) async throws -> ChangeSetsResponse {
+        var request = ChangeSetsRequest(organization: organization)
+        (request.id, request.includeFinished) = (id, true)
+        return try await self.client.call(request)
+    }
+}
