@@ -98,7 +98,8 @@ extension Replica {
     mutating func observeCondition() {
         self.conditionWatch.observe(
             hasLeader: self.raft.leader != nil,
-            applied: self.raft.applied,
+            // Reservations change nothing, so a node that waits for their entry lacks nothing.
+            applied: LogIndex(self.raft.applied.rawValue + self.reserved),
             committed: self.links.committed
         )
     }

@@ -33,6 +33,7 @@ struct RunSummary {
             "\(counts.events) events", "\(counts.committed) entries",
             "\(counts.elections) elections", "\(counts.restarts) starts",
             "\(counts.scheduleEdges) dates", "\(counts.releaseSteps) steps of releases",
+            "\(counts.changeSets) change sets (\(counts.scheduledSets) scheduled)",
             "\(counts.snapshots) snapshots", "\(counts.membershipChanges) membership changes",
             "\(counts.replacements) replacements", "\(counts.transfers) transfers",
             "\(counts.copiesRefused) older copies refused",

@@ -33,6 +33,8 @@ package enum ClientLimits {
     package static let flagFileInterval = Duration.seconds(1)
     /// Flags of one environment that a client keeps.
     package static let flagsMax = 100_000
+    /// Changes of partial messages that a client holds until the message that completes them.
+    package static let heldChangesMax = 250_000
     /// Changes that wait for one consumer of `changes` before the oldest are dropped.
     package static let changesBufferedMax = 1_024
     /// Loops over events and updates at one time.

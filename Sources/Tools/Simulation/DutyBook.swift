@@ -2,7 +2,7 @@ internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 
-/// What leaders did on their own: each date of a flag and each step of a release is recorded once
+/// What leaders did on their own: each date of a flag, step of a release and change set is recorded once
 /// and in order, whoever led when.
 struct DutyBook {
     private struct Edge: Hashable {
@@ -18,6 +18,8 @@ struct DutyBook {
     private(set) var edgeCount = 0
     /// How many steps were begun by leaders.
     private(set) var stepCount = 0
+    /// Whether each change set that was applied had been scheduled, by its ID.
+    private(set) var changeSets: [Revision: Bool] = [:]
 
     /// Takes note of what a command did when it was applied first; returns what is wrong.
     mutating func applied(_ applied: Applied) -> String? {
@@ -28,6 +30,10 @@ struct DutyBook {
             case .release(let release):
                 let action = Self.action(on: release, in: applied.effects)
                 if let mistake = self.applied(release, action) { return mistake }
+            case .changeSet(let set) where set.state == .applied:
+                guard self.changeSets.updateValue(set.at != nil, forKey: set.id) == nil else {
+                    return "change set \(set.id) was applied again"
+                }
             default:
                 continue
             }

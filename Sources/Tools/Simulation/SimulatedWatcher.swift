@@ -3,7 +3,7 @@ internal import BanderaWire
 internal import Flags
 internal import Replica
 
-/// A subscriber that checks the promises of a watch: ordered, none twice, none missing.
+/// A subscriber that checks the promises of a watch: ordered, none twice, none missing, and whole change sets.
 struct SimulatedWatcher {
     let number: Int
     var node: Int?
@@ -16,6 +16,8 @@ struct SimulatedWatcher {
     private(set) var flags: [FlagKey: Flag] = [:]
     /// The segments as the events say they are.
     private(set) var segments: [String: Segment] = [:]
+    /// Partial changes, which wait for the rest as they do in an SDK.
+    var held: [WatchEvent.Changes] = []
     private var partial: [FlagKey: Flag] = [:]
     private var partialSegments: [String: Segment] = [:]
 
@@ -32,9 +34,15 @@ struct SimulatedWatcher {
 
     /// - Parameter book: knows all changes so far.
     mutating func received(_ event: WatchEvent, book: WriteBook) {
+        defer {
+            if let mixed = FlagPair.violation(in: { self.flags[$0] }) {
+                self.violations.append(mixed)
+            }
+        }
         switch event {
         case .snapshot(let part):
             if part.isFirst {
+                self.held = []
                 self.partial = [:]
                 self.partialSegments = [:]
             }
@@ -48,14 +56,18 @@ struct SimulatedWatcher {
             self.segments = self.partialSegments
             self.revision = part.revision
         case .changes(let changes):
-            self.received(changes, book: book)
+            self.held.append(changes)
+            guard !changes.isPartial else { return }
+            for part in self.held { self.received(part, book: book) }
+            self.held = []
         case .bookmark(let revision):
+            if !self.held.isEmpty { self.violations.append("a bookmark followed partial changes") }
             if self.revision == nil { self.violations.append("a bookmark came before a snapshot") }
             let missed = book.changes(after: self.revision ?? .zero, through: revision).first
             if let missed { self.violations.append("the bookmark \(revision) skips \(missed)") }
             self.revision = max(self.revision ?? .zero, revision)
         case .resync:
-            break
+            self.held = []
         case .values:
             self.violations.append("values came to a watch for rules")
         }

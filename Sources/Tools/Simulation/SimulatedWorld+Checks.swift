@@ -131,6 +131,7 @@ extension SimulatedWorld {
 
     /// Two nodes at one revision are in one state.
     func compare(_ store: FlagStore, of node: SimulatedNode) {
+        self.checkChangeSets(in: store, of: node)
         let applied = store.applied
         if let known = self.stateHashes[applied] {
             self.counts.stateComparisons += 1

@@ -159,7 +159,8 @@ extension SimulatedWorld {
                 payload: command.encode(using: self.arena),
                 isRepeatable: isRepeatable || request.session != .zero,
                 isUrgent: request.command.isUrgent,
-                time: time
+                time: time,
+                reserved: node.replica?.storeInPlace().revisionsToReserve(for: request.command) ?? 0
             )
         )
     }
@@ -191,6 +192,7 @@ extension SimulatedWorld {
                 $0.asked?.call == reply.call && $0.asked?.node == index
             })
         else {
+            self.continueChangeSet(after: reply)
             self.operatorAnswered(reply, by: index)
             return
         }

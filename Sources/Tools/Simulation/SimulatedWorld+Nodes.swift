@@ -43,6 +43,7 @@ extension SimulatedWorld {
             self.cannotStart(node, error)
             return
         }
+        if let store = node.replica?.storeInPlace() { self.checkChangeSets(in: store, of: node) }
         // A change that was not durable is gone.
         node.configuration = nil
         for peer in self.nodes.indices where peer != index && self.nodes[peer].isUp {

@@ -15,6 +15,7 @@ extension SimulatedWorld {
         guard !self.isHealed else { return }
         self.plan(.releasersAct, after: self.draw(self.parameters.releaseInterval))
         guard self.isPrepared, let index = self.chooseNode() else { return }
+        if self.happens(permille: 400) { self.beginChangeSet(at: index) }
         let command = self.releaseCommand(at: self.nodes[index])
         self.nextCall += 1
         self.note("somebody asks node \(index + 1) for \(command)")

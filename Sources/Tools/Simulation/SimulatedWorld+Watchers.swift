@@ -65,6 +65,7 @@ extension SimulatedWorld {
     private func detach(_ number: Int) {
         self.watchers[number].node = nil
         self.watchers[number].slot = nil
+        self.watchers[number].held = []
         self.plan(.watcherReconnects(number), after: self.draw(1_000...300_000))
     }
 

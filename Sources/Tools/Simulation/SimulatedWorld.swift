@@ -32,6 +32,7 @@ package final class SimulatedWorld {
     var ledgerOfWrites = WriteBook()
     var history = ClientHistory()
     var duties = DutyBook()
+    var staged: StagedChanges?
     var wasPrepared = false
     var invariants = Invariants()
     var stateHashes: [Revision: UInt64] = [:]
@@ -127,6 +128,8 @@ package final class SimulatedWorld {
         self.counts.committed = self.invariants.committed.count
         self.counts.elections = self.invariants.electionsCount
         self.counts.scheduleEdges = self.duties.edgeCount
+        self.counts.changeSets = self.duties.changeSets.count
+        self.counts.scheduledSets = self.duties.changeSets.values.count { $0 }
         self.counts.releaseSteps = self.duties.stepCount
         return SimulationResult(
             seed: self.parameters.seed,

@@ -31,6 +31,9 @@ package struct SimulationCounts: Hashable, Sendable {
     package var scheduleEdges = 0
     /// Steps of releases that leaders began.
     package var releaseSteps = 0
+    /// Change sets that were applied, and those among them that had been scheduled.
+    package var changeSets = 0
+    package var scheduledSets = 0
     package var membershipChanges = 0
     package var replacements = 0
     package var transfers = 0
@@ -46,7 +49,7 @@ package struct SimulationCounts: Hashable, Sendable {
             \.events, \.committed, \.elections, \.restarts, \.batches, \.writesAcknowledged,
             \.writesUnknown, \.reads, \.watchEvents, \.stateComparisons, \.snapshots,
             \.scheduleEdges, \.releaseSteps, \.membershipChanges, \.replacements,
-            \.transfers, \.copiesRefused, \.forgiven,
+            \.transfers, \.copiesRefused, \.forgiven, \.changeSets, \.scheduledSets,
         ]
         for number in numbers { total[keyPath: number] += run[keyPath: number] }
         for kind in total.faults.indices { total.faults[kind] += run.faults[kind] }

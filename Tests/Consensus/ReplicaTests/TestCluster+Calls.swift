@@ -62,7 +62,8 @@ extension TestCluster {
             call: call,
             payload: command.encode(),
             isRepeatable: request.session != .zero,
-            time: ahead == 0 ? time : nil
+            time: ahead == 0 ? time : nil,
+            reserved: self.replica(id).store.revisionsToReserve(for: request.command)
         )
         self.input(id) { $0.submit(submission, now: self.now) }
         return call

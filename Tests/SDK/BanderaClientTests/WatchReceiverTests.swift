@@ -28,6 +28,51 @@ import Testing
         return .changes(.init(revision: revision.map { Revision($0) } ?? last, changes: changes))
     }
 
+    private mutating func holdAChange() -> Change {
+        _ = self.receiver.received(self.snapshot(10, ["a", "b"]))
+        let change = makeChange("a", revision: 11, created: 1)
+        let part = WatchEvent.Changes(revision: change.revision, changes: [change], isPartial: true)
+        let outcome = self.receiver.received(WatchEvent.changes(part))
+        #expect(outcome == .nothing)
+        #expect(self.receiver.request.from == Revision(10))
+        #expect(self.receiver.ruleset[FlagKey("a")]?.flag.revision == Revision(10))
+        return change
+    }
+
+    @Test mutating func holdsPartialChangesUntilTheRestArrives() {
+        let first = self.holdAChange()
+        let second = makeChange("b", revision: 12, created: 1)
+        #expect(self.receiver.received(self.changes([second])) == .changed([first, second]))
+        #expect(!self.receiver.isHoldingChanges)
+    }
+
+    @Test mutating func dropsPartialChangesThatWillNotBeCompleted() {
+        _ = self.holdAChange()
+        self.receiver.reopened()
+        #expect(!self.receiver.isHoldingChanges)
+        for event in [WatchEvent.resync(reason: "slow"), self.snapshot(20, ["a"])] {
+            _ = self.holdAChange()
+            _ = self.receiver.received(event)
+            #expect(!self.receiver.isHoldingChanges)
+        }
+    }
+
+    @Test mutating func takesNoBookmarkInsideAChangeSet() {
+        _ = self.holdAChange()
+        let outcome = self.receiver.received(WatchEvent.bookmark(revision: Revision(11)))
+        #expect(outcome == .broken("the node sent a bookmark after partial changes"))
+        #expect(self.receiver.request.from == Revision(10))
+    }
+
+    @Test mutating func asksForASnapshotInsteadOfHoldingTooMuch() {
+        let change = self.holdAChange()
+        let many = [Change](repeating: change, count: ClientLimits.heldChangesMax)
+        let part = WatchEvent.Changes(revision: change.revision, changes: many, isPartial: true)
+        _ = self.receiver.received(WatchEvent.changes(part))
+        #expect(!self.receiver.isHoldingChanges)
+        #expect(!self.receiver.request.hasBasis)
+    }
+
     @Test func asksForEverythingAtFirst() {
         #expect(self.receiver.request == WatchRequest(environment: acme))
     }

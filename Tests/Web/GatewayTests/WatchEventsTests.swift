@@ -66,6 +66,10 @@ import Testing
         guard case .changes(var coalesced) = routine else { return }
         coalesced.coalesced = true
         #expect(lines(.changes(coalesced), .sdk, with: #""urgent":true"#) == [1])
+        coalesced.isPartial = true
+        #expect(lines(.changes(coalesced), .sdk, with: "id: ").isEmpty)
+        #expect(lines(.changes(coalesced), .sdk, with: #""urgent":true"#) == [1])
+        #expect(lines(.changes(coalesced), .news, with: "id: ") == [0, 1])
     }
 
     @Test func aClientOfOFREPIsToldOnlyToFetchAgain() {

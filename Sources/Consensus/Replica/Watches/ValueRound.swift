@@ -23,6 +23,8 @@ struct ValueRound: Sendable {
 
     /// What the watch knows once it has all of them.
     let revision: Revision
+    /// The state at that revision, for all pieces: a later one could show a part of a change set.
+    private let view: EnvironmentView?
     /// The flags to evaluate; `nil` means all, and that the watch forgets all others.
     private let affected: AffectedFlags?
     /// Only what is not what it was then is sent; `nil` sends everything.
@@ -35,14 +37,21 @@ struct ValueRound: Sendable {
     private var isBegun = false
 
     /// All values of an environment.
-    init(all revision: Revision) {
+    init(all view: EnvironmentView?, at revision: Revision) {
+        self.view = view
         self.revision = revision
         self.affected = nil
         self.before = nil
     }
 
     /// The values of some flags.
-    init(_ affected: AffectedFlags, since before: EnvironmentView?, through revision: Revision) {
+    init(
+        _ affected: AffectedFlags,
+        since before: EnvironmentView?,
+        in view: EnvironmentView?,
+        through revision: Revision
+    ) {
+        self.view = view
         self.revision = revision
         self.affected = affected
         self.before = before
@@ -52,12 +61,8 @@ struct ValueRound: Sendable {
     var isSilent: Bool { self.gathered.isEmpty && !self.isBegun && self.affected != nil }
 
     /// Evaluates the next flags, at most `max`.
-    mutating func gather(
-        _ view: EnvironmentView,
-        _ context: EvaluationContext,
-        now: Timestamp,
-        max: Int
-    ) -> Progress {
+    mutating func gather(_ context: EvaluationContext, now: Timestamp, max: Int) -> Progress {
+        guard let view = self.view else { return .complete }
         let keys = self.nextKeys(in: view, max: max)
         for key in keys {
             let value = Self.value(of: key, context, in: view, now: now)

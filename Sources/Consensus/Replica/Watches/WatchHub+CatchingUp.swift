@@ -27,7 +27,8 @@ extension WatchHub {
         self.endCursor(slot)
         self.watchers[slot.rawValue]?.isSynced = false
         guard self.values.context(of: slot) == nil else {
-            self.cursors[slot.rawValue] = .values(ValueRound(all: self.store.applied))
+            let view = self.store.view(of: watcher.environment)
+            self.cursors[slot.rawValue] = .values(ValueRound(all: view, at: self.store.applied))
             return
         }
         let environment = watcher.environment
@@ -64,7 +65,7 @@ extension WatchHub {
         switch self.cursors[slot.rawValue] {
         case .rules(let snapshot, let revision, let next):
             return self.continueSnapshot((snapshot, revision, next), slot, to: &sink)
-        case .values(let round): return self.continueValues(round, slot, watcher, to: &sink)
+        case .values(let round): return self.continueValues(round, slot, to: &sink)
         case nil: break
         }
         guard !watcher.isSynced else { return WatchWork.visit }
@@ -155,7 +156,8 @@ extension WatchHub {
     /// A watcher that lags a little gets every single change; one that lags more gets the latest
     /// state of each flag.
     ///
-    /// What does not fit into one frame follows in the next.
+    /// What does not fit into one frame follows in the next. All frames but the last are partial: coalescing
+    /// can move a part of a change set to any later one.
     private mutating func deliverMissing(
         _ missing: (changes: [Change], droppedAny: Bool),
         _ watcher: Watcher,
@@ -182,7 +184,12 @@ extension WatchHub {
         )
         let last = changes[count - 1].revision
         let part = Array(changes[..<count])
-        let event = WatchEvent.Changes(revision: last, changes: part, coalesced: coalesced)
+        let event = WatchEvent.Changes(
+            revision: last,
+            changes: part,
+            coalesced: coalesced,
+            isPartial: count < changes.count
+        )
         let frame = self.frame(for: &sink, .changes(event))
         let work = WatchWork.encoding(bytes: bytes)
         guard sink.deliver(frame, to: slot) else { return work }
@@ -217,8 +224,9 @@ extension WatchHub {
             // it may know.
             self.beginSnapshot(slot)
         } else {
+            let view = self.store.view(of: environment)
             self.cursors[slot.rawValue] = .values(
-                ValueRound(affected, since: nil, through: last.revision)
+                ValueRound(affected, since: nil, in: view, through: last.revision)
             )
         }
         self.enqueue(slot)

@@ -49,7 +49,11 @@ extension WatchHub {
             count = size.count
             let part = Array(changes[start..<start + count])
             let last = part[count - 1].revision
-            let event = WatchEvent.changes(WatchEvent.Changes(revision: last, changes: part))
+            // Only the end of a lot is known to lie between change sets.
+            let isPartial = start + count < changes.count
+            let event = WatchEvent.changes(
+                WatchEvent.Changes(revision: last, changes: part, isPartial: isPartial)
+            )
             fanOut.prepared(
                 count,
                 as: FanOut.Part(

@@ -34,8 +34,8 @@ extension WatchHub {
             return self.fanOut(publication.changes, of: first.environment, before)
         }
         // The order of environments does not matter to any watcher; sorting keeps runs equal.
-        for environment in Set(publication.changes.lazy.map(\.environment)).sorted() {
-            let own = publication.changes.filter { $0.environment == environment }
+        let groups = Dictionary(grouping: publication.changes, by: \.environment)
+        for (environment, own) in groups.sorted(by: { $0.key < $1.key }) {
             self.fanOut(own, of: environment, before)
         }
     }

@@ -41,10 +41,14 @@ extension WatchHub {
                 self.fallBehind(slot)
                 return work
             }
-            var round = ValueRound(news.affected, since: news.before, through: news.last)
+            var round = ValueRound(
+                news.affected,
+                since: news.before,
+                in: news.after,
+                through: news.last
+            )
             let count = min(news.affected.keys.count, ReplicaLimits.evaluationsPerPiece)
             let progress = round.gather(
-                news.after,
                 context,
                 now: self.evaluationTime,
                 max: ReplicaLimits.evaluationsPerPiece
@@ -76,15 +80,11 @@ extension WatchHub {
     mutating func continueValues(
         _ round: ValueRound,
         _ slot: WatcherSlot,
-        _ watcher: Watcher,
         to sink: inout some WatchSink<Frame>
     ) -> Int {
-        guard let context = self.values.context(of: slot),
-            let view = self.store.view(of: watcher.environment)
-        else { return WatchWork.visit }
+        guard let context = self.values.context(of: slot) else { return WatchWork.visit }
         var round = round
         let progress = round.gather(
-            view,
             context,
             now: self.evaluationTime,
             max: ReplicaLimits.evaluationsPerPiece

@@ -7,7 +7,7 @@ package import Flags
 /// Promises (etcd's watch guarantees): a watcher gets every change of its environment after the
 /// revision it named, in order, none twice. One that cannot keep up gets the latest state of each
 /// flag that changed meanwhile, and one that is too far behind is told to resync and gets a
-/// snapshot; never a hole. Performs no I/O.
+/// snapshot; never a hole. A frame that may end inside a change set is marked as partial. Performs no I/O.
 ///
 /// Everything is sent by `takeTurn`, a bounded part at a time, so that no watch and no organization
 /// holds up the others or the calls that the loop serves.

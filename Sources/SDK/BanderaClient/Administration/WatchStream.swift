@@ -93,7 +93,7 @@ extension WatchEvent {
     package var reached: Revision? {
         switch self {
         case .snapshot(let part): part.isLast ? part.revision : nil
-        case .changes(let changes): changes.revision
+        case .changes(let changes): changes.isPartial ? nil : changes.revision
         case .bookmark(let revision): revision
         case .resync: nil
         case .values(let values): values.revision

@@ -69,9 +69,9 @@ extension ClientDriver {
         switch outcome {
         case .nothing:
             // A bookmark of our own revision says that nothing happened while we were away.
-            guard self.receiver.hasBasis, self.freshness != .live || self.timers.stale != nil else {
-                return
-            }
+            guard self.receiver.hasBasis, !self.receiver.isHoldingChanges,
+                self.freshness != .live || self.timers.stale != nil
+            else { return }
             return self.isHeard(changed: false)
         case .broken(let reason): return self.giveUp(connection, reason)
         case .replaced: self.untold.append(.replaced(self.receiver.source.revision))

@@ -32,6 +32,8 @@ package struct AcknowledgementPlan: Sendable {
     /// Of the events since the last call of `processed`.
     private var haste = Haste.routine
     private var hasChanges = false
+    /// Whether the last event was partial: its changes are processed with a later one.
+    private var isPartial = false
     /// When the oldest change was processed that is not acknowledged yet.
     private var changedAt: Moment?
 
@@ -40,10 +42,12 @@ package struct AcknowledgementPlan: Sendable {
 
     /// An event has arrived; `processed` follows.
     package mutating func received(_ event: WatchEvent) {
+        self.isPartial = false
         switch event {
         case .bookmark: break
         case .changes(let news):
             self.hasChanges = true
+            self.isPartial = news.isPartial
             if news.coalesced { self.haste = max(self.haste, .soon) }
             if news.changes.contains(where: \.isUrgent) { self.haste = .now }
         case .snapshot, .resync, .values: self.haste = max(self.haste, .soon)
@@ -53,7 +57,7 @@ package struct AcknowledgementPlan: Sendable {
     /// The events so far were processed; the client is at `revision`.
     package mutating func processed(_ revision: Revision, now: Moment) -> Action {
         let (haste, hasChanges) = (self.haste, self.hasChanges)
-        (self.haste, self.hasChanges) = (.routine, false)
+        if !self.isPartial { (self.haste, self.hasChanges) = (.routine, false) }
         // Revisions go back only when the client starts anew, on a cluster that was restored.
         if revision < self.reached { self.reopened() }
         self.reached = revision

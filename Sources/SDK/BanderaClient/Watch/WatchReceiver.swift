@@ -47,6 +47,11 @@ package struct WatchReceiver: Sendable {
     private var partial: WatchEvent.Snapshot?
     /// The parts of values that are not complete.
     private var partialValues: WatchEvent.Values?
+    /// The changes of partial messages, which may end inside a change set.
+    private var held: [Change] = []
+
+    /// Whether changes wait for the message that completes them.
+    package var isHoldingChanges: Bool { !self.held.isEmpty }
 
     /// A receiver that has nothing yet; with a `context` it asks for values.
     package init(
@@ -90,8 +95,9 @@ package struct WatchReceiver: Sendable {
         if let values = self.values { .values(values) } else { .rules(self.ruleset) }
     }
 
-    /// Another watch takes over: half a snapshot from the previous one is worth nothing.
+    /// Another watch takes over: half a snapshot or change set from the previous one is worth nothing.
     package mutating func reopened() {
+        self.held = []
         self.partial = nil
         self.partialValues = nil
         if self.values != nil { self.hasBasis = false }
@@ -116,12 +122,16 @@ package struct WatchReceiver: Sendable {
             return .broken("the node sent rules on a watch for values")
         case .snapshot(let part): return self.received(part)
         case .changes(let changes): return self.received(changes)
+        case .bookmark where self.isHoldingChanges:
+            self.held = []
+            return .broken("the node sent a bookmark after partial changes")
         case .bookmark(let revision):
             guard self.hasBasis, revision > self.source.revision else { return .nothing }
             self.ruleset.advance(to: revision)
             self.values?.advance(to: revision)
             return .advanced
         case .resync:
+            self.held = []
             self.hasBasis = false
             self.partial = nil
             self.partialValues = nil
@@ -179,6 +189,7 @@ package struct WatchReceiver: Sendable {
 
     private mutating func received(_ part: WatchEvent.Snapshot) -> Outcome {
         if part.isFirst {
+            self.held = []
             self.partial = part
         } else {
             guard self.partial != nil else {
@@ -217,6 +228,20 @@ package struct WatchReceiver: Sendable {
         guard self.hasBasis, self.partial == nil else {
             return .broken("the node sent changes before the snapshot")
         }
+        guard delivered.isPartial || self.isHoldingChanges else { return self.apply(delivered) }
+        guard self.held.count + delivered.changes.count <= ClientLimits.heldChangesMax else {
+            self.held = []
+            // A watch from the same revision could bring the same again; a snapshot does not.
+            self.hasBasis = false
+            return .broken("the node sent more than \(ClientLimits.heldChangesMax) partial changes")
+        }
+        self.held += delivered.changes
+        guard !delivered.isPartial else { return .nothing }
+        defer { self.held = [] }
+        return self.apply(WatchEvent.Changes(revision: delivered.revision, changes: self.held))
+    }
+
+    private mutating func apply(_ delivered: WatchEvent.Changes) -> Outcome {
         var news: [Change] = []
         var previous = Revision.zero
         for change in delivered.changes {

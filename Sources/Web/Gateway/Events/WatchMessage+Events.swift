@@ -84,8 +84,10 @@ extension WatchMessage {
         // The latest state of a flag may hide its rollback.
         let isUrgent = news.coalesced || news.changes.contains(where: \.isUrgent)
         for (index, change) in news.changes.enumerated() {
-            let id = index == news.changes.count - 1 ? self.place(change.revision) : nil
-            let asUrgent = change.isUrgent || isUrgent && id != nil
+            let isLast = index == news.changes.count - 1
+            // SDKs hold events until one has an id, and so never show a part of a change set.
+            let id = isLast && !news.isPartial ? self.place(change.revision) : nil
+            let asUrgent = change.isUrgent || isUrgent && isLast
             ServerSentEvent.write(id: id, name: change.event, to: &bytes) {
                 change.write(to: &$0, withPrograms: true, asUrgent: asUrgent)
             }
