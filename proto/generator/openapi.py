@@ -7,7 +7,7 @@ from contract import Kind, Message
 from fields import members
 from properties import TYPE, VALUE_FIELD, Contract, Property
 from shapes import Body, Endpoint, Parameter, Paths, Schema, Schemas
-from web import Operation, json_name, rest, whole
+from web import PARTS, Operation, json_name, rest, whole
 
 ANY: Schema = {}
 TEXT: Schema = {"type": "string"}
@@ -197,6 +197,7 @@ TERMS = [
     parameter("proposal", "query", {"type": "boolean"}, False, "Make the change when others have approved it."),
     parameter("If-Match", "header", TEXT, False, "The `ETag` or revision that the change is based on."),
 ]
+AT = parameter("at", "query", TEXT, False, "Schedule it, such as `2027-03-01 09:00` in the organization's time zone.")
 CONFIRM = parameter("confirm", "query", TEXT, False, "The name of what is removed; needed without `dry_run`.")
 
 
@@ -249,6 +250,8 @@ def operation(document: Document, one: Operation) -> Endpoint:
         )
     if one.method is None and "administer" not in one.call:
         parameters += TERMS
+    if one.name in PARTS:
+        parameters.append(AT)
     if one.name in ("removeEnvironment", "removeOrganization"):
         parameters.append(CONFIRM)
     return made
@@ -352,7 +355,90 @@ del ACKNOWLEDGE["responses"]["200"]
 ACKNOWLEDGE["responses"]["204"] = {"description": "The node has taken the acknowledgement."}
 ACKNOWLEDGE["responses"]["421"] = {"description": "Another node has the stream."}
 OBJECTS: Schema = {"type": "array", "items": OBJECT}
+LISTED = parameter("listed", "query", WHOLE, False, "The number of changed objects to list. 0 = 100.")
+SET_TERMS = [
+    *TERMS[:3],
+    AT,
+    parameter("digest", "query", TEXT, False, "The `digest` of a dry run. Other changes than those are refused."),
+    LISTED,
+]
+SET_ID = parameter("id", "path", {"type": "integer", "minimum": 1}, True)
+CHANGE: Schema = {
+    "type": "object",
+    "description": "A single write. Its further members are the variables of its path and the members of its body.",
+    "required": ["operation"],
+    "properties": {
+        "operation": {"type": "string", "enum": PARTS},
+        "based_on": WHOLE | {"description": "The revision of the object that the change is based on."},
+    },
+}
+
+
+def set_body(required: list[str], **properties: Schema) -> Schema:
+    """The body of a request that makes a change set; the parameters of the query can be members, too."""
+    terms = {one["name"]: one["schema"] for one in SET_TERMS}
+    return {"type": "object", "required": required, "additionalProperties": False, "properties": properties | terms}
+
+
+CHANGE_SETS: Paths = {
+    "/organizations/{organization}/change-sets": {
+        "post": written(
+            "makeChanges",
+            "Make, propose or schedule a list of changes, entirely or not at all.",
+            [PLACE[0], *SET_TERMS],
+            set_body(["changes"], changes={"type": "array", "items": CHANGE}),
+        )
+    },
+    "/organizations/{organization}/change-sets/{id}": {
+        "get": written("getChangeSet", "A change set, and its plan if it still waits.", [PLACE[0], SET_ID, LISTED])
+    },
+    "/organizations/{organization}/change-sets/{id}/undo": {
+        "post": written(
+            "undo",
+            "Take back a change set, or the single change with this revision. Later changes of other fields stay.",
+            [PLACE[0], SET_ID, *SET_TERMS],
+        )
+    },
+    "/organizations/{organization}/promotions": {
+        "post": written(
+            "promoteFlags",
+            "Bring flags from one environment to another, with the segments and prerequisites that they need.",
+            [PLACE[0], *SET_TERMS],
+            set_body(
+                ["from", "to", "flags"],
+                **{"from": TEXT | {"description": "The source environment, without the organization."}},
+                to=TEXT,
+                flags=TEXTS,
+                include=TEXTS | {"description": "Also carry enabled, status, rollout_percentage or overrides."},
+                exclude=TEXTS | {"description": "Further fields to leave as they are in the target."},
+                replace_segments={"type": "boolean"},
+            ),
+        )
+    },
+    f"{IN_PLACE}/flags/{{key}}/clone": {
+        "post": written(
+            "cloneFlag",
+            "Create a draft with the definition of another flag.",
+            [*PLACE, parameter("key", "path", TEXT, True), *SET_TERMS],
+            set_body(["new_key"], new_key=TEXT, all_environments={"type": "boolean"}),
+        )
+    },
+    f"{IN_PLACE}/differences/{{other}}": {
+        "get": written(
+            "compareEnvironments",
+            "The flags and segments that differ in another environment of the organization.",
+            [
+                *PLACE,
+                parameter("other", "path", TEXT, True, "The second environment, without the organization."),
+                parameter("flags", "query", TEXT, False, "Only these flags, separated by commas."),
+                parameter("after", "query", TEXT, False, "Objects after this one, such as `flag/new_search`."),
+                parameter("at_least", "query", WHOLE, False, "Answer once the node has applied this."),
+            ],
+        )
+    },
+}
 BY_HAND: Paths = {
+    **CHANGE_SETS,
     f"{IN_PLACE}/acknowledgements": {"post": ACKNOWLEDGE},
     f"{IN_PLACE}/reports": {
         "post": written(
@@ -420,7 +506,7 @@ BY_HAND: Paths = {
         "post": written(
             "restoreFlag",
             "Restore a flag to what it was at a revision, also an archived one.",
-            [*PLACE, parameter("key", "path", TEXT, True), *TERMS],
+            [*PLACE, parameter("key", "path", TEXT, True), *TERMS, AT],
             {
                 "type": "object",
                 "required": ["revision"],

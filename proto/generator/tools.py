@@ -3,7 +3,7 @@
 import json
 
 from names import camel
-from openapi import TEXT, Document, operation
+from openapi import TEXT, TEXTS, Document, operation
 from properties import Contract
 from shapes import Schema, Schemas, body_schema
 from web import Operation
@@ -79,6 +79,61 @@ def tool(document: Document, one: Operation, name: str, description: str) -> str
     )
 
 
+def written(verb: str, path: str, name: str, description: str, required: list[str], more: Schemas) -> str:
+    """The Swift expression of a tool whose operation is written by hand."""
+    hints = {"readOnlyHint": verb == "GET", "openWorldHint": False}
+    if verb != "GET":
+        at = TEXT | {"description": "Schedule it, such as 2027-03-01 09:00"}
+        more, required = {"organization": TEXT, **more, **TERMS, "at": at}, ["organization", *required, "reason"]
+        hints["destructiveHint"] = True
+    schema: Schema = {"type": "object", "properties": more, "required": required, "additionalProperties": False}
+    listing = {"name": name, "description": description, "inputSchema": schema, "annotations": hints}
+    return (
+        f'Tool(verb: "{verb}", path: "{path}", switches: [], place: "",\n'
+        f'listing: #"{json.dumps(listing, separators=(",", ":"))}"#),'
+    )
+
+
+OTHER = TEXT | {"description": "An environment, without the organization"}
+CHANGE: Schema = {
+    "type": "object",
+    "properties": {"operation": {"type": "string", "enum": ["createFlag", "updateFlag", "archiveFlag", "startRelease"]}},
+    "required": ["operation"],
+}
+WRITTEN = [
+    written(
+        "GET",
+        "/environments/{environment}/differences/{other}",
+        "compare_environments",
+        "List the flags and segments that differ between two environments.",
+        ["environment", "other"],
+        {"environment": ENVIRONMENT, "other": OTHER, "flags": TEXT | {"description": "Keys, with commas"}, "after": TEXT},
+    ),
+    written(
+        "POST",
+        "/organizations/{organization}/change-sets",
+        "change_flags",
+        "Make several changes, all or none. Each has an operation and the arguments of that tool, without reason. "
+        "In production this only proposes them.",
+        ["changes"],
+        {"changes": {"type": "array", "items": CHANGE}},
+    ),
+    written(
+        "POST",
+        "/organizations/{organization}/promotions",
+        "promote_flags",
+        "Copy definitions and rules to another environment, with what they need. In production this only proposes it.",
+        ["from", "to", "flags"],
+        {
+            "from": OTHER,
+            "to": OTHER,
+            "flags": TEXTS,
+            "include": TEXTS | {"description": "Also copy enabled, status, rollout_percentage or overrides"},
+        },
+    ),
+]
+
+
 def write(contract: Contract, found: list[Operation]) -> str:
     """The table of the tools."""
     document = Document(contract)
@@ -94,6 +149,7 @@ def write(contract: Contract, found: list[Operation]) -> str:
             "/// The tools that the contract declares.",
             "static let declared: [Tool] = [",
             *(tool(document, *one) for one in chosen.values()),
+            *WRITTEN,
             "]",
             "}",
             "",

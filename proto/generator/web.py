@@ -10,6 +10,9 @@ from properties import CASE, TYPE, Contract, Property
 from values import member
 
 ENVIRONMENT = "EnvironmentID"
+# The operations that can be scheduled, and be part of a change set.
+PARTS = """createFlag updateFlag archiveFlag restoreFlag deleteFlag setOverride removeOverride startRelease startExperiment
+stopExperiment putSegment removeSegment putCompany removeCompany putPlan removePlan putEnvironment putOrganization""".split()
 
 
 @dataclass
@@ -165,6 +168,11 @@ def routes(contract: Contract, found: list[Operation]) -> str:
         "/// What the contract says that HTTP clients can call.",
         "static let declared: [APIRoute] = [",
         ", ".join(f".{one.name}" for one in found),
+        "]",
+        "",
+        "/// The operations that a change set can have, by name.",
+        "static let parts: [String: APIRoute] = [",
+        ", ".join(f'"{name}": .{name}' for name in PARTS),
         "]",
         "",
         "/// Parameters that are true or false.",

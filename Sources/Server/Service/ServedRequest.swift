@@ -46,7 +46,7 @@ package enum NodeWork: Sendable {
     /// Take a piece of a large request, or send a piece of its answer.
     case transfer(TransferRequest)
     /// Prepare further work for an organization on another thread.
-    case prepare(for: String, @Sendable () -> NodeWork)
+    case prepare(for: String, @Sendable () throws(Status) -> NodeWork)
     /// Have the leader change the cluster.
     case administer(ClusterAction)
     /// Suffer a fault.

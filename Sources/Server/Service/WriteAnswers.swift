@@ -102,7 +102,7 @@ extension WriteRequest: ServedRequest {
             return .write(self, packed: packed, answer: answer)
         }
         guard let set else { return .node(work()) }
-        return .node(.prepare(for: set.organization, work))
+        return .node(.prepare(for: set.organization) { work() })
     }
 
     /// The warnings of the write and its effects on users, as far as this node's state tells.

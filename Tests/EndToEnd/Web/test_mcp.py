@@ -70,13 +70,13 @@ def balancer(tmp_path):
 
 @pytest.mark.parametrize("mode, version", [("auto", "2026-07-28"), ("legacy", "2025-11-25")])
 def test_the_tools_are_those_of_the_page_and_all_reads_work(team, transport, mode, version):
-    known = team.flag | {"organization": team.name, "days": 30}
+    known = team.flag | {"organization": team.name, "days": 30, "other": "staging"}
     with connect(transport, team.token, mode) as assistant:
         assert assistant.client.protocol_version == version
         tools = assistant.tools()
         table = "".join(re.findall(r"^\| `.*", PAGE, re.M))
         assert {tool.name for tool in tools} == set(re.findall(r"`(\w+)`", table))
-        assert sum(len(tool.model_dump_json(exclude_none=True)) for tool in tools) < 18_700
+        assert sum(len(tool.model_dump_json(exclude_none=True)) for tool in tools) < 21_100
         for tool in tools:
             jsonschema.Draft202012Validator.check_schema(tool.input_schema)
             if tool.annotations.read_only_hint:
@@ -124,6 +124,29 @@ def test_staging_changes_at_once(team, assistant):
     assert explained["value"] is True and "large" in json.dumps(explained["explanation"])
     assert "revision" in assistant.error("archive_flag", **flag, reason="r", if_revision=created["revision"])
     assert assistant.data("archive_flag", **flag, reason="r")["outcome"] == "applied"
+
+
+def test_sets_are_made_in_staging_and_proposed_in_production(team, assistant):
+    terms = {"organization": team.name, "reason": "r"}
+    changes = [{"operation": "createFlag", "environment": team.staging, "key": key} for key in "ab"]
+    assert assistant.data("change_flags", **terms, changes=changes, dry_run=True)["outcome"] == "preview"
+    assert assistant.data("change_flags", **terms, changes=changes)["outcome"] == "applied"
+    compared = assistant.data("compare_environments", environment=team.production, other="staging", flags="a,b")
+    assert [one["object"] for one in compared["differences"]] == ["flag/a", "flag/b"]
+    promotion = {"from": "staging", "to": "production", "flags": ["a"]}
+    assert assistant.data("promote_flags", **terms, **promotion)["outcome"] == "proposed"
+    mixed = [changes[0] | {"key": "c"}, {"operation": "updateFlag", **team.flag, "rollout_percentage": 50}]
+    assert assistant.data("change_flags", **terms, changes=mixed)["outcome"] == "proposed"
+    assert "cannot" in assistant.error("change_flags", **terms, changes=[{"operation": "deleteFlag", **team.flag}])
+    assert [flag["key"] for flag in assistant.data("list_flags", environment=team.staging)["flags"]] == ["a", "b"]
+
+
+def test_a_set_can_be_larger_than_one_piece(team):
+    flag = {"operation": "createFlag", "environment": team.staging, "description": "x" * 2_000}
+    changes = [flag | {"key": f"flag_{number}"} for number in range(300)]
+    with connect("stdio", team.token) as assistant:
+        made = assistant.data("change_flags", organization=team.name, changes=changes, reason="r")
+    assert (made["outcome"], made["counts"][0]["count"]) == ("applied", 300)
 
 
 def test_credentials_limit_the_tools(team, transport):

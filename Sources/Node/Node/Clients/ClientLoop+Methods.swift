@@ -181,7 +181,7 @@ extension ClientLoop {
         case .changeSet(let job): self.plan(job, for: call, caller)
         case .transfer(let piece): try self.transfer(piece, for: call, caller)
         case .prepare(let organization, let prepare):
-            self.compute(call, for: organization, { prepare() }) { work in
+            self.compute(call, for: organization, prepare) { work in
                 do throws(Status) {
                     try self.perform(work, for: call, caller)
                 } catch {

@@ -339,20 +339,6 @@ extension ChangeResponse: JSONAnswer {
     }
 }
 
-extension ObjectChange: JSONAnswer {
-    package func write(to json: inout JSONWriter) {
-        json.beginObject()
-        json.member("action", self.action)
-        json.member("kind", self.kind)
-        if self.environment != "" { json.member("environment", self.environment) }
-        json.member("subject", self.subject)
-        json.member("before", self.before)
-        json.member("after", self.after)
-        if self.revision != .zero { json.member("revision", self.revision.rawValue) }
-        json.endObject()
-    }
-}
-
 extension RequiredRight: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

@@ -114,14 +114,24 @@ package struct APIDoor: WebDoor {
         for found: APIRouter.Found,
         of call: WebCall
     ) throws(Status) -> (asked: MethodCall, packed: [UInt8]) {
-        guard case .write(var request) = found.asked else { return (found.asked, []) }
-        if call.request.verb == "PUT" {
-            request.command = request.command.replacing(in: self.host.store)
+        let store = self.host.store
+        let request: any MethodRequest
+        switch found.asked {
+        case .write(var write):
+            if call.request.verb == "PUT" { write.command = write.command.replacing(in: store) }
+            request = write
+        case .change(var set):
+            for index in set.changes.indices {
+                set.changes[index].command = set.changes[index].command.replacing(in: store)
+            }
+            request = set
+        case .promote, .cloneFlag, .undo: request = found.asked.request
+        default: return (found.asked, [])
         }
         // Read back as it goes into the log: whatever a node could not read there is refused here.
         let packed = request.encode()
         do throws(WireError) {
-            return (try MethodCall(.write, packed), packed)
+            return (try MethodCall(type(of: request).method, packed), packed)
         } catch {
             let code: Refusal.Code = error.code == .tooLarge ? .limitExceeded : .invalid
             throw Status(Refusal(code: code, message: error.message))

@@ -63,7 +63,7 @@ extension APIRoute {
     }
 
     /// What the flag was is in the records of the node.
-    private static let restoreFlag = APIRoute(
+    static let restoreFlag = APIRoute(
         .post,
         [
             .word("environments"), .pair("environment"), .word("flags"), .name("key"),

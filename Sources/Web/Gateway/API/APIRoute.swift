@@ -53,6 +53,19 @@ struct APIRoute: Sendable {
         self.read = read
     }
 
+    /// The names of the path's variables.
+    var variables: [String] {
+        self.path.compactMap { segment in
+            switch segment {
+            case .name(let name), .pair(let name): name
+            case .word: nil
+            }
+        }
+    }
+
+    /// Whether it takes the options of a single write; those of a change set are among its own parameters.
+    var takesOptions: Bool { self.verb != .get && self.names?.contains("digest") != true }
+
     /// Reads the text of a body.
     func value(_ body: [UInt8]) throws(FlagsError) -> Value {
         // Somebody may have saved it in an editor.

@@ -8,7 +8,7 @@ package enum APIRouter {
     /// Where all addresses of the API begin.
     package static let root = ["api", "v1"]
 
-    private static let routes = APIRoute.declared + APIRoute.written
+    private static let routes = APIRoute.declared + APIRoute.written + APIRoute.ofChangeSets
 
     /// What is called, and how it is answered.
     package struct Found {
@@ -35,8 +35,9 @@ package enum APIRouter {
     ) throws(Status) -> Found {
         let (route, variables) = try self.route(of: request)
         do throws(FlagsError) {
-            let parameters = try Parameters(request, for: route, variables, present)
+            let parameters = try APIParameters(request, for: route, variables, present)
             let call = try route.read(try parameters.reader(of: route.names))
+            try parameters.terms.checkTime(of: call)
             try parameters.terms.checkConfirmation(of: call)
             return Self.found(call, of: request, on: parameters.terms)
         } catch {
@@ -51,7 +52,7 @@ package enum APIRouter {
     private static func found(
         _ call: APICall,
         of request: WebRequest,
-        on terms: ChangeTerms
+        on terms: WriteOptions
     ) -> Found {
         switch call.kind {
         case .read(.watch(var watch)):
@@ -73,6 +74,9 @@ package enum APIRouter {
                 asked: .watch(WatchRequest(environment: environment)),
                 acknowledgement: acknowledgement
             )
+        case .read(.change(var set)):
+            set.markFloats(at: ChangeRequest.floatParts(in: request.body))
+            return Found(packer: call.packer, asked: .change(set))
         case .read(let asked):
             return Found(packer: call.packer, asked: asked)
         case .administer(let action):
@@ -81,20 +85,22 @@ package enum APIRouter {
                 asked: .administer(AdministerRequest(command: action))
             )
         case .change(let command):
-            return Found(
-                packer: ChangePacker(command, on: terms, secret: call.secret),
-                asked: .write(
-                    WriteRequest(
-                        command: command,
-                        reason: terms.reason,
-                        basedOn: terms.basedOn,
-                        isDryRun: terms.isDryRun,
-                        isProposal: terms.isProposal,
-                        choosesClientSide: terms.choosesClientSide,
-                        writesFloats: terms.writesFloats
-                    )
+            let write = terms.write(command)
+            guard let at = terms.at else {
+                let packer = ChangePacker(command, on: terms, secret: call.secret)
+                return Found(packer: packer, asked: .write(write))
+            }
+            let set = ChangeRequest(
+                organization: command.organization,
+                changes: [write],
+                terms: ChangeTerms(
+                    reason: terms.reason,
+                    isDryRun: terms.isDryRun,
+                    isProposal: terms.isProposal,
+                    at: at
                 )
             )
+            return Found(packer: DocumentPacker(set), asked: .change(set))
         }
     }
 
@@ -131,16 +137,11 @@ package enum APIRouter {
 
 extension APIRoute {
     /// Refuses a parameter of the query that nobody reads.
-    fileprivate func check(_ parameter: WebAddress.Parameter) throws(FlagsError) {
+    func check(_ parameter: WebAddress.Parameter) throws(FlagsError) {
         guard let names, !names.contains(parameter.name) else { return }
-        let said = self.path.compactMap { segment in
-            switch segment {
-            case .name(let name), .pair(let name): name
-            case .word: nil
-            }
-        }
+        let said = self.variables
         var known = names.filter { $0 != self.bodyName && !said.contains($0) }
-        if self.verb != .get { known += ["reason", "dry_run", "proposal"] }
+        if self.takesOptions { known += ["reason", "dry_run", "proposal", "at"] }
         throw FlagsError(
             .invalidDocument,
             "there is no parameter \(parameter.name)"
@@ -154,7 +155,7 @@ extension APIRoute {
     }
 
     /// What is wrong with a request, without the name that its body has only here.
-    fileprivate func message(of error: FlagsError) -> String {
+    func message(of error: FlagsError) -> String {
         guard case .member(let name) = self.body, error.message.hasPrefix(name + ": ") else {
             return error.message
         }
@@ -168,241 +169,5 @@ extension WatchRequest {
         self.from = place.revision
         self.epoch = place.epoch
         self.hasBasis = true
-    }
-}
-
-/// On which terms a change is made.
-struct ChangeTerms: Sendable {
-    var reason = ""
-    /// What is to be removed with all that it has.
-    var confirmed = ""
-    var basedOn: Revision?
-    var isDryRun = false
-    var isProposal = false
-    var choosesClientSide = false
-    var writesFloats = false
-}
-
-/// Everything that a request says, wherever it stands.
-private struct Parameters {
-    private(set) var terms = ChangeTerms()
-    private(set) var document: Value
-
-    init(
-        _ request: WebRequest,
-        for route: APIRoute,
-        _ variables: [Value.Field],
-        _ present: () -> Value?
-    ) throws(FlagsError) {
-        var fields = variables
-        func add(_ field: Value.Field) throws(FlagsError) {
-            guard let known = fields.first(where: { $0.name == field.name }) else {
-                fields.append(field)
-                return
-            }
-            // A document that was read and is sent back names what the address names.
-            guard known.value == field.value else {
-                throw FlagsError(
-                    .invalidDocument,
-                    "\(field.name) is \(known.value) in the address, but \(field.value) elsewhere",
-                    member: field.name
-                )
-            }
-        }
-        self.document = .null
-        try Self.check(request.address.query.count, "parameters in the address")
-        for parameter in request.address.query {
-            guard request.address.query.count(where: { $0.name == parameter.name }) == 1 else {
-                throw FlagsError(
-                    .invalidDocument,
-                    "\(parameter.name) is in the address more than once",
-                    member: parameter.name
-                )
-            }
-            guard try !self.terms.take(parameter, isChange: route.verb != .get) else { continue }
-            try route.check(parameter)
-            try add(Value.Field(name: parameter.name, value: try Self.value(of: parameter)))
-        }
-        self.terms.basedOn = try Self.basis(of: request)
-        switch route.body {
-        case .none: break
-        case .members:
-            guard !request.body.isEmpty else {
-                // Nothing would mean that everything is to be as it is by default.
-                guard route.names != nil else { throw Self.noBody }
-                break
-            }
-            guard case .object(let members) = try route.value(request.body) else {
-                throw FlagsError(.invalidDocument, "the body must be a JSON object")
-            }
-            try Self.check(members.count, "members in the body")
-            for member in members { try add(member) }
-        case .member(let name):
-            guard !request.body.isEmpty else { throw Self.noBody }
-            var body = try route.value(request.body)
-            if case .object(let members) = body, let names = route.names {
-                try Self.check(members.count, "members in the body")
-                self.terms.choosesClientSide = members.contains {
-                    $0.name == "client_side" && $0.value == .bool(true)
-                }
-                let changes = route.verb == .patch ? try Self.changes(members, present) : members
-                body = .object(try Self.contents(changes, variables, names))
-                fields.removeAll { field in
-                    !names.contains(field.name) && variables.contains { $0.name == field.name }
-                }
-            }
-            self.terms.writesFloats = body.writesFloats(in: request.body)
-            try add(Value.Field(name: name, value: body))
-        }
-        // The platform stands where no organization is named.
-        if route.verb == .get, route.names?.contains("organization") == true,
-            !fields.contains(where: { $0.name == "organization" })
-        {
-            fields.append(Value.Field(name: "organization", value: .string("")))
-        }
-        self.document = .object(fields.sorted { $0.name < $1.name })
-    }
-
-    private static func check(_ count: Int, _ what: String) throws(FlagsError) {
-        guard count > GatewayLimits.parametersMax else { return }
-        throw FlagsError(
-            .limitExceeded,
-            "there are \(count) \(what), more than \(GatewayLimits.parametersMax)"
-        )
-    }
-
-    /// What a `PATCH` changes: a flag can be read, edited and sent back as a whole.
-    private static func changes(
-        _ members: [Value.Field],
-        _ present: () -> Value?
-    ) throws(FlagsError) -> [Value.Field] {
-        for member in members
-        where member.value == .null && !FlagPatch.isRemovable(member.name) {
-            throw FlagsError(
-                .invalidDocument,
-                "\(member.name) cannot be null: leave it out to keep it",
-                member: member.name
-            )
-        }
-        guard members.contains(where: { FlagPatch.isFixed($0.name) }),
-            case .object(let fields)? = present()
-        else { return members }
-        return members.filter { !FlagPatch.isFixed($0.name) || !fields.contains($0) }
-    }
-
-    /// What a body says beyond the address, as it was read from there or made anew.
-    ///
-    /// What the address names and the request itself has no parameter for belongs to the body. Who changed the
-    /// object when is passed over.
-    private static func contents(
-        _ members: [Value.Field],
-        _ variables: [Value.Field],
-        _ names: [String]
-    ) throws(FlagsError) -> [Value.Field] {
-        var contents = members.filter { !Self.recorded.contains($0.name) }
-        for variable in variables {
-            let known = contents.first { $0.name == variable.name }
-            guard known == nil || known?.value == variable.value else {
-                throw FlagsError(
-                    .invalidDocument,
-                    "\(variable.name) is \(variable.value) in the address, but another in the body",
-                    member: variable.name
-                )
-            }
-            if names.contains(variable.name) {
-                contents.removeAll { $0.name == variable.name }
-            } else if known == nil {
-                contents.append(variable)
-            }
-        }
-        return contents.sorted { $0.name < $1.name }
-    }
-
-    private static let recorded = [
-        "created_at", "created_by", "created_revision", "revision", "updated_at", "updated_by",
-    ]
-
-    private static let noBody = FlagsError(
-        .invalidDocument,
-        "the request needs a body, a JSON object"
-    )
-
-    /// Reads the parameters, which must have no other names; `nil` leaves that to the document that they are.
-    func reader(of names: [String]?) throws(FlagsError) -> DocumentReader {
-        guard let names else { return try DocumentReader(opening: self.document, "the request") }
-        return try DocumentReader(self.document, "the request", names)
-    }
-
-    private static func value(of parameter: WebAddress.Parameter) throws(FlagsError) -> Value {
-        guard APIRoute.switches.contains(parameter.name) else { return .string(parameter.value) }
-        return .bool(try parameter.isOn())
-    }
-
-    /// The revision that `If-Match` names; the entity tag of a thing is its revision.
-    private static func basis(of request: WebRequest) throws(FlagsError) -> Revision? {
-        // The revision of what does not exist is 0.
-        if request.verb == "PUT", request.header("if-none-match") == "*" { return .zero }
-        guard let text = request.header("if-match"), text != "*" else { return nil }
-        let tag = text.hasPrefix("W/") ? String(text.dropFirst(2)) : text
-        guard let revision = UInt64(tag.filter { $0 != "\"" }) else {
-            throw FlagsError(
-                .invalidText,
-                "If-Match must be the ETag or the revision of what is changed, such as \"123\""
-            )
-        }
-        return Revision(revision)
-    }
-}
-
-extension ChangeTerms {
-    /// Requires the name of an organization or environment that is removed with all that it has.
-    ///
-    /// Many clients shorten `…/production/flags/..` to the address of the environment.
-    fileprivate func checkConfirmation(of call: APICall) throws(FlagsError) {
-        guard case .change(.tenancy(let command)) = call.kind, !self.isDryRun else { return }
-        let name: String
-        switch command.kind {
-        case .removeOrganization(let id): name = id
-        case .removeEnvironment(let id): name = id.description
-        default: return
-        }
-        guard self.confirmed != name else { return }
-        throw FlagsError(
-            .invalidDocument,
-            "this removes \(name) with everything in it: confirm it with the parameter confirm=\(name)",
-            member: "confirm"
-        )
-    }
-
-    /// Takes a parameter that says how a change is made; whether it is one.
-    fileprivate mutating func take(
-        _ parameter: WebAddress.Parameter,
-        isChange: Bool
-    ) throws(FlagsError) -> Bool {
-        guard isChange else { return false }
-        switch parameter.name {
-        case "reason": self.reason = parameter.value
-        case "confirm": self.confirmed = parameter.value
-        case "dry_run": self.isDryRun = try parameter.isOn()
-        case "proposal": self.isProposal = try parameter.isOn()
-        default: return false
-        }
-        return true
-    }
-}
-
-extension WebAddress.Parameter {
-    /// Whether a switch is on: `?dry_run` says it, too.
-    fileprivate func isOn() throws(FlagsError) -> Bool {
-        switch self.value.lowercased() {
-        case "", "true", "1", "yes": return true
-        case "false", "0", "no": return false
-        default:
-            throw FlagsError(
-                .invalidDocument,
-                "\(self.name) must be true or false",
-                member: self.name
-            )
-        }
     }
 }

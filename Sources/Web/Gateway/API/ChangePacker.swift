@@ -6,10 +6,10 @@ internal import Service
 /// Writes what came of a change, as the command line does.
 struct ChangePacker: AnswerPacker {
     private let command: Command
-    private let terms: ChangeTerms
+    private let terms: WriteOptions
     private let secret: String?
 
-    init(_ command: Command, on terms: ChangeTerms, secret: String?) {
+    init(_ command: Command, on terms: WriteOptions, secret: String?) {
         self.command = command
         self.terms = terms
         self.secret = secret

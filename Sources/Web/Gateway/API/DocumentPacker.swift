@@ -73,6 +73,8 @@ struct DocumentPacker<Request: ServedRequest>: AnswerPacker {
             audit.rows.last.map { ("after", "\($0.id)") }
         case let tenancy as TenancyResponse where tenancy.hasMoreCompanies:
             tenancy.companies.last.map { ("companies_after", $0.id) }
+        case let compared as CompareResponse where compared.hasMore:
+            compared.differences.last.map { ("after", "\($0.kind)/\($0.subject)") }
         case let portion as any Portion: Self.place(portion).map { ("after", $0) }
         default: nil
         }

@@ -1123,6 +1123,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -1880,6 +1889,113 @@ enum APIDocuments {
         }
         }
         },
+        "/environments/{organization}/{environment}/differences/{other}": {
+        "get": {
+        "operationId": "compareEnvironments",
+        "summary": "The flags and segments that differ in another environment of the organization",
+        "description": "The flags and segments that differ in another environment of the organization.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "other",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The second environment, without the organization."
+        },
+        {
+        "name": "flags",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only these flags, separated by commas."
+        },
+        {
+        "name": "after",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Objects after this one, such as `flag/new_search`."
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
         "/environments/{organization}/{environment}/evaluation": {
         "post": {
         "operationId": "evaluateAll",
@@ -2460,6 +2576,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -2757,6 +2882,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -2950,6 +3084,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -3079,6 +3222,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -3253,6 +3405,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -3365,6 +3526,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -3768,6 +3938,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -4062,6 +4241,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -4176,6 +4364,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -4221,6 +4418,180 @@ enum APIDocuments {
         },
         "503": {
         "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
+        "/environments/{organization}/{environment}/flags/{key}/clone": {
+        "post": {
+        "operationId": "cloneFlag",
+        "summary": "Create a draft with the definition of another flag",
+        "description": "Create a draft with the definition of another flag.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "key",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
+        },
+        {
+        "name": "digest",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `digest` of a dry run. Other changes than those are refused."
+        },
+        {
+        "name": "listed",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The number of changed objects to list. 0 = 100."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "required": [
+        "new_key"
+        ],
+        "additionalProperties": false,
+        "properties": {
+        "new_key": {
+        "type": "string"
+        },
+        "all_environments": {
+        "type": "boolean"
+        },
+        "reason": {
+        "type": "string"
+        },
+        "dry_run": {
+        "type": "boolean"
+        },
+        "proposal": {
+        "type": "boolean"
+        },
+        "at": {
+        "type": "string"
+        },
+        "digest": {
+        "type": "string"
+        },
+        "listed": {
+        "type": "integer",
+        "minimum": 0
+        }
+        }
+        }
+        }
         }
         }
         }
@@ -4771,6 +5142,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -6342,6 +6722,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -6506,6 +6895,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -7404,6 +7802,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -7986,6 +8393,410 @@ enum APIDocuments {
         }
         }
         },
+        "/organizations/{organization}/change-sets": {
+        "get": {
+        "operationId": "changeSets",
+        "summary": "Change sets that are proposed or scheduled, and earlier ones, newest first",
+        "description": "Change sets that are proposed or scheduled, and earlier ones, newest first.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "environment",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only sets that change this environment, without the organization. Empty = all that the caller may see."
+        },
+        {
+        "name": "scheduled",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Only sets that have a time."
+        },
+        {
+        "name": "include_finished",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Those that were applied, were cancelled or failed too."
+        },
+        {
+        "name": "id",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Only this set, and its plan if it still waits. 0 = all."
+        },
+        {
+        "name": "after",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Sets older than this one. 0 = from the newest on."
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "listed",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "As in `ChangeTerms`."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        },
+        "post": {
+        "operationId": "makeChanges",
+        "summary": "Make, propose or schedule a list of changes, entirely or not at all",
+        "description": "Make, propose or schedule a list of changes, entirely or not at all.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
+        },
+        {
+        "name": "digest",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `digest` of a dry run. Other changes than those are refused."
+        },
+        {
+        "name": "listed",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The number of changed objects to list. 0 = 100."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "required": [
+        "changes"
+        ],
+        "additionalProperties": false,
+        "properties": {
+        "changes": {
+        "type": "array",
+        "items": {
+        "type": "object",
+        "description": "A single write. Its further members are the variables of its path and the members of its body.",
+        "required": [
+        "operation"
+        ],
+        "properties": {
+        "operation": {
+        "type": "string",
+        "enum": [
+        "createFlag",
+        "updateFlag",
+        "archiveFlag",
+        "restoreFlag",
+        "deleteFlag",
+        "setOverride",
+        "removeOverride",
+        "startRelease",
+        "startExperiment",
+        "stopExperiment",
+        "putSegment",
+        "removeSegment",
+        "putCompany",
+        "removeCompany",
+        "putPlan",
+        "removePlan",
+        "putEnvironment",
+        "putOrganization"
+        ]
+        },
+        "based_on": {
+        "type": "integer",
+        "minimum": 0,
+        "description": "The revision of the object that the change is based on."
+        }
+        }
+        }
+        },
+        "reason": {
+        "type": "string"
+        },
+        "dry_run": {
+        "type": "boolean"
+        },
+        "proposal": {
+        "type": "boolean"
+        },
+        "at": {
+        "type": "string"
+        },
+        "digest": {
+        "type": "string"
+        },
+        "listed": {
+        "type": "integer",
+        "minimum": 0
+        }
+        }
+        }
+        }
+        }
+        }
+        }
+        },
+        "/organizations/{organization}/change-sets/{id}": {
+        "get": {
+        "operationId": "getChangeSet",
+        "summary": "A change set, and its plan if it still waits",
+        "description": "A change set, and its plan if it still waits.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "id",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "integer",
+        "minimum": 1
+        }
+        },
+        {
+        "name": "listed",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The number of changed objects to list. 0 = 100."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
         "/organizations/{organization}/change-sets/{id}/cancel": {
         "post": {
         "operationId": "cancelChangeSet",
@@ -8049,6 +8860,132 @@ enum APIDocuments {
         "responses": {
         "200": {
         "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
+        "/organizations/{organization}/change-sets/{id}/undo": {
+        "post": {
+        "operationId": "undo",
+        "summary": "Take back a change set, or the single change with this revision",
+        "description": "Take back a change set, or the single change with this revision. Later changes of other fields stay.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "id",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "integer",
+        "minimum": 1
+        }
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
+        },
+        {
+        "name": "digest",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `digest` of a dry run. Other changes than those are refused."
+        },
+        {
+        "name": "listed",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The number of changed objects to list. 0 = 100."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
         "content": {
         "application/json": {
         "schema": {
@@ -8309,6 +9246,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -8456,6 +9402,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -8905,6 +9860,92 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/organizations/{organization}/inbox": {
+        "get": {
+        "operationId": "inbox",
+        "summary": "The proposals of all environments that the caller can approve, oldest first",
+        "description": "The proposals of all environments that the caller can approve, oldest first.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "after",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Proposals newer than this one. 0 = from the oldest on."
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
         }
         ],
         "responses": {
@@ -9631,6 +10672,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -9770,6 +10820,15 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
         }
         ],
         "responses": {
@@ -9815,6 +10874,190 @@ enum APIDocuments {
         },
         "503": {
         "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
+        "/organizations/{organization}/promotions": {
+        "post": {
+        "operationId": "promoteFlags",
+        "summary": "Bring flags from one environment to another, with the segments and prerequisites that they need",
+        "description": "Bring flags from one environment to another, with the segments and prerequisites that they need.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
+        },
+        {
+        "name": "digest",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `digest` of a dry run. Other changes than those are refused."
+        },
+        {
+        "name": "listed",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The number of changed objects to list. 0 = 100."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "required": [
+        "from",
+        "to",
+        "flags"
+        ],
+        "additionalProperties": false,
+        "properties": {
+        "from": {
+        "type": "string",
+        "description": "The source environment, without the organization."
+        },
+        "to": {
+        "type": "string"
+        },
+        "flags": {
+        "type": "array",
+        "items": {
+        "type": "string"
+        }
+        },
+        "include": {
+        "type": "array",
+        "items": {
+        "type": "string"
+        },
+        "description": "Also carry enabled, status, rollout_percentage or overrides."
+        },
+        "exclude": {
+        "type": "array",
+        "items": {
+        "type": "string"
+        },
+        "description": "Further fields to leave as they are in the target."
+        },
+        "replace_segments": {
+        "type": "boolean"
+        },
+        "reason": {
+        "type": "string"
+        },
+        "dry_run": {
+        "type": "boolean"
+        },
+        "proposal": {
+        "type": "boolean"
+        },
+        "at": {
+        "type": "string"
+        },
+        "digest": {
+        "type": "string"
+        },
+        "listed": {
+        "type": "integer",
+        "minimum": 0
+        }
+        }
+        }
+        }
         }
         }
         }
@@ -11859,34 +13102,36 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/cluster/topology</code></summary><p>What a client needs in order to choose a node.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/transfer</code></summary><p>Hands leadership over.</p><table><tr><td><code>to</code></td><td>body</td><td>0 = the leader chooses.</td></tr></table></details>
         <h2>Environments</h2>
-        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Create or change an environment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>approvals</code></td><td>body</td><td></td></tr><tr><td><code>web_origins</code></td><td>body</td><td></td></tr><tr><td><code>hide_new_flags</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Create or change an environment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>approvals</code></td><td>body</td><td></td></tr><tr><td><code>web_origins</code></td><td>body</td><td></td></tr><tr><td><code>hide_new_flags</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>An environment with everything in it. Its history stays.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/acknowledgements</code></summary><p>Tell the node of an SDK&#x27;s stream that evaluations include a revision. See the SDK specification.</p><table><tr><td><code>stream</code></td><td>body, required</td><td></td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr><tr><td><code>delay_ms</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-references</code></summary><p>List the files and lines that contain flag keys.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only this flag. Empty = all flags, including archived ones.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-scans</code></summary><p>List the scanned repositories with their latest commit.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Upload the code references of a repository. This replaces its earlier scan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>environment</code></td><td>body</td><td></td></tr><tr><td><code>repository</code></td><td>body</td><td>A name such as `shop` or `acme/shop`.</td></tr><tr><td><code>commit</code></td><td>body, required</td><td>The commit that was scanned.</td></tr><tr><td><code>keys_revision</code></td><td>body</td><td>The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload.</td></tr><tr><td><code>flags</code></td><td>body</td><td>The keys that were found.</td></tr><tr><td><code>uploaded_at</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the upload; the cluster sets it.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Remove the code references of a repository.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/differences/{other}</code></summary><p>The flags and segments that differ in another environment of the organization.</p><table><tr><td><code>flags</code></td><td>query</td><td>Only these flags, separated by commas.</td></tr><tr><td><code>after</code></td><td>query</td><td>Objects after this one, such as `flag/new_search`.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/evaluation</code></summary><p>Evaluates all flags of an environment for one context, for applications that have no rules.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>from</code></td><td>query</td><td>The revision or event that the client has everything up to.</td></tr><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>Bandera-Level</code></td><td>header</td><td>The evaluation level of an SDK, which acknowledges changes.</td></tr><tr><td><code>Bandera-SDK</code></td><td>header</td><td>Its name and version, such as `python/0.3.0`.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>from</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>Experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Includes those that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Experiments older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>The flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>What the team expects, for people.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td></td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td></td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr><tr><td><code>window_seconds</code></td><td>body</td><td>The conversion window: the goal counts for so long after a unit&#x27;s first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment/stop</code></summary><p>Stop the experiment of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>winner</code></td><td>body</td><td>The variation that the whole audience gets. Empty = the flag returns to its state before the experiment.</td></tr></table></details>
-        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Force a variation at a level: user, company, plan, organization or platform.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>level</code></td><td>body, required</td><td>The level that the override applies to.</td></tr><tr><td><code>subject</code></td><td>body</td><td>The ID of the plan or company, or the user&#x27;s targeting key; empty for the platform and the organization.</td></tr><tr><td><code>variation</code></td><td>body, required</td><td>The name of the forced variation.</td></tr><tr><td><code>locked</code></td><td>body</td><td>Whether the override takes precedence over those of lower levels.</td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Remove an override.</p><table><tr><td><code>level</code></td><td>query</td><td></td></tr><tr><td><code>subject</code></td><td>query</td><td></td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release</code></summary><p>Start a release of a flag, step by step.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the steps&#x27; evaluations and from the guardrails.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>What the team expects, for people.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td></td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td></td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr><tr><td><code>window_seconds</code></td><td>body</td><td>The conversion window: the goal counts for so long after a unit&#x27;s first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment/stop</code></summary><p>Stop the experiment of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>winner</code></td><td>body</td><td>The variation that the whole audience gets. Empty = the flag returns to its state before the experiment.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Force a variation at a level: user, company, plan, organization or platform.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>level</code></td><td>body, required</td><td>The level that the override applies to.</td></tr><tr><td><code>subject</code></td><td>body</td><td>The ID of the plan or company, or the user&#x27;s targeting key; empty for the platform and the organization.</td></tr><tr><td><code>variation</code></td><td>body, required</td><td>The name of the forced variation.</td></tr><tr><td><code>locked</code></td><td>body</td><td>Whether the override takes precedence over those of lower levels.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Remove an override.</p><table><tr><td><code>level</code></td><td>query</td><td></td></tr><tr><td><code>subject</code></td><td>query</td><td></td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release</code></summary><p>Start a release of a flag, step by step.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the steps&#x27; evaluations and from the guardrails.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release/{action}</code></summary><p>Approve, pause, resume, skip or abort the step of a release.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>step</code></td><td>body, required</td><td>The step that was seen, as `step` of the release says it: from 0.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>One flag, as it is or was.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>As it was at this revision. 0 = now.</td></tr></table></details>
-        <details><summary><b>PATCH</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Change some fields of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>An archived flag, for good. Its history stays, and its key can be used again.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/archive</code></summary><p>Archive a flag. Evaluations return FLAG_NOT_FOUND and the caller&#x27;s default.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
+        <details><summary><b>PATCH</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Change some fields of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>An archived flag, for good. Its history stays, and its key can be used again.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/archive</code></summary><p>Archive a flag. Evaluations return FLAG_NOT_FOUND and the caller&#x27;s default.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/clone</code></summary><p>Create a draft with the definition of another flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr><tr><td><code>new_key</code></td><td>body, required</td><td></td></tr><tr><td><code>all_environments</code></td><td>body</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td></td></tr><tr><td><code>dry_run</code></td><td>body</td><td></td></tr><tr><td><code>proposal</code></td><td>body</td><td></td></tr><tr><td><code>at</code></td><td>body</td><td></td></tr><tr><td><code>digest</code></td><td>body</td><td></td></tr><tr><td><code>listed</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/emergency-rollback</code></summary><p>Switch a flag off at once, whatever it is doing.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/evaluation</code></summary><p>Evaluates one flag, in the region that is asked for when it can be reached.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>region</code></td><td>body</td><td>Where to evaluate. Empty = on the node that is asked.</td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>explain</code></td><td>body</td><td>Say how it came about.</td></tr><tr><td><code>as_of</code></td><td>body</td><td>With flags and segments as they were at this revision. 0 = now.</td></tr><tr><td><code>time</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/history</code></summary><p>The last changes of a flag, newest first.</p><table><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this revision. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release/wait</code></summary><p>Waits until a release reaches a state. Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.</p><table><tr><td><code>for</code></td><td>query</td><td>The state to wait for; `completed` by default.</td></tr><tr><td><code>release</code></td><td>query</td><td>The revision that started or proposed the release. 0 = the latest release of the flag.</td></tr><tr><td><code>timeout</code></td><td>query</td><td>How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/restore</code></summary><p>Restore a flag to what it was at a revision, also an archived one.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/restore</code></summary><p>Restore a flag to what it was at a revision, also an archived one.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/observations</code></summary><p>Report the events of many units. The cluster counts a batch that is repeated with the same id once.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>units</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/proposals</code></summary><p>Changes that wait for approvals, and earlier ones, newest first.</p><table><tr><td><code>include_finished</code></td><td>query</td><td>Those that were made or rejected too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Proposals older than this one. 0 = from the newest on.</td></tr><tr><td><code>effects_of</code></td><td>query</td><td>The ID of an open proposal whose effects on users the answer contains. 0 = none.</td></tr></table></details>
@@ -11900,8 +13145,8 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/scan-keys</code></summary><p>List the flag keys that a code scan searches for, including those of archived flags.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments</code></summary><p>The segments of an environment, sorted by key.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Segments after this one. Empty = from the first on.</td></tr><tr><td><code>key</code></td><td>query</td><td>Only this one. Empty = all.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>The segments of an environment, sorted by key.</p></details>
-        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Create or change a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>key</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td></td></tr><tr><td><code>description</code></td><td>body</td><td></td></tr><tr><td><code>attribute</code></td><td>body</td><td></td></tr><tr><td><code>included</code></td><td>body</td><td></td></tr><tr><td><code>excluded</code></td><td>body</td><td></td></tr><tr><td><code>rules</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Remove a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Create or change a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td></td></tr><tr><td><code>description</code></td><td>body</td><td></td></tr><tr><td><code>attribute</code></td><td>body</td><td></td></tr><tr><td><code>included</code></td><td>body</td><td></td></tr><tr><td><code>excluded</code></td><td>body</td><td></td></tr><tr><td><code>rules</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Remove a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/stale-flags</code></summary><p>Flags that have probably done their work, sorted by key.</p><table><tr><td><code>days</code></td><td>query</td><td>For how many days a flag must have given everybody the same.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>What was used when.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>from</code></td><td>query</td><td>Inclusive.</td></tr><tr><td><code>to</code></td><td>query</td><td>Exclusive.</td></tr><tr><td><code>resolution</code></td><td>query</td><td></td></tr><tr><td><code>dimension</code></td><td>query</td><td></td></tr><tr><td><code>value</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Report the usage of one user. The cluster counts a report that is repeated with the same id once.</p><table><tr><td><code>Bandera-Context-Signature</code></td><td>header</td><td>The same as the member signature.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>flags</code></td><td>body</td><td></td></tr><tr><td><code>events</code></td><td>body</td><td></td></tr></table></details>
@@ -11912,21 +13157,26 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/identity</code></summary><p>Who the caller is, as the node sees it.</p></details>
         <h2>Organizations</h2>
         <details><summary><b>GET</b> <code>/api/v1/organizations</code></summary><p>Organizations with what belongs to them.</p></details>
-        <details><summary><b>PUT</b> <code>/api/v1/organizations/{id}</code></summary><p>Create or change an organization.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body</td><td>1–64 of `a–z 0–9 -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>branding</code></td><td>body</td><td></td></tr><tr><td><code>quotas</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>time_zone</code></td><td>body</td><td>Where dates without an offset are midnight, such as `America/Mexico_City`; empty means UTC.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{id}</code></summary><p>Create or change an organization.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>id</code></td><td>body</td><td>1–64 of `a–z 0–9 -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>branding</code></td><td>body</td><td></td></tr><tr><td><code>quotas</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>time_zone</code></td><td>body</td><td>Where dates without an offset are midnight, such as `America/Mexico_City`; empty means UTC.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}</code></summary><p>An organization with everything that it has, its history too.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/alerts</code></summary><p>Alerts, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Those that somebody has acknowledged too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Alerts older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/alerts/{id}/acknowledge</code></summary><p>Acknowledge an alert.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/change-sets</code></summary><p>Change sets that are proposed or scheduled, and earlier ones, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only sets that change this environment, without the organization. Empty = all that the caller may see.</td></tr><tr><td><code>scheduled</code></td><td>query</td><td>Only sets that have a time.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that were applied, were cancelled or failed too.</td></tr><tr><td><code>id</code></td><td>query</td><td>Only this set, and its plan if it still waits. 0 = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Sets older than this one. 0 = from the newest on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>listed</code></td><td>query</td><td>As in `ChangeTerms`.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets</code></summary><p>Make, propose or schedule a list of changes, entirely or not at all.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr><tr><td><code>changes</code></td><td>body, required</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td></td></tr><tr><td><code>dry_run</code></td><td>body</td><td></td></tr><tr><td><code>proposal</code></td><td>body</td><td></td></tr><tr><td><code>at</code></td><td>body</td><td></td></tr><tr><td><code>digest</code></td><td>body</td><td></td></tr><tr><td><code>listed</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/change-sets/{id}</code></summary><p>A change set, and its plan if it still waits.</p><table><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets/{id}/cancel</code></summary><p>Cancel a change set that is scheduled or proposed.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets/{id}/undo</code></summary><p>Take back a change set, or the single change with this revision. Later changes of other fields stay.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies</code></summary><p>Organizations with what belongs to them.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Companies after this one, and nothing else. Empty = everything.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Organizations with what belongs to them.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Companies after this one, and nothing else. Empty = everything.</td></tr></table></details>
-        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Create or change a company.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization whose customer it is.</td></tr><tr><td><code>id</code></td><td>body</td><td>1-128 of `a-z A-Z 0-9 . _ -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>plan</code></td><td>body</td><td>The id of its plan; empty when it has none.</td></tr><tr><td><code>region</code></td><td>body</td><td>The region that it is in; empty when unknown.</td></tr><tr><td><code>attributes</code></td><td>body</td><td>Whatever else is known of it, sorted by name.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Remove a company.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Create or change a company.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization whose customer it is.</td></tr><tr><td><code>id</code></td><td>body</td><td>1-128 of `a-z A-Z 0-9 . _ -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>plan</code></td><td>body</td><td>The id of its plan; empty when it has none.</td></tr><tr><td><code>region</code></td><td>body</td><td>The region that it is in; empty when unknown.</td></tr><tr><td><code>attributes</code></td><td>body</td><td>Whatever else is known of it, sorted by name.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Remove a company.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/environments</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/erasures</code></summary><p>The name of a former member, in all that is recorded.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>name</code></td><td>body, required</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/history</code></summary><p>Rows of history exactly as they are recorded and chained.</p><table><tr><td><code>environment</code></td><td>query</td><td>Empty = all, and what belongs to none.</td></tr><tr><td><code>kind</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>subject</code></td><td>query</td><td>The key or id of one thing; empty means all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Rows after this one.</td></tr><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only what this actor did: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive. 0 = from the first on.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive. 0 = to the last.</td></tr><tr><td><code>newest_first</code></td><td>query</td><td>Start with the newest row. To continue, set `before` to the id of the last row of the answer.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this one. 0 = up to the newest.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/history/verification</code></summary><p>Checks the chain in this node&#x27;s own records.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>through</code></td><td>query</td><td>All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/inbox</code></summary><p>The proposals of all environments that the caller can approve, oldest first.</p><table><tr><td><code>after</code></td><td>query</td><td>Proposals newer than this one. 0 = from the oldest on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/members</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Create or change a member.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>organization</code></td><td>body</td><td>Where it belongs.</td></tr><tr><td><code>name</code></td><td>body</td><td>Unique within the organization, 1-128 of `a-z A-Z 0-9 . _ - @`.</td></tr><tr><td><code>role</code></td><td>body, required</td><td>What it may do; not `superAdmin`, nor an SDK&#x27;s.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now.</td></tr><tr><td><code>environment_roles</code></td><td>body</td><td>Environments in which it has another role, sorted.</td></tr></table></details>
@@ -11934,8 +13184,9 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/overview</code></summary><p>How everything is.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Organizations with what belongs to them.</p></details>
-        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Create or change a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization that sells it.</td></tr><tr><td><code>id</code></td><td>body</td><td>For example `ENTERPRISE`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>description</code></td><td>body</td><td>For people; may have several lines.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Remove a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Create or change a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization that sells it.</td></tr><tr><td><code>id</code></td><td>body</td><td>For example `ENTERPRISE`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>description</code></td><td>body</td><td>For people; may have several lines.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Remove a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/promotions</code></summary><p>Bring flags from one environment to another, with the segments and prerequisites that they need.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr><tr><td><code>from</code></td><td>body, required</td><td>The source environment, without the organization.</td></tr><tr><td><code>to</code></td><td>body, required</td><td></td></tr><tr><td><code>flags</code></td><td>body, required</td><td></td></tr><tr><td><code>include</code></td><td>body</td><td>Also carry enabled, status, rollout_percentage or overrides.</td></tr><tr><td><code>exclude</code></td><td>body</td><td>Further fields to leave as they are in the target.</td></tr><tr><td><code>replace_segments</code></td><td>body</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td></td></tr><tr><td><code>dry_run</code></td><td>body</td><td></td></tr><tr><td><code>proposal</code></td><td>body</td><td></td></tr><tr><td><code>at</code></td><td>body</td><td></td></tr><tr><td><code>digest</code></td><td>body</td><td></td></tr><tr><td><code>listed</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/tokens</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/tokens</code></summary><p>Create a token. Its secret is in this answer and nowhere else.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body, required</td><td></td></tr><tr><td><code>role</code></td><td>body</td><td></td></tr><tr><td><code>environment</code></td><td>body</td><td>The only one where it is valid. SDKs must have one.</td></tr><tr><td><code>member</code></td><td>body</td><td></td></tr><tr><td><code>expires_at</code></td><td>body</td><td></td></tr><tr><td><code>context_key</code></td><td>body</td><td></td></tr><tr><td><code>scopes</code></td><td>body</td><td>Limits the token to tasks, such as `release`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/tokens/{id}</code></summary><p>Organizations with what belongs to them.</p></details>

@@ -12,19 +12,31 @@ extension APIRoute {
         .listPlans, .getPlan, .getCompany, .getMember, .getToken, .listCompanys, .listMembers,
         .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .experiments,
         .proposals, .alerts, .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform,
-        .notifications, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
-        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
-        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
-        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
-        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .putCodeScan,
-        .removeCodeScan, .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal,
-        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
+        .changeSets, .inbox, .notifications, .putOrganization, .putEnvironment, .putPlan,
+        .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember, .removeMember,
+        .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
+        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
+        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
+        .erasePerson, .putCodeScan, .removeCodeScan, .startExperiment, .stopExperiment,
+        .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode, .replaceNode,
+        .transferNode,
+    ]
+
+    /// The operations that a change set can have, by name.
+    static let parts: [String: APIRoute] = [
+        "createFlag": .createFlag, "updateFlag": .updateFlag, "archiveFlag": .archiveFlag,
+        "restoreFlag": .restoreFlag, "deleteFlag": .deleteFlag, "setOverride": .setOverride,
+        "removeOverride": .removeOverride, "startRelease": .startRelease,
+        "startExperiment": .startExperiment, "stopExperiment": .stopExperiment,
+        "putSegment": .putSegment, "removeSegment": .removeSegment, "putCompany": .putCompany,
+        "removeCompany": .removeCompany, "putPlan": .putPlan, "removePlan": .removePlan,
+        "putEnvironment": .putEnvironment, "putOrganization": .putOrganization,
     ]
 
     /// Parameters that are true or false.
     static let switches: Set<String> = [
         "access", "approve", "explain", "include_acknowledged", "include_archived",
-        "include_finished", "linearizable", "newest_first", "without_companies",
+        "include_finished", "linearizable", "newest_first", "scheduled", "without_companies",
     ]
 
     private static let getFlag = APIRoute(
@@ -843,6 +855,46 @@ extension APIRoute {
                 atLeast: try reader.revision("at_least")
             ),
             MethodCall.overview
+        )
+    }
+
+    private static let changeSets = APIRoute(
+        .get,
+        [.word("organizations"), .name("organization"), .word("change-sets")],
+        body: .none,
+        names: [
+            "organization", "environment", "scheduled", "include_finished", "id", "after",
+            "at_least", "listed",
+        ]
+    ) { reader throws(FlagsError) in
+        .read(
+            ChangeSetsRequest(
+                organization: try reader.text("organization"),
+                environment: try reader.text("environment", default: ""),
+                scheduled: try reader.bool("scheduled", default: false),
+                includeFinished: try reader.bool("include_finished", default: false),
+                id: try reader.revision("id"),
+                after: try reader.revision("after"),
+                atLeast: try reader.revision("at_least"),
+                listed: try reader.whole("listed", default: 0)
+            ),
+            MethodCall.changeSets
+        )
+    }
+
+    private static let inbox = APIRoute(
+        .get,
+        [.word("organizations"), .name("organization"), .word("inbox")],
+        body: .none,
+        names: ["organization", "after", "at_least"]
+    ) { reader throws(FlagsError) in
+        .read(
+            InboxRequest(
+                organization: try reader.text("organization"),
+                after: try reader.revision("after"),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.inbox
         )
     }
 

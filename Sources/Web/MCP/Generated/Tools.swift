@@ -138,5 +138,29 @@ extension Tool {
             listing:
                 #"{"name":"start_release","description":"Roll an active flag out in steps. In production this only proposes it.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string"},"steps":{"type":"array","items":{"type":"object","properties":{"rollout_percentage":{"type":"number","maximum":100},"audience":{"type":"object","properties":{"plans":{"type":"array","items":{"type":"string"}},"roles":{"type":"array","items":{"type":"string"}},"companies":{"type":"array","items":{"type":"string"}},"regions":{"type":"array","items":{"type":"string"}}}},"regions":{"type":"array","items":{"type":"string"}},"hold":{"type":"string"},"approvals":{"type":"integer"},"evaluations_min":{"type":"integer"}}},"description":"In order, at least one"},"guardrails":{"type":"array","items":{"type":"object","properties":{"metric":{"type":"object","required":["event"],"properties":{"event":{"type":"string"},"aggregation":{"type":"string","enum":["share","count","sum","mean","rate"]},"per":{"type":"string"},"lower_is_better":{"type":"boolean"},"covariate":{"type":"string"},"cap":{"type":"number"},"cap_quantile":{"type":"number"},"quantile":{"type":"number"}}},"query":{"type":"string"},"threshold":{"type":"number"},"margin":{"type":"number"},"relative":{"type":"boolean"},"action":{"type":"string","enum":["rollback","pause","warn"]},"pause_on_prediction":{"type":"boolean"}}},"description":"Checked during every step"},"servers_only":{"type":"boolean","description":"Whether reports of `client_sdk` tokens are excluded from the steps' evaluations and from the guardrails"},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"if_revision":{"type":"integer","description":"The flag's revision that you read; fails if it changed"}},"required":["environment","flag","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
         ),
+        Tool(
+            verb: "GET",
+            path: "/environments/{environment}/differences/{other}",
+            switches: [],
+            place: "",
+            listing:
+                #"{"name":"compare_environments","description":"List the flags and segments that differ between two environments.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"other":{"type":"string","description":"An environment, without the organization"},"flags":{"type":"string","description":"Keys, with commas"},"after":{"type":"string"}},"required":["environment","other"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+        ),
+        Tool(
+            verb: "POST",
+            path: "/organizations/{organization}/change-sets",
+            switches: [],
+            place: "",
+            listing:
+                #"{"name":"change_flags","description":"Make several changes, all or none. Each has an operation and the arguments of that tool, without reason. In production this only proposes them.","inputSchema":{"type":"object","properties":{"organization":{"type":"string"},"changes":{"type":"array","items":{"type":"object","properties":{"operation":{"type":"string","enum":["createFlag","updateFlag","archiveFlag","startRelease"]}},"required":["operation"]}},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"at":{"type":"string","description":"Schedule it, such as 2027-03-01 09:00"}},"required":["organization","changes","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
+        ),
+        Tool(
+            verb: "POST",
+            path: "/organizations/{organization}/promotions",
+            switches: [],
+            place: "",
+            listing:
+                #"{"name":"promote_flags","description":"Copy definitions and rules to another environment, with what they need. In production this only proposes it.","inputSchema":{"type":"object","properties":{"organization":{"type":"string"},"from":{"type":"string","description":"An environment, without the organization"},"to":{"type":"string","description":"An environment, without the organization"},"flags":{"type":"array","items":{"type":"string"}},"include":{"type":"array","items":{"type":"string"},"description":"Also copy enabled, status, rollout_percentage or overrides"},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"at":{"type":"string","description":"Schedule it, such as 2027-03-01 09:00"}},"required":["organization","from","to","flags","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
+        ),
     ]
 }

@@ -1,4 +1,6 @@
+internal import BanderaClientProtocol
 internal import Flags
+internal import Gateway
 
 /// A JSON-RPC request or notification of the Model Context Protocol.
 package struct RPCRequest: Sendable {
@@ -16,6 +18,8 @@ package struct RPCRequest: Sendable {
     let parameters: Value
     /// Whether the arguments of a tool write a variation as a float.
     let writesFloats: Bool
+    /// The same for the changes of a set: their positions.
+    let floatParts: [Int]
 
     /// Parses one message.
     package init(_ bytes: [UInt8]) throws(RPCError) {
@@ -37,6 +41,9 @@ package struct RPCRequest: Sendable {
         }
         (self.id, self.method, self.parameters) = (message["id"], method, message["params"])
         self.writesFloats = message.writesFloats(in: bytes, flagAt: ["params", "arguments"])
+        let isSet = message["params"]["arguments"]["changes"] != .null
+        self.floatParts =
+            isSet ? ChangeRequest.floatParts(in: bytes, at: ["params", "arguments"]) : []
     }
 
     /// Long numbers keep their digits in a context, and are refused in a flag.

@@ -93,9 +93,6 @@ struct FlagChange {
         guard write.isProposal else {
             return ["outcome": "applied", "revision": .revision(revision)]
         }
-        let review =
-            "Nothing has changed yet. A person must approve the proposal, in the panel or after "
-            + "reading it with: bandera proposal show \(revision) -e \(self.environment)"
-        return ["outcome": "proposed", "proposal": .revision(revision), "review": .string(review)]
+        return WritePolicy.proposed(revision, in: self.environment)
     }
 }

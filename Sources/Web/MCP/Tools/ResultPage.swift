@@ -62,6 +62,16 @@ extension ResultPage {
         )
     }
 
+    /// The differences of two environments, without the whole objects.
+    init(_ answer: CompareResponse) {
+        self.init(
+            name: "differences",
+            items: AnySequence(answer.differences.lazy.map(\.summary)),
+            cursor: ("after", "object"),
+            hasMore: answer.hasMore
+        )
+    }
+
     /// Changes as differences, instead of the whole flag before and after.
     init(_ answer: HistoryResponse) {
         let items = answer.rows.lazy.map { row -> Value in

@@ -3,7 +3,7 @@ internal import Flags
 
 /// Connects tools to the cluster, which checks the caller's permissions on every call.
 package protocol ToolBackend: Sendable {
-    /// Makes a call that changes nothing.
+    /// Makes a call that changes nothing, or a change set, at most once.
     func call<Request: MethodRequest>(
         _ request: Request
     ) async throws(ToolFailure) -> Request.Answer

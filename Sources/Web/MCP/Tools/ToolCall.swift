@@ -12,6 +12,7 @@ package struct ToolCall {
     private let tool: Tool
     private let arguments: Value
     private let writesFloats: Bool
+    private let floatParts: [Int]
 
     /// Finds the tool that a `tools/call` request names.
     package init(_ request: RPCRequest) throws(RPCError) {
@@ -22,6 +23,7 @@ package struct ToolCall {
         self.tool = tool
         self.arguments = arguments == .null ? [:] : arguments
         self.writesFloats = request.writesFloats
+        self.floatParts = request.floatParts
     }
 
     /// The request that the arguments describe.
@@ -34,6 +36,9 @@ package struct ToolCall {
             let (request, packer) = try self.parse()
             if let write = request as? WriteRequest {
                 return try await FlagChange(write, backend: backend).result(under: policy)
+            }
+            if let set = request as? any ChangeSetMessage {
+                return try await backend.result(of: set, under: policy)
             }
             return try await self.read(request, packer, from: backend)
         } catch {
@@ -54,20 +59,39 @@ package struct ToolCall {
         } catch {
             throw ToolFailure(error.message)
         }
-        guard case .write(var write) = found.asked else {
-            return (found.asked.request, found.packer)
+        guard !self.tool.isReadOnly else { return (found.asked.request, found.packer) }
+        let request = try ToolFailure.parsing { () throws(FlagsError) in
+            try self.change(found.asked, with: reader)
         }
-        write.writesFloats = self.writesFloats
-        try ToolFailure.parsing { () throws(FlagsError) in
-            let reason = try reader.text("reason")
-            guard !reason.allSatisfy(\.isWhitespace) else {
-                throw FlagsError(.invalidText, "reason must not be empty")
-            }
-            write.reason = "Assistant: \(reason)"
-            write.isDryRun = try reader.bool("dry_run", default: false)
+        return (request, found.packer)
+    }
+
+    /// The write or the change set, with the arguments that say how it is made.
+    private func change(
+        _ asked: MethodCall,
+        with reader: DocumentReader
+    ) throws(FlagsError) -> any MethodRequest {
+        let given = try reader.text("reason")
+        guard !given.allSatisfy(\.isWhitespace) else {
+            throw FlagsError(.invalidText, "reason must not be empty")
+        }
+        let (reason, isDryRun) = ("Assistant: \(given)", try reader.bool("dry_run", default: false))
+        switch asked {
+        case .write(var write):
+            (write.reason, write.isDryRun, write.writesFloats) = (
+                reason, isDryRun, self.writesFloats
+            )
             if reader.has("if_revision") { write.basedOn = try reader.revision("if_revision") }
+            return write
+        case .change(var set):
+            (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
+            set.markFloats(at: self.floatParts)
+            return set
+        case .promote(var set):
+            (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
+            return set
+        default: throw FlagsError(.invalidDocument, "assistants cannot make this change")
         }
-        return (write, found.packer)
     }
 
     private func read(
@@ -78,6 +102,7 @@ package struct ToolCall {
         let answer = try await backend.call(request)
         if let flags = answer as? ListFlagsResponse { return ResultPage(flags).result }
         if let history = answer as? HistoryResponse { return ResultPage(history).result }
+        if let compared = answer as? CompareResponse { return ResultPage(compared).result }
         let packed = packer.pack(answer)
         if let refusal = packed.refusal { throw ToolFailure(refusal.message) }
         let document = try ToolFailure.parsing { () throws(FlagsError) in

@@ -30,6 +30,14 @@ struct WritePolicy {
             || !words.contains(where: self.testWords.contains)
     }
 
+    /// The outcome of a change that waits for a person.
+    static func proposed(_ id: Revision, in environment: EnvironmentID) -> Value {
+        let review =
+            "Nothing has changed yet. A person must approve the proposal, in the panel or after "
+            + "reading it with: bandera proposal show \(id) -e \(environment)"
+        return ["outcome": "proposed", "proposal": .revision(id), "review": .string(review)]
+    }
+
     /// Rejects a caller who can neither make nor propose a change in the environment.
     func check(_ environment: EnvironmentID) throws(ToolFailure) {
         guard self.allowsChanges else {

@@ -1,0 +1,264 @@
+internal import BanderaClientProtocol
+internal import Flags
+
+/// On which terms a change is made.
+struct WriteOptions: Sendable {
+    var reason = ""
+    /// What is to be removed with all that it has.
+    var confirmed = ""
+    var basedOn: Revision?
+    var isDryRun = false
+    var isProposal = false
+    /// The time for which the change is scheduled; `nil` for now.
+    var at: String?
+    var choosesClientSide = false
+    var writesFloats = false
+}
+
+/// Everything that a request says, wherever it stands.
+struct APIParameters {
+    private(set) var terms = WriteOptions()
+    private(set) var document: Value
+
+    init(
+        _ request: WebRequest,
+        for route: APIRoute,
+        _ variables: [Value.Field],
+        _ present: () -> Value?
+    ) throws(FlagsError) {
+        var fields = variables
+        func add(_ field: Value.Field) throws(FlagsError) {
+            guard let known = fields.first(where: { $0.name == field.name }) else {
+                fields.append(field)
+                return
+            }
+            // A document that was read and is sent back names what the address names.
+            guard known.value == field.value else {
+                throw FlagsError(
+                    .invalidDocument,
+                    "\(field.name) is \(known.value) in the address, but \(field.value) elsewhere",
+                    member: field.name
+                )
+            }
+        }
+        self.document = .null
+        try Self.check(request.address.query.count, "parameters in the address")
+        for parameter in request.address.query {
+            guard request.address.query.count(where: { $0.name == parameter.name }) == 1 else {
+                throw FlagsError(
+                    .invalidDocument,
+                    "\(parameter.name) is in the address more than once",
+                    member: parameter.name
+                )
+            }
+            guard try !self.terms.take(parameter, isChange: route.takesOptions) else { continue }
+            try route.check(parameter)
+            try add(Value.Field(name: parameter.name, value: try Self.value(of: parameter)))
+        }
+        self.terms.basedOn = try Self.basis(of: request)
+        switch route.body {
+        case .none: break
+        case .members:
+            guard !request.body.isEmpty else {
+                // Nothing would mean that everything is to be as it is by default.
+                guard route.names != nil else { throw Self.noBody }
+                break
+            }
+            guard case .object(let members) = try route.value(request.body) else {
+                throw FlagsError(.invalidDocument, "the body must be a JSON object")
+            }
+            try Self.check(members.count, "members in the body")
+            for member in members { try add(member) }
+        case .member(let name):
+            guard !request.body.isEmpty else { throw Self.noBody }
+            var body = try route.value(request.body)
+            if case .object(let members) = body, let names = route.names {
+                try Self.check(members.count, "members in the body")
+                self.terms.choosesClientSide = members.contains {
+                    $0.name == "client_side" && $0.value == .bool(true)
+                }
+                let changes = route.verb == .patch ? try Self.changes(members, present) : members
+                body = .object(try Self.contents(changes, variables, names))
+                fields.removeAll { field in
+                    !names.contains(field.name) && variables.contains { $0.name == field.name }
+                }
+            }
+            self.terms.writesFloats = body.writesFloats(in: request.body)
+            try add(Value.Field(name: name, value: body))
+        }
+        // The platform stands where no organization is named.
+        if route.verb == .get, route.names?.contains("organization") == true,
+            !fields.contains(where: { $0.name == "organization" })
+        {
+            fields.append(Value.Field(name: "organization", value: .string("")))
+        }
+        self.document = .object(fields.sorted { $0.name < $1.name })
+    }
+
+    private static func check(_ count: Int, _ what: String) throws(FlagsError) {
+        guard count > GatewayLimits.parametersMax else { return }
+        throw FlagsError(
+            .limitExceeded,
+            "there are \(count) \(what), more than \(GatewayLimits.parametersMax)"
+        )
+    }
+
+    /// What a `PATCH` changes: a flag can be read, edited and sent back as a whole.
+    private static func changes(
+        _ members: [Value.Field],
+        _ present: () -> Value?
+    ) throws(FlagsError) -> [Value.Field] {
+        for member in members
+        where member.value == .null && !FlagPatch.isRemovable(member.name) {
+            throw FlagsError(
+                .invalidDocument,
+                "\(member.name) cannot be null: leave it out to keep it",
+                member: member.name
+            )
+        }
+        guard members.contains(where: { FlagPatch.isFixed($0.name) }),
+            case .object(let fields)? = present()
+        else { return members }
+        return members.filter { !FlagPatch.isFixed($0.name) || !fields.contains($0) }
+    }
+
+    /// What a body says beyond the address, as it was read from there or made anew.
+    ///
+    /// What the address names and the request itself has no parameter for belongs to the body. Who changed the
+    /// object when is passed over.
+    private static func contents(
+        _ members: [Value.Field],
+        _ variables: [Value.Field],
+        _ names: [String]
+    ) throws(FlagsError) -> [Value.Field] {
+        var contents = members.filter { !Self.recorded.contains($0.name) }
+        for variable in variables {
+            let known = contents.first { $0.name == variable.name }
+            guard known == nil || known?.value == variable.value else {
+                throw FlagsError(
+                    .invalidDocument,
+                    "\(variable.name) is \(variable.value) in the address, but another in the body",
+                    member: variable.name
+                )
+            }
+            if names.contains(variable.name) {
+                contents.removeAll { $0.name == variable.name }
+            } else if known == nil {
+                contents.append(variable)
+            }
+        }
+        return contents.sorted { $0.name < $1.name }
+    }
+
+    private static let recorded = [
+        "created_at", "created_by", "created_revision", "revision", "updated_at", "updated_by",
+    ]
+
+    private static let noBody = FlagsError(
+        .invalidDocument,
+        "the request needs a body, a JSON object"
+    )
+
+    /// Reads the parameters, which must have no other names; `nil` leaves that to the document that they are.
+    func reader(of names: [String]?) throws(FlagsError) -> DocumentReader {
+        guard let names else { return try DocumentReader(opening: self.document, "the request") }
+        return try DocumentReader(self.document, "the request", names)
+    }
+
+    private static func value(of parameter: WebAddress.Parameter) throws(FlagsError) -> Value {
+        let isSwitch = APIRoute.switches.contains(parameter.name)
+        guard isSwitch || ["dry_run", "proposal"].contains(parameter.name) else {
+            return .string(parameter.value)
+        }
+        return .bool(try parameter.isOn())
+    }
+
+    /// The revision that `If-Match` names; the entity tag of a thing is its revision.
+    private static func basis(of request: WebRequest) throws(FlagsError) -> Revision? {
+        // The revision of what does not exist is 0.
+        if request.verb == "PUT", request.header("if-none-match") == "*" { return .zero }
+        guard let text = request.header("if-match"), text != "*" else { return nil }
+        let tag = text.hasPrefix("W/") ? String(text.dropFirst(2)) : text
+        guard let revision = UInt64(tag.filter { $0 != "\"" }) else {
+            throw FlagsError(
+                .invalidText,
+                "If-Match must be the ETag or the revision of what is changed, such as \"123\""
+            )
+        }
+        return Revision(revision)
+    }
+}
+
+extension WriteOptions {
+    /// The write of a command with these options.
+    func write(_ command: Command) -> WriteRequest {
+        WriteRequest(
+            command: command,
+            reason: self.reason,
+            basedOn: self.basedOn,
+            isDryRun: self.isDryRun,
+            isProposal: self.isProposal,
+            choosesClientSide: self.choosesClientSide,
+            writesFloats: self.writesFloats
+        )
+    }
+
+    /// Refuses a time for a request that would be carried out at once.
+    func checkTime(of call: APICall) throws(FlagsError) {
+        guard self.at != nil else { return }
+        if case .change(let command) = call.kind, ChangePart(command).isAllowed { return }
+        throw FlagsError(.invalidDocument, "this request cannot be scheduled", member: "at")
+    }
+
+    /// Requires the name of an organization or environment that is removed with all that it has.
+    ///
+    /// Many clients shorten `…/production/flags/..` to the address of the environment.
+    func checkConfirmation(of call: APICall) throws(FlagsError) {
+        guard case .change(.tenancy(let command)) = call.kind, !self.isDryRun else { return }
+        let name: String
+        switch command.kind {
+        case .removeOrganization(let id): name = id
+        case .removeEnvironment(let id): name = id.description
+        default: return
+        }
+        guard self.confirmed != name else { return }
+        throw FlagsError(
+            .invalidDocument,
+            "this removes \(name) with everything in it: confirm it with the parameter confirm=\(name)",
+            member: "confirm"
+        )
+    }
+
+    /// Takes a parameter that says how a change is made; whether it is one.
+    fileprivate mutating func take(
+        _ parameter: WebAddress.Parameter,
+        isChange: Bool
+    ) throws(FlagsError) -> Bool {
+        guard isChange else { return false }
+        switch parameter.name {
+        case "reason": self.reason = parameter.value
+        case "at": self.at = try ChangeTerms.checkedTime(parameter.value)
+        case "confirm": self.confirmed = parameter.value
+        case "dry_run": self.isDryRun = try parameter.isOn()
+        case "proposal": self.isProposal = try parameter.isOn()
+        default: return false
+        }
+        return true
+    }
+}
+
+extension WebAddress.Parameter {
+    /// Whether a switch is on: `?dry_run` says it, too.
+    fileprivate func isOn() throws(FlagsError) -> Bool {
+        switch self.value.lowercased() {
+        case "", "true", "1", "yes": return true
+        case "false", "0", "no": return false
+        default:
+            throw FlagsError(
+                .invalidDocument,
+                "\(self.name) must be true or false",
+                member: self.name
+            )
+        }
+    }
+}

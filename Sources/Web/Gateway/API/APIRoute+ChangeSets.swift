@@ -1,0 +1,158 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Flags
+internal import Service
+
+/// Operations that make or show change sets.
+extension APIRoute {
+    static let ofChangeSets: [APIRoute] = [
+        .makeChanges, .getChangeSet, .undo, .promoteFlags, .cloneFlag, .compareEnvironments,
+    ]
+
+    private static let terms = ["reason", "dry_run", "proposal", "at", "digest", "listed"]
+    private static let sets: [Segment] = [
+        .word("organizations"), .name("organization"), .word("change-sets"),
+    ]
+
+    private static let makeChanges = APIRoute(
+        .post,
+        Self.sets,
+        body: .members,
+        names: ["organization", "changes"] + Self.terms
+    ) { reader throws(FlagsError) in
+        let request = ChangeRequest(
+            organization: try reader.text("organization"),
+            changes: try WriteRequest.parts(in: reader),
+            terms: try ChangeTerms(reading: reader)
+        )
+        return .read(request, MethodCall.change)
+    }
+
+    private static let getChangeSet = APIRoute(
+        .get,
+        Self.sets + [.name("id")],
+        body: .none,
+        names: ["organization", "id", "listed", "at_least"]
+    ) { reader throws(FlagsError) in
+        let request = ChangeSetsRequest(
+            organization: try reader.text("organization"),
+            id: try reader.revision("id"),
+            atLeast: try reader.revision("at_least"),
+            listed: try reader.whole("listed", default: 0)
+        )
+        guard request.id != .zero else {
+            throw FlagsError(.invalidDocument, "id must be at least 1", member: "id")
+        }
+        return APICall(kind: .read(.changeSets(request)), packer: ChangeSetPacker())
+    }
+
+    private static let undo = APIRoute(
+        .post,
+        Self.sets + [.name("id"), .word("undo")],
+        body: .members,
+        names: ["organization", "id"] + Self.terms
+    ) { reader throws(FlagsError) in
+        let request = UndoRequest(
+            organization: try reader.text("organization"),
+            id: try reader.revision("id"),
+            terms: try ChangeTerms(reading: reader)
+        )
+        return .read(request, MethodCall.undo)
+    }
+
+    private static let promoteFlags = APIRoute(
+        .post,
+        [.word("organizations"), .name("organization"), .word("promotions")],
+        body: .members,
+        names: ["organization", "from", "to", "flags", "include", "exclude", "replace_segments"]
+            + Self.terms
+    ) { reader throws(FlagsError) in
+        let request = PromoteRequest(
+            organization: try reader.text("organization"),
+            from: try reader.text("from"),
+            to: try reader.text("to"),
+            flags: try reader.texts("flags"),
+            include: try reader.texts("include"),
+            exclude: try reader.texts("exclude"),
+            replaceSegments: try reader.bool("replace_segments", default: false),
+            terms: try ChangeTerms(reading: reader)
+        )
+        return .read(request, MethodCall.promote)
+    }
+
+    private static let cloneFlag = APIRoute(
+        .post,
+        [
+            .word("environments"), .pair("environment"), .word("flags"), .name("key"),
+            .word("clone"),
+        ],
+        body: .members,
+        names: ["environment", "key", "new_key", "all_environments"] + Self.terms
+    ) { reader throws(FlagsError) in
+        let environment = try reader.environment("environment")
+        let request = CloneFlagRequest(
+            organization: environment.organization,
+            environment: environment.environment,
+            key: FlagKey(try reader.text("key")),
+            newKey: FlagKey(try reader.text("new_key")),
+            allEnvironments: try reader.bool("all_environments", default: false),
+            terms: try ChangeTerms(reading: reader)
+        )
+        return .read(request, MethodCall.cloneFlag)
+    }
+
+    private static let compareEnvironments = APIRoute(
+        .get,
+        [.word("environments"), .pair("environment"), .word("differences"), .name("other")],
+        body: .none,
+        names: ["environment", "other", "flags", "after", "at_least"]
+    ) { reader throws(FlagsError) in
+        let flags = try reader.text("flags", default: "").split(separator: ",")
+        let request = CompareRequest(
+            environment: try reader.environment("environment"),
+            other: try reader.text("other"),
+            flags: flags.map { String($0) },
+            after: try reader.text("after", default: ""),
+            atLeast: try reader.revision("at_least")
+        )
+        return .read(request, MethodCall.compareEnvironments)
+    }
+}
+
+extension ChangeTerms {
+    fileprivate init(reading reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            reason: try reader.text("reason", default: ""),
+            isDryRun: try reader.bool("dry_run", default: false),
+            isProposal: try reader.bool("proposal", default: false),
+            at: reader.has("at") ? try Self.checkedTime(reader.text("at")) : "",
+            digest: try reader.text("digest", default: ""),
+            listed: try reader.whole("listed", default: 0)
+        )
+    }
+
+    /// Refuses an empty time: a script with an unset variable would make its change at once.
+    static func checkedTime(_ text: String) throws(FlagsError) -> String {
+        guard text.isEmpty else { return text }
+        throw FlagsError(.invalidText, "at must be a time such as 2027-03-01 09:00", member: "at")
+    }
+}
+
+/// Writes one change set with its plan.
+private struct ChangeSetPacker: AnswerPacker {
+    func pack(_ message: some WireMessage) -> PackedAnswer {
+        guard let answer = message as? ChangeSetsResponse, let set = answer.changeSets.first else {
+            preconditionFailure("a change set was answered with \(type(of: message))")
+        }
+        var json = JSONWriter()
+        json.beginObject()
+        json.member("change_set", set.document)
+        if let plan = answer.plans.first {
+            json.name("plan")
+            plan.write(to: &json)
+        }
+        if !answer.problem.isEmpty { json.member("problem", answer.problem) }
+        json.endObject()
+        return PackedAnswer(body: json.bytes)
+    }
+}

@@ -1,0 +1,69 @@
+internal import BanderaClientProtocol
+internal import Flags
+
+extension ToolBackend {
+    /// Plans a change set, and then makes, schedules or proposes exactly that.
+    func result(
+        of request: some ChangeSetMessage,
+        under policy: WritePolicy
+    ) async throws(ToolFailure) -> ToolResult {
+        let places = try request.places()
+        for place in places { try policy.check(place) }
+        var set = request
+        set.terms.isDryRun = true
+        set.terms.isProposal = places.contains(where: WritePolicy.isProduction)
+        let plan = try await self.call(set)
+        set.terms.isProposal = set.terms.isProposal || plan.approvals > 0
+        (set.terms.isDryRun, set.terms.digest) = (false, plan.digest)
+        var outcome: Value = ["outcome": "unchanged"]
+        if plan.state == ChangeResponse.planned, request.terms.isDryRun {
+            outcome = ["outcome": "preview", "needs_approval": .bool(set.terms.isProposal)]
+        } else if plan.state == ChangeResponse.planned {
+            let made = try await self.call(set)
+            outcome = ["outcome": .string(made.state), "change_set": .revision(made.id)]
+            if made.state == ChangeSet.State.proposed.rawValue, let place = places.first {
+                outcome = WritePolicy.proposed(made.id, in: place)
+            }
+        }
+        let details = Value.document([
+            "at": plan.at.map { .moment($0) } ?? .null,
+            "counts": .documents(plan.counts),
+            "changes": ToolResult.fitting(.array(plan.changes.map(\.summary))),
+            "warnings": ToolResult.fitting(.texts(plan.warnings)),
+            "effects": ToolResult.fitting(plan.effects.document),
+        ])
+        return ToolResult(data: .document(outcome, and: details))
+    }
+}
+
+extension ChangeSetMessage {
+    /// The environments that it changes; rejects changes for which assistants have no tool.
+    fileprivate func places() throws(ToolFailure) -> [EnvironmentID] {
+        if let promotion = self as? PromoteRequest {
+            return [EnvironmentID(organization: self.organization, environment: promotion.to)]
+        }
+        var places: Set<EnvironmentID> = []
+        for write in (self as? ChangeRequest)?.changes ?? [] {
+            switch write.command {
+            case .createFlag(let place, _), .updateFlag(let place, _, _),
+                .archiveFlag(let place, _),
+                .startRelease(let place, _, _):
+                places.insert(place)
+            default: throw ToolFailure("assistants cannot make this change")
+            }
+        }
+        guard !places.isEmpty else { throw ToolFailure("assistants cannot make this change") }
+        return places.sorted()
+    }
+}
+
+extension ObjectChange {
+    /// The change without the whole object before and after.
+    var summary: Value {
+        .document([
+            "object": .string("\(self.kind)/\(self.subject)"), "action": .string(self.action),
+            "environment": .text(self.environment),
+            "differences": .documents(self.difference.entries),
+        ])
+    }
+}
