@@ -30,6 +30,9 @@ extension WriteRequest {
         let warnings =
             store.warnings(about: self.command) + self.floatWarnings(in: store)
             + store.skipWarnings(about: self.command, source: nil, now: now)
+        let canConflict =
+            store.cluster.format >= FormatLevel.events && ChangePart(self.command).isAllowed
+        let before = canConflict ? store : nil
         var applied = self.apply(to: &store, by: caller, at: now) {
             $0.apply(self.command, stamp: $1)
         }
@@ -50,9 +53,13 @@ extension WriteRequest {
         if case .refused(let refusal) = applied.outcome {
             throw Status(refusal, to: caller.authority, in: store)
         }
+        let conflicts = before?.conflictWarnings(
+            in: self.command.organization,
+            with: applied.effects
+        )
         return WriteRehearsal(
             previews: applied.effects.compactMap { WritePreview($0) },
-            warnings: warnings,
+            warnings: warnings + (conflicts ?? []),
             needsApproval: needsApproval
         )
     }

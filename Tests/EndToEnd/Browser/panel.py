@@ -22,6 +22,7 @@ SECTIONS = [
 EXAMPLE_PAGES = [path for path in SECTIONS if path != "playground"] + [
     "flags/crm_advanced_features",
     "flags/crm_advanced_features/edit",
+    "flags/crm_advanced_features/environments",
     "playground?flag=crm_advanced_features&user=luis&plan=PREMIUM&role=ADMIN&region=CO",
 ]
 

@@ -73,10 +73,12 @@ extension CallerView {
     /// The plan of a request, with the caller's permissions, and the view after it.
     package func plan(
         _ request: some ChangeSetRequest,
+        records: EnvironmentRecords? = nil,
         timeZone: @escaping @Sendable (String) -> TimeZoneRules?
     ) throws(Status) -> (plan: ChangeSetPlan, after: CallerView) {
         var context = PlanningContext(store: self.store, caller: self.caller, now: self.now)
         (context.timeZone, context.clientLevels) = (timeZone, self.clientLevels)
+        context.ledger = records?.ledger
         let draft = try request.draft(in: context)
         let plan = try ChangeSetPlan(draft, of: request.organization, request.terms, in: context)
         var after = self

@@ -12,7 +12,7 @@ package struct EnvironmentRecords {
         let question: Question
     }
 
-    private let ledger: Ledger
+    let ledger: Ledger
     private let store: FlagStore
     private let environment: EnvironmentID
 

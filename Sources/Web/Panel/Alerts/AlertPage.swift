@@ -38,13 +38,15 @@ struct AlertPage: PanelPage {
     var title: String { self.words.title }
 
     var contents: HTML {
-        """
-        <section class="now \(self.words.tone)">\(icon: self.words.icon)<div><h1>\(self.title)</h1>
-        <p>\(self.words.origin), \(self.format.revision(self.alert.id))\(self.explanation)</p></div>
-        <div class="acts"><a class="button" href="\(self.link(.flags, self.alert.flag.rawValue))#history">\(self.say("History of the flag", "Historial del flag"))</a>
-        \(self.words.acknowledgement)</div></section>
-        \(if: self.alert.kind.isRollback, self.progress)
-        """
+        let history: HTML =
+            "<a class=\"button\" href=\"\(self.link(.flags, self.alert.flag.rawValue))#history\">\(self.say("History of the flag", "Historial del flag"))</a>"
+        return """
+            <section class="now \(self.words.tone)">\(icon: self.words.icon)<div><h1>\(self.title)</h1>
+            <p>\(self.words.origin), \(self.format.revision(self.alert.id))\(self.explanation)</p></div>
+            <div class="acts">\(if: self.store.flag(self.environment, self.alert.flag) != nil, history)
+            \(self.words.acknowledgement)</div></section>
+            \(if: self.alert.kind.isRollback, self.progress)
+            """
     }
 
     private var explanation: HTML {

@@ -20,8 +20,8 @@ struct AlertsPage: PanelPage {
         let head: HTML = "<div class=\"head\"><h1>\(self.title)</h1></div>"
         guard !self.alerts.isEmpty else {
             let text = self.say(
-                "A rollback, a stopped release or a guardrail raises an alert. It stays on the overview until somebody acknowledges it.",
-                "Un rollback, un lanzamiento detenido o un guardrail genera una alerta. Permanece en el resumen hasta que alguien la confirme."
+                "A rollback, a stopped release, a guardrail or a scheduled change that cannot run raises an alert. It stays on the overview until somebody acknowledges it.",
+                "Un rollback, un lanzamiento detenido, un guardrail o un cambio programado que no puede ejecutarse genera una alerta. Permanece en el resumen hasta que alguien la confirme."
             )
             return "\(head)\(self.empty(self.say("No alerts", "No hay alertas"), text))"
         }
@@ -62,21 +62,43 @@ struct AlertWords: PanelView {
     let alert: Alert
 
     var title: String {
+        if self.alert.changeSet != .zero {
+            let subject = self.changeSet.map { self.say(" of ", " de ") + $0.title } ?? ""
+            return self.say(
+                "A scheduled change\(subject) did not run",
+                "Un cambio programado\(subject) no se ejecutó"
+            )
+        }
         let guarded: Alert.Guarded? = self.cause.map {
             $0.experiment.isRelease ? .release : .experiment
         }
         return self.alert.summary(guarded: guarded).text(in: self.format.language)
     }
 
+    private var changeSet: ChangeSetView? {
+        self.store.changeSet(self.alert.changeSet, in: self.environment).map {
+            ChangeSetView(context: self.context, set: $0)
+        }
+    }
+
     private var cause: AlertCause? { AlertCause(self.alert, in: self.store) }
     var icon: PanelIcon {
-        self.alert.isWarning ? .warn : self.alert.kind.isRollback ? .rolledBack : .paused
+        if self.alert.changeSet != .zero { return .clock }
+        return self.alert.isWarning ? .warn : self.alert.kind.isRollback ? .rolledBack : .paused
     }
     /// The class that colors the icon.
     var tone: String { self.alert.isWarning ? "warn" : "bad" }
 
     /// Why the cluster raised it; `nil` if a person did.
     var evidence: HTML? {
+        if let view = self.changeSet, !view.set.problem.isEmpty {
+            let known = [Phrase.notApprovedInTime, .authorLostRight(view.set.author)]
+            let problem =
+                known.first { $0.english == view.set.problem } ?? .untranslated(view.set.problem)
+            let cause = view.conflict ?? .message(problem, in: self.format.language)
+            return
+                "\(self.say("It was scheduled for", "Estaba programado para el")) \(view.time). \(cause)."
+        }
         guard let cause = self.cause else {
             return RecordedActor(self.alert.raisedBy).isCluster
                 ? .message(.untranslated(self.alert.message), in: self.format.language) : nil

@@ -1,8 +1,9 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
+internal import Service
 
-/// Sends the writes of a change to the cluster, and reports the progress of many.
+/// Sends a change to the cluster: as one change set, or write by write with its progress.
 struct ChangeCommit: Sendable {
     /// How far a change has come.
     struct Progress {
@@ -15,6 +16,22 @@ struct ChangeCommit: Sendable {
 
     let context: PanelContext
     let reason: String
+
+    /// Commits the change set of a dry run.
+    func send(_ request: some ChangeSetRequest, after run: DryRun) async throws -> ChangeResponse {
+        var request = request
+        request.terms.reason = self.reason
+        request.terms.isProposal = run.needsApproval
+        request.terms.listed = 1
+        // The node drafts such a request again, and must not commit other changes than those reviewed.
+        if !(request is ChangeRequest), let plan = run.plan {
+            request.terms.digest = try PreparedChangeSet(plan, request.terms).answer.digest
+        }
+        if run.writes.count > PanelLimits.concurrentWritesMax, self.context.wantsFragment {
+            await self.context.report(progress: 0)
+        }
+        return try await self.ask(request, isRepeatable: false)
+    }
 
     /// Stops at the first write that fails.
     func send(_ writes: [WriteRequest], together: Bool) async -> Progress {
@@ -44,26 +61,33 @@ struct ChangeCommit: Sendable {
     private func send(_ write: WriteRequest) async throws -> Revision {
         var write = write
         if !self.reason.isEmpty { write.reason = self.reason }
+        // A second rollback does no harm, so it goes on through the loss of a leader.
+        let isRollback = if case .emergencyRollback = write.command { true } else { false }
+        return try await self.ask(write, isRepeatable: isRollback).revision
+    }
+
+    private func ask<Request: MethodRequest>(
+        _ request: Request,
+        isRepeatable: Bool
+    ) async throws -> Request.Answer {
         for _ in 1..<PanelLimits.writeAttemptsMax {
             do {
-                return try await self.context.ask(write).revision
+                return try await self.context.ask(request)
             } catch {
-                guard let pause = Self.pause(after: error, write.command) else { throw error }
+                guard let pause = Self.pause(after: error, isRepeatable) else { throw error }
                 try await Task.sleep(for: pause)
             }
         }
-        return try await self.context.ask(write).revision
+        return try await self.context.ask(request)
     }
 
     /// When to repeat a write; `nil` if that is useless, or could apply it twice.
-    private static func pause(after status: Status, _ command: Command) -> Duration? {
+    private static func pause(after status: Status, _ isRepeatable: Bool) -> Duration? {
         let milliseconds = status.detail?.retryAfterMilliseconds ?? 0
         if status.code == .resourceExhausted, milliseconds > 0 {
             return .milliseconds(milliseconds)
         }
-        // A second rollback does no harm, so it goes on through the loss of a leader.
-        guard case .emergencyRollback = command, [.unavailable, .unknown].contains(status.code)
-        else { return nil }
+        guard isRepeatable, [.unavailable, .unknown].contains(status.code) else { return nil }
         return .milliseconds(50)
     }
 }

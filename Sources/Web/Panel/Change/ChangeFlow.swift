@@ -4,6 +4,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// The steps of every change: merge, dry run, review, commit.
 ///
@@ -52,7 +53,17 @@ struct ChangeFlow: PanelView {
         guard !change.isImmediate || self.needsRenewal(for: change) else {
             return await self.commit(change, change.writes, form)
         }
-        var run = try DryRun(change.writes, in: self.context)
+        return try await self.review(change, form)
+    }
+
+    private func review(_ change: PanelChange, _ form: PanelForm) async throws -> ChangeStep {
+        let request: (any ChangeSetRequest)? = change.request ?? self.changeSet(of: change.writes)
+        var run: DryRun
+        if let request, change.writes.count != 1 {
+            run = try await DryRun(request, in: self.context)
+        } else {
+            run = try DryRun(change.writes, in: self.context)
+        }
         try await run.checkQueries(in: self.context)
         let review = ChangeReview(self.context, change, run, form)
         // A button of a summary named `_again` asks for the review with its new inputs.
@@ -60,7 +71,34 @@ struct ChangeFlow: PanelView {
             return review.step()
         }
         if let objection = review.objection { return review.step(objection: objection) }
-        return await self.commit(change, run.writes, form)
+        guard var request else { return await self.commit(change, run.writes, form) }
+        do {
+            if review.isSchedulable {
+                request.terms.at = try ScheduleField(context: self.context).time(in: form)
+            }
+            if !request.terms.at.isEmpty { run = try await DryRun(request, in: self.context) }
+        } catch {
+            return review.step(timeProblem: PanelFailure(error, language: self.format.language))
+        }
+        guard run.plan != nil else { return await self.commit(change, run.writes, form) }
+        return await self.commit(request, of: change, after: run, form)
+    }
+
+    private func commit(
+        _ request: some ChangeSetRequest,
+        of change: PanelChange,
+        after run: DryRun,
+        _ form: PanelForm
+    ) async -> ChangeStep {
+        let outcome = ChangeOutcome(context: self.context)
+        let commit = ChangeCommit(context: self.context, reason: form["_reason"])
+        // A task of its own, so that a confirmed change is completed even if the browser leaves.
+        let task = Task { try await commit.send(request, after: run) }
+        do {
+            return outcome.step(change, run, try await task.value)
+        } catch {
+            return outcome.failure(error, of: run.writes.count)
+        }
     }
 
     private func commit(
@@ -78,7 +116,7 @@ struct ChangeFlow: PanelView {
             return outcome.failure(failure, saved: result.count, of: writes.count)
         }
         return writes.contains(where: \.isProposal)
-            ? outcome.proposed : outcome.saved(change, at: result.revision)
+            ? outcome.proposed() : outcome.saved(change, at: result.revision)
     }
 }
 

@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Gateway
@@ -25,14 +26,52 @@ struct ChangeOutcome: PanelView {
         )
     }
 
-    var proposed: ChangeStep {
-        ChangeStep(
+    /// The outcome of a change set.
+    func step(_ change: PanelChange, _ run: DryRun, _ answer: ChangeResponse) -> ChangeStep {
+        let state = ChangeSet.State(rawValue: answer.state)
+        if state == .proposed { return self.proposed(at: answer.at) }
+        if state == .scheduled, let time = answer.at { return self.scheduled(at: time) }
+        var change = change
+        let isEdit = run.previews.allSatisfy {
+            ["flag", "segment"].contains($0.kind) && $0.after != .null
+        }
+        change.undo = nil
+        if state == .applied, isEdit {
+            change.undo = { _ in ChangeUndoAction(context: self.context).button(answer.id) }
+        }
+        return self.saved(change, at: answer.revision)
+    }
+
+    private func scheduled(at time: Timestamp) -> ChangeStep {
+        let time = ScheduleField(context: self.context).words(time)
+        let text = self.tell(
+            "The change will be made on <b>\(time)</b>. If somebody changes the same fields first, it does not run and raises an alert.",
+            "El cambio se hará el <b>\(time)</b>. Si alguien cambia antes los mismos campos, no se ejecuta y genera una alerta."
+        )
+        return ChangeStep(
+            title: self.say("Change scheduled", "Cambio programado"),
+            contents: """
+                <p data-done data-stay>\(text)</p>
+                <div class="acts">\(self.backButton(self.say("Close", "Cerrar")))\
+                <a class="button go" href="\(self.link(.releases))#coming">\(self.say("See what is coming", "Ver los próximos cambios"))</a></div>
+                """
+        )
+    }
+
+    func proposed(at time: Timestamp? = nil) -> ChangeStep {
+        let deadline = time.map(ScheduleField(context: self.context).words).map {
+            self.tell(
+                " If it is approved in time, the change will be made on <b>\($0)</b>.",
+                " Si se aprueba a tiempo, el cambio se hará el <b>\($0)</b>."
+            )
+        }
+        return ChangeStep(
             title: self.say("Approval requested", "Aprobación solicitada"),
             contents: """
                 <p data-done data-stay>\(self.say(
                     "Nothing changes until somebody else approves the proposal.",
                     "Nada cambia hasta que otra persona apruebe la propuesta."
-                ))</p>
+                ))\(deadline ?? "")</p>
                 <div class="acts">\(self.backButton(self.say("Close", "Cerrar")))\
                 <a class="button go" href="\(self.link(.releases))">\(self.say("See the proposal", "Ver la propuesta"))</a></div>
                 """

@@ -22,16 +22,23 @@ struct ChangeReview: PanelView {
         self.run = run
         self.form = form
         self.difference = change.summary ?? DifferenceView(context: context).html(run.previews)
-        let impact = run.store.impact(
-            of: run.previews,
-            since: context.store,
-            in: context.environment
-        )
+        let impact =
+            run.plan?.impact
+            ?? run.store.impact(
+                of: run.previews,
+                since: context.store,
+                in: context.environment
+            )
         self.notes = (run.needsApproval ? impact.onceApproved : impact).notes
         self.dates = Set(impact.impacts.flatMap { [$0.from, $0.until] }.compactMap(\.self))
     }
 
     private var losses: [String] { self.notes.filter { $0.kind == .loss }.map(\.text.english) }
+
+    /// Whether the reader can choose a time for the change.
+    var isSchedulable: Bool {
+        self.hasChangeSets && self.run.isAboutFlags && !self.change.isSensitive
+    }
 
     /// Identifies what the reader has seen.
     private var fingerprint: String {
@@ -61,7 +68,7 @@ struct ChangeReview: PanelView {
         return self.prompt(name)
     }
 
-    func step(objection: String = "") -> ChangeStep {
+    func step(objection: String = "", timeProblem: PanelFailure? = nil) -> ChangeStep {
         let back = self.backButton(self.say("Back", "Volver"))
         guard !self.run.writes.isEmpty || self.change.summary != nil else {
             let text = self.say("This would change nothing.", "Esto no cambiaría nada.")
@@ -74,12 +81,16 @@ struct ChangeReview: PanelView {
         let verb =
             self.run.needsApproval
             ? self.here("Request approval", "Solicitar aprobación") : self.change.verb
+        let label: HTML =
+            self.isSchedulable && !self.run.needsApproval
+            ? "<span data-unless=\"later\">\(verb)</span><span data-if=\"later\">\(self.here("Schedule", "Programar"))</span>"
+            : "\(verb)"
         let button: HTML =
-            "<button class=\"button \(self.change.isDestructive || !self.losses.isEmpty ? "stop" : "go")\">\(verb)</button>"
+            "<button class=\"button \(self.change.isDestructive || !self.losses.isEmpty ? "stop" : "go")\">\(label)</button>"
         let reason = self.say("Reason, for the history", "Motivo, para el historial")
         return ChangeStep(
             title: self.change.title,
-            status: objection.isEmpty ? 200 : 409,
+            status: timeProblem != nil ? 400 : objection.isEmpty ? 200 : 409,
             contents: """
                 <form method="post" action="\(self.context.address.link)">
                 \(self.form.carried)\(HTML.hidden([("_seen", self.fingerprint)]))
@@ -92,6 +103,7 @@ struct ChangeReview: PanelView {
                 \(each: self.run.warnings, { .notice(.warn, .message($0, in: self.format.language)) })</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
                 \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
+                \(if: self.isSchedulable, ScheduleField(context: self.context).html(self.form, problem: timeProblem?.detail))
                 \(if: self.run.needsApproval, self.approvalNotice)
                 \(if: self.needsRenewal(for: self.change), self.renewalNotice)
                 <progress hidden aria-label="\(self.say("Saving", "Guardando"))"></progress>

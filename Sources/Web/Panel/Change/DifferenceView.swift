@@ -23,7 +23,7 @@ struct DifferenceView: PanelView {
     let context: PanelContext
 
     /// Fields that the cluster sets by itself, or that are secret.
-    private static let unsaid: Set = [
+    static let unsaid: Set = [
         "revision", "created_revision", "created_at", "created_by", "updated_at", "updated_by",
         "revoked_at", "release", "recorded_start", "recorded_end", "salt", "sha256", "organization",
         "phase", "level",

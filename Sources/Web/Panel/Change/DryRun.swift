@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import FlagStore
 internal import Flags
 internal import Service
 
@@ -12,9 +13,35 @@ struct DryRun {
     private(set) var warnings: [Phrase] = []
     /// The writes that change something; those that need approval are proposals.
     private(set) var writes: [WriteRequest] = []
+    /// The plan of the writes as one change set; `nil` if they are made one by one.
+    private(set) var plan: ChangeSetPlan?
     private var positions: [[String]: Int] = [:]
 
     var needsApproval: Bool { self.writes.contains(where: \.isProposal) }
+
+    /// Whether the writes change only flags and segments.
+    var isAboutFlags: Bool {
+        !self.writes.isEmpty
+            && self.writes.allSatisfy {
+                let part = ChangePart($0.command)
+                return part.isAllowed && [.flag, .segment].contains(part.object.kind)
+            }
+    }
+
+    /// Plans a change set; throws what the cluster would answer to it.
+    init(_ request: some ChangeSetRequest, in context: PanelContext) async throws {
+        // The limits of the wire protocol apply to forms, too.
+        for write in (request as? ChangeRequest)?.changes ?? [] {
+            _ = try WriteRequest.decode(write.encode())
+        }
+        let (plan, after) = try await context.plan(request)
+        (self.store, self.plan) = (after, plan)
+        self.previews = plan.objects.previews(seenFrom: context.environment)
+        self.warnings = Array(plan.warnings.prefix(PanelLimits.differencesMax))
+        self.writes = plan.parts.map {
+            WriteRequest(command: $0.command, isProposal: plan.environmentToAsk != nil)
+        }
+    }
 
     /// Throws what the cluster would answer to the first write that it rejects.
     init(_ writes: [WriteRequest], in context: PanelContext) throws {

@@ -40,7 +40,8 @@ struct FieldWords: PanelView {
         )
     }
 
-    private func cut(_ texts: [String]) -> [String] {
+    /// As many texts, and as much of each, as a difference shows.
+    func cut(_ texts: [String]) -> [String] {
         let (count, letters) = (PanelLimits.differencesMax, PanelLimits.differenceLettersMax)
         return texts.prefix(count).map { $0.count > letters ? $0.prefix(letters) + "…" : $0 }
             + (texts.count > count ? [self.more(texts.count - count)] : [])

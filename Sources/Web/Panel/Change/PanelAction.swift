@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Turns a form into writes; `ChangeFlow` reviews and commits them.
 protocol PanelAction: PanelView {
@@ -25,6 +26,8 @@ struct PanelChange {
     var verb: String
     /// In order; `basedOn` is the revision of the object that the action has read.
     var writes: [WriteRequest]
+    /// A request that drafts its own writes, instead of `writes`.
+    var request: (any ChangeSetRequest)?
     /// A change of the cluster itself, instead of writes.
     ///
     /// Its form is its confirmation.
@@ -47,7 +50,7 @@ struct PanelChange {
     var isSensitive = false
     /// Whether its form is confirmation enough, so that there is no review.
     var isImmediate = false
-    /// Whether the order of the writes does not matter, so that they are sent together.
+    /// Whether the order of the writes does not matter, so that single ones are sent concurrently.
     var isUnordered = false
     /// New texts for the `data-words` elements of an editor: their kind, and the text.
     var sentences: [(String, String)] = []

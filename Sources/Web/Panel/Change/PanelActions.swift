@@ -9,6 +9,8 @@ enum PanelActions {
             ReleaseStartAction.self, ReleaseControlAction.self, ProposalDecideAction.self,
             EmergencyRollbackAction.self, AlertAcknowledgeAction.self,
             ExperimentStartAction.self, ExperimentStopAction.self,
+            FlagPromoteAction.self, FlagCloneAction.self, ProposalCommentAction.self,
+            ChangeSetCancelAction.self, ChangeUndoAction.self,
 
             // Monitoring.
             TransferAction.self,

@@ -13,7 +13,7 @@ struct PanelContext: Sendable {
     private let backend: any PanelBackend
     let request: WebRequest
     let visit: PanelVisit
-    let address: PanelAddress
+    private(set) var address: PanelAddress
     /// The part of the state that the caller may read.
     let store: CallerView
     /// Whether the node is cut off from the cluster, or behind it.
@@ -76,6 +76,46 @@ struct PanelContext: Sendable {
             records throws(Status) in
             try records.reusing(question) { () throws(LedgerError) in try read(records) }
         }
+    }
+
+    /// The plan of a change set with the caller's rights, and the state after it.
+    func plan(
+        _ request: some ChangeSetRequest
+    ) async throws(Status) -> (plan: ChangeSetPlan, after: CallerView) {
+        let (store, backend) = (self.store, self.backend)
+        let zone: @Sendable (String) -> TimeZoneRules? = { backend.timeZone(named: $0) }
+        guard request.readsRecords else { return try store.plan(request, timeZone: zone) }
+        // Reads of pages wait for no revision, but a plan needs the records of the whole state.
+        _ = try await self.ask(
+            AuditRequest(
+                organization: self.environment.organization,
+                environment: self.environment.environment,
+                limit: 1,
+                atLeast: store.applied,
+                newestFirst: true
+            )
+        )
+        return try await backend.records(of: self.environment, for: store) {
+            records throws(Status) in
+            try store.plan(request, records: records, timeZone: zone)
+        }
+    }
+
+    /// The same request in another environment that the caller may read.
+    func moved(to environment: EnvironmentID) -> PanelContext {
+        var context = self
+        context.address = PanelAddress(environment, self.address.section, self.address.rest)
+        return context
+    }
+
+    /// The reader's format in the organization's time zone, in which changes are scheduled.
+    var organizationFormat: ReaderFormat {
+        ReaderFormat(
+            language: self.format.language,
+            region: self.format.region,
+            zone: self.backend.timeZone(named: self.organization?.timeZone ?? "") ?? .utc,
+            now: self.now
+        )
     }
 
     /// Runs the Prometheus queries of a write that has passed its dry run, and returns warnings about them.

@@ -46,11 +46,17 @@ struct FlagLifecycleAction: PanelAction {
         }
         let experiment: HTML =
             "<a href=\"\(self.link(.experiments, "new", query: [("flag", flag.key.rawValue)]))\">\(ExperimentStartPage(self.context).title)…</a>"
+        let clone = self.opener(
+            self.tell("Clone…", "Clonar…"),
+            dialog: "clone",
+            needs: .prepare,
+            class: ""
+        )
         let isIdle = flag.isOn && flag.release == nil && flag.experiment == nil
         return """
             <details class="menu more"><summary class="button">\(self.say("More", "Más"))\(icon: .down)</summary>
             <form class="sheet" method="post" action="\(self.link(to: Self.self))">\
-            \(HTML.hidden([("key", flag.key.rawValue)]))\(if: isIdle, experiment)\(buttons)</form></details>
+            \(HTML.hidden([("key", flag.key.rawValue)]))\(if: isIdle, experiment)\(if: self.hasChangeSets && !flag.isArchived, clone)\(buttons)</form></details>
             """
     }
 

@@ -11,9 +11,15 @@ struct FlagNotices: PanelView {
     var html: HTML {
         let releases = self.link(.releases)
         let proposals = self.store.proposals(in: self.environment, includeFinished: false)
-        let isProposed = proposals.contains {
-            $0.subject == self.flag.key.rawValue && $0.segment == nil && $0.setting == nil
-        }
+        let isProposed =
+            proposals.contains {
+                $0.subject == self.flag.key.rawValue && $0.segment == nil && $0.setting == nil
+                    && $0.kind != ChangeSet.kind
+            }
+            || self.store.changeSets(changing: self.flag.key, in: self.environment).contains {
+                $0.state == .proposed
+            }
+        let unstarted = self.startAdvice(for: self.flag).map { HTML.notice(.warn, "<p>\($0)</p>") }
         let isPaused = self.store.hasPausedRelease(self.flag, in: self.environment)
         let owned = self.tell(
             "<p>A <a href=\"\(releases)\">\(if: isPaused, "paused ")release</a> controls the percentage and the audience. Abort it to change them by hand.</p>",
@@ -37,7 +43,7 @@ struct FlagNotices: PanelView {
             "<p>Para volver a usar este flag, restaura una revisión de su historial o elige Más, Reabrir.</p>"
         )
         return """
-            <div id="notices">\(measured ?? "")\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
+            <div id="notices">\(measured ?? "")\(unstarted ?? "")\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
             \(if: self.flag.status == .rolledBack && !self.flag.isArchived, .notice(.undo, rolledBack))</div>
             """
     }

@@ -2,6 +2,7 @@ internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 
 /// One flag: who gets it, why, with what results, and its history.
 struct FlagPage: PanelPage {
@@ -34,6 +35,7 @@ struct FlagPage: PanelPage {
             \(self.summary(reach))
             \(ReachView(context: self.context).bar(reach))
             \(FlagNotices(context: self.context, flag: self.flag).html)
+            <div id="scheduled">\(ComingChanges(self.context, of: self.flag.key).html)</div>
             <div class="flagcols"><div><h2>\(self.say("Who gets it", "Quién lo recibe")) <small>\(self.say(
                 "evaluated top to bottom, the first match decides",
                 "se evalúa de arriba abajo, la primera coincidencia decide"
@@ -45,6 +47,7 @@ struct FlagPage: PanelPage {
             <section id="past" aria-labelledby="history"><h2 id="history">\(self.say("History", "Historial"))</h2>
             \(self.history?.list ?? "")</section>
             \(FlagOverrideAction(context: self.context).dialog(for: self.flag))
+            \(FlagCloneAction(context: self.context).dialog(for: self.flag))
             """
     }
 
@@ -88,8 +91,11 @@ struct FlagPage: PanelPage {
             flag.labels.owner.isEmpty
             ? "" : self.say("Owner: ", "Responsable: ") + flag.labels.owner
         let notes = ([flag.name, flag.description, owner] + flag.labels.tags).filter { !$0.isEmpty }
+        let across: HTML =
+            "<a class=\"button\" href=\"\(self.link(.flags, self.title, "environments"))\">\(icon: .globe)\(self.say("Environments", "Entornos"))</a>"
         let links: HTML = """
             <a class="button" href="\(self.link(.flags, self.title, "edit"))">\(icon: .edit)\(self.say("Edit", "Editar"))</a>
+            \(if: self.store.environments(of: self.environment.organization).count > 1, across)
             \(if: flag.release == nil && flag.experiment == nil, ReleaseStartPage.link(self.context, flag: self.title))
             """
         return """

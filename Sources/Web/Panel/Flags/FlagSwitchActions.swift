@@ -80,7 +80,36 @@ struct FlagBulkAction: PanelAction {
             writes: try flags.flatMap { try self.writes(for: $0, form) }
         )
         change.isDestructive = ["off", "archive"].contains(form["do"])
+        if self.hasChangeSets { change.undo = ChangeUndoAction(context: self.context).button }
+        if form["do"] == "archive" {
+            self.describeArchiving(flags.filter { !$0.isArchived }, in: &change)
+        }
         return change
+    }
+
+    /// Names the flags that are in use first, instead of the same difference for each.
+    private func describeArchiving(_ flags: [Flag], in change: inout PanelChange) {
+        let (active, others) = (flags.filter(\.isOn), flags.filter { !$0.isOn })
+        let all = self.count(flags.count, ("flag", "flags"), ("flag", "flags"))
+        let some = self.count(
+            active.count,
+            ("is active", "are active"),
+            ("está activo", "están activos")
+        )
+        change.title =
+            self.say("Archive \(all)", "Archivar \(all)") + (active.isEmpty ? "" : "; \(some)")
+        change.verb = self.here("Archive \(all)", "Archivar \(all)")
+        change.effect = self.say(
+            "Applications use the default in their code.",
+            "Las aplicaciones usan el valor predeterminado de su código."
+        )
+        let groups = [
+            (self.say("Active", "Activos"), active), (self.say("Not active", "No activos"), others),
+        ]
+        let items = groups.filter { !$0.1.isEmpty }.map { name, flags -> HTML in
+            "<li><b>\(name)</b>\(self.flagWords.some(flags.map(\.key.rawValue), max: PanelLimits.bulkFlagsMax))</li>"
+        }
+        change.summary = "<ul class=\"deltas\">\(items)</ul>"
     }
 
     private func writes(for flag: Flag, _ form: PanelForm) throws -> [WriteRequest] {

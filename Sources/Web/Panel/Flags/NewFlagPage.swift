@@ -29,6 +29,11 @@ struct NewFlagPage: PanelPage {
             ("draft", self.say("Draft", "Borrador")),
             ("release", self.say("Release", "Lanzamiento")),
         ]
+        let places = [
+            ("here", self.say("Only ", "Solo ") + self.environment.environment),
+            ("every", self.say("All environments", "Todos los entornos")),
+        ]
+        let hasOthers = self.store.environments(of: self.environment.organization).count > 1
         let keyHint = self.say(
             "Your code uses this key. It cannot change later.",
             "Tu código usa esta clave. No se puede cambiar después."
@@ -58,6 +63,7 @@ struct NewFlagPage: PanelPage {
             \(self.choice(self.say("Lifetime", "Duración"), "life", lives, until))
             <div class="choose"><label for="owner">\(self.say("Owner", "Responsable"))</label>\
             <div><input id="owner" name="owner" value="\(self.person(self.context.caller.actor))"></div></div>
+            \(if: hasOthers, self.choice(self.say("Create in", "Crear en"), "places", places))
             \(self.choice(self.say("Start as", "Empezar como"), "start", starts, next))
             <div class="acts"><button class="button go"\(self.needs(.prepare))>\(self.say("Create flag…", "Crear flag…"))</button>
             <a class="button" href="\(self.link(.flags))">\(self.say("Cancel", "Cancelar"))</a></div></form>
@@ -100,17 +106,23 @@ struct FlagCreateAction: PanelAction {
                 Variation(name: $0, value: try self.value(form.exact($0), type: form["type"]))
             }
         }
+        let (flag, isEverywhere) = (try definition.validated(), form["places"] == "every")
+        let others = self.store.environments(of: self.environment.organization).map(\.id).filter {
+            isEverywhere && $0 != self.environment
+        }
         return PanelChange(
             title: self.say("Create \(key)", "Crear \(key)"),
-            verb: self.here("Create", "Crear"),
-            writes: [
+            verb: isEverywhere
+                ? self.say("Create in all environments", "Crear en todos los entornos")
+                : self.here("Create", "Crear"),
+            writes: ([self.environment] + others).map {
                 WriteRequest(
-                    command: .createFlag(self.environment, try definition.validated()),
+                    command: .createFlag($0, flag),
                     choosesClientSide: true,
                     writesFloats: form["type"] == "number"
                         && Value.isFloat(form["on"] + form["off"])
                 )
-            ],
+            },
             destination: { _ in
                 form["start"] == "release"
                     ? self.link(.releases, "new", query: [("flag", key)]) : self.link(.flags, key)

@@ -118,17 +118,34 @@ struct PanelFrame: PanelView {
     }
 
     private var environments: [HTML] {
-        let here = self.context.address.section
-        let section = PanelSection.navigation.contains(here) ? here : .flags
-        return self.store.environments(of: self.environment.organization).map(\.id)
+        self.store.environments(of: self.environment.organization).map(\.id)
             .map {
                 self.choice(
-                    PanelAddress($0, section).link,
+                    self.address(in: $0).link,
                     self.badge($0),
                     $0.environment,
                     isHere: $0 == self.environment
                 )
             }
+    }
+
+    /// The same section in another environment; a flag stays open, or is offered for promotion.
+    private func address(in other: EnvironmentID) -> PanelAddress {
+        let here = self.context.address
+        if here.section == .flags, let key = here.rest.first {
+            if self.store.flag(other, FlagKey(key)) != nil {
+                return PanelAddress(other, .flags, here.rest)
+            }
+            if here.rest.last == "environments"
+                || self.store.flag(self.environment, FlagKey(key)) != nil
+            {
+                return PanelAddress(other, .flags, [key, "environments"])
+            }
+        }
+        return PanelAddress(
+            other,
+            PanelSection.navigation.contains(here.section) ? here.section : .flags
+        )
     }
 
     private var organizations: HTML {

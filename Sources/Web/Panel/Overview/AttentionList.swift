@@ -80,8 +80,8 @@ struct AttentionList: PanelView {
             "proposal-\(proposal.id)",
             .people,
             self.say(
-                "A change of \(proposal.subject) waits for an approval",
-                "Un cambio de \(proposal.subject) espera una aprobación"
+                "A change of \(self.subject(of: proposal)) waits for an approval",
+                "Un cambio de \(self.subject(of: proposal)) espera una aprobación"
             ),
             self.origin(proposal.proposedBy, proposal.proposedAt, proposal.reason),
             self.open(.releases, self.say("Review", "Revisar"))

@@ -26,7 +26,7 @@ struct ProposalsView: PanelView {
         let analyzed = all.suffix(Self.analyzedMax).map(\.id)
         return """
             <section id="proposals"><h2>\(self.say("Waiting for approval", "Esperan aprobación"))</h2>
-            <ul class="todo requests">\(each: all.reversed().prefix(PanelLimits.rowsMax), { self.row($0, showsEffects: analyzed.contains($0.id)) })</ul>
+            <ul class="todo requests">\(each: all.reversed().prefix(PanelLimits.rowsMax), { self.row($0, isDetailed: analyzed.contains($0.id)) })</ul>
             \(if: all.count > PanelLimits.rowsMax, "<p>\(self.more(all.count - PanelLimits.rowsMax))</p>")</section>
             """
     }
@@ -40,7 +40,7 @@ struct ProposalsView: PanelView {
             let author = self.person(proposal.proposedBy)
             return """
                 <li>\(self.format.time(proposal.finishedAt ?? proposal.proposedAt))<span><b>\(self.person(proposal.finishedBy))</b> \(verb) \
-                \(self.say("the proposal of \(author) for", "la propuesta de \(author) para")) \(proposal.subject) \
+                \(self.say("the proposal of \(author) for", "la propuesta de \(author) para")) \(self.subject(of: proposal)) \
                 <span class="any">\(proposal.finishedReason)</span></span></li>
                 """
         }
@@ -51,6 +51,9 @@ struct ProposalsView: PanelView {
     /// What approving it would change.
     func difference(_ proposal: Proposal) -> HTML {
         let (view, id) = (DifferenceView(context: self.context), self.environment)
+        if let set = self.changeSet(of: proposal) {
+            return self.difference(set, showsEffects: false)
+        }
         if let plan = proposal.experiment {
             return
                 "<p class=\"diff\">\(ExperimentStartPage(self.context).title)</p>\(ExperimentPlanView(context: self.context, plan: plan).html)"
@@ -86,13 +89,33 @@ struct ProposalsView: PanelView {
         return "<p class=\"diff\">\(text)</p>"
     }
 
-    private func row(_ proposal: Proposal, showsEffects: Bool) -> HTML {
-        let language = self.format.language
-        let effects = (showsEffects ? self.store.impact(of: proposal).notes : []).map {
-            note -> HTML in "<p>\(HTML.message(note.text, in: language)).</p>"
+    private func difference(_ set: ChangeSetView, showsEffects: Bool) -> HTML {
+        let time: HTML =
+            "<p class=\"diff\">\(icon: .clock)\(self.say("Scheduled for", "Programado para el")) \(set.time)</p>"
+        return "\(if: set.set.at != nil, time)\(set.difference(showsEffects: showsEffects))"
+    }
+
+    /// The differences and effects of a proposal, as far as they are cheap unless `isDetailed`.
+    private func details(_ proposal: Proposal, isDetailed: Bool) -> HTML {
+        if let set = self.changeSet(of: proposal) {
+            return isDetailed ? self.difference(set, showsEffects: true) : ""
         }
+        let effects = (isDetailed ? self.store.impact(of: proposal).notes : []).map {
+            note -> HTML in "<p>\(HTML.message(note.text, in: self.format.language)).</p>"
+        }
+        return "\(self.difference(proposal))\(effects)"
+    }
+
+    /// An open proposal; `place` names its environment in a list of several.
+    func row(_ proposal: Proposal, isDetailed: Bool, place: HTML = "") -> HTML {
         let words = ReleaseWords(context: self.context)
-        let needed = max(1, self.store.environment(self.environment)?.approvals ?? 0)
+        let needed = self.store.approvalsNeeded(for: proposal)
+        let conflict = self.changeSet(of: proposal)?.conflict.map {
+            self.tell(
+                "Outdated. \($0). Reject it, and ask again.",
+                "Desactualizada. \($0). Recházala y proponla de nuevo."
+            )
+        }
         let outdated = self.tell(
             "Outdated: its subject has changed since this proposal. Reject it, and ask again.",
             "Desactualizada: su objeto cambió después de esta propuesta. Recházala y proponla de nuevo."
@@ -102,14 +125,30 @@ struct ProposalsView: PanelView {
             <button class="button go" name="approve" value="1"\(words.approving(author: proposal.proposedBy, proposal.approvals))>\(self.say("Approve…", "Aprobar…"))</button>
             """
         return """
-            <li id="proposal-\(proposal.id.description)">\(icon: .people)<div><p><b>\(proposal.subject)</b>\(self.person(proposal.proposedBy)), \
+            <li id="proposal-\(proposal.id.description)">\(icon: .people)<div><p><b>\(self.subject(of: proposal)) \(place)</b>\(self.person(proposal.proposedBy)), \
             \(self.format.time(proposal.proposedAt))\(if: !proposal.reason.isEmpty, ": “\(proposal.reason)”"). \
-            \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(needed)).</p>\(self.difference(proposal))\(effects)\
-            \(if: proposal.state == .outdated, .notice(.warn, outdated))</div>
+            \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(UInt32(needed))).</p>\(self.details(proposal, isDetailed: isDetailed))\
+            \(if: proposal.state == .outdated, .notice(.warn, conflict ?? outdated))\
+            \(ProposalCommentAction(context: self.context).html(proposal))</div>
             <form class="acts" method="post" action="\(self.link(to: ProposalDecideAction.self))">\(HTML.hidden([("proposal", proposal.id.description)]))\
             \(if: proposal.state == .open, approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\
             \(isOwn ? self.say("Withdraw…", "Retirar…") : self.say("Reject…", "Rechazar…"))</button></form></li>
             """
+    }
+}
+
+extension PanelView {
+    /// The change set of a proposal; `nil` if it proposes a single change.
+    func changeSet(of proposal: Proposal) -> ChangeSetView? {
+        guard proposal.kind == ChangeSet.kind else { return nil }
+        return self.store.changeSet(proposal.id, in: self.environment).map {
+            ChangeSetView(context: self.context, set: $0)
+        }
+    }
+
+    /// The name of the object or the objects that a proposal changes.
+    func subject(of proposal: Proposal) -> String {
+        self.changeSet(of: proposal)?.title ?? proposal.subject
     }
 }
 
@@ -132,11 +171,18 @@ struct ProposalDecideAction: PanelAction {
             kind: .decideProposal(self.environment, id, isApproved: form.has("approve"))
         )
         return PanelChange(
-            title: verb + self.say(" the change of ", " el cambio de ") + proposal.subject,
+            title: verb + self.say(" the change of ", " el cambio de ")
+                + self.subject(of: proposal),
             verb: self.here(verb, verb),
             writes: [WriteRequest(command: .tenancy(command))],
             summary: "<div>\(view.difference(proposal))</div>",
-            isSensitive: form.has("approve") && proposal.setting.map(self.lowersApprovals) == true
+            isSensitive: form.has("approve")
+                && self.settings(in: proposal).contains(where: self.lowersApprovals)
         )
+    }
+
+    /// The settings of environments that a proposal would replace.
+    private func settings(in proposal: Proposal) -> [Environment] {
+        proposal.setting.map { [$0] } ?? self.store.settings(in: proposal)
     }
 }

@@ -70,7 +70,8 @@ struct ReleaseStartAction: PanelAction {
             isOn: true
         )
         definition.rollout = .none
-        guard self.store.environment(self.environment)?.approvals ?? 0 == 0 else {
+        guard self.hasChangeSets || self.store.environment(self.environment)?.approvals ?? 0 == 0
+        else {
             throw InputError(
                 self.say(
                     "\(flag.key) is off, and this environment requires approvals. Turn it on at 0 % first; start when that is approved.",

@@ -77,6 +77,7 @@ struct ReleaseStartPage: PanelPage {
             <div data-if="regions">\(HTML.field(self.say("Regions, in order", "Regiones, en orden"), "regions", "", "placeholder=\"AR, CO, MX\""))</div>
             <div data-if="custom">\(steps)</div>
             \(GuardrailFields(context: self.context, isRelease: true, serversOnly: self.experiment?.plan.serversOnly == true).html(self.experiment?.plan.guardrails ?? []))
+            \(if: self.hasChangeSets, ScheduleField(context: self.context).html())
             <div class="acts"><button class="button go"\(self.needs(.release))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>
             <a class="button" href="\(self.link(.releases))">\(self.say("Cancel", "Cancelar"))</a></div></form>
             """

@@ -3,10 +3,11 @@ internal import Flags
 internal import Markup
 internal import TimeZones
 
-/// Releases as stairs on a common axis of ten days.
+/// Releases as stairs, and scheduled changes as steps, on a common axis of ten days.
 struct ReleaseTimeline: PanelView {
     let context: PanelContext
     let releases: [Release]
+    let coming: [ChangeSet]
 
     private static let day: Int64 = 86_400_000
     private static let daysBefore: Int64 = 4
@@ -42,11 +43,28 @@ struct ReleaseTimeline: PanelView {
                 unfinished.filter { $0.stepStartedAt > self.context.now }
             ),
             (self.say("Ended", "Terminados"), self.releases.filter { !$0.isUnfinished }),
-        ].filter { !$0.1.isEmpty }
+        ].map { ($0.0, $0.1.map { self.lane($0) }) }
+        let coming = (
+            self.say("Coming", "Próximos cambios"),
+            self.coming.prefix(PanelLimits.rowsMax).map { self.lane($0) }
+        )
+        let all = (groups.dropLast() + [coming] + groups.suffix(1)).filter { !$0.1.isEmpty }
         return """
             <section id="timeline"><h2>\(self.say("Past, running, planned", "Pasados, en curso y planeados"))</h2><div class="lanes">
             <div class="lane days" aria-hidden="true"><span></span><svg>\(days)</svg><span></span></div>
-            \(each: groups, { "<h3>\($0.0)</h3><ul>\(each: $0.1, self.lane)</ul>" })</div></section>
+            \(each: all, { "<h3>\($0.0)</h3><ul>\($0.1)</ul>" })</div></section>
+            """
+    }
+
+    private func lane(_ set: ChangeSet) -> HTML {
+        let view = ChangeSetView(context: self.context, set: set)
+        let today = "\(Double(self.x(self.context.now)) / 10)%"
+        return """
+            <li class="lane release"><span class="name">\(icon: .clock)<a href="#set-\(set.id.description)">\(view.title)</a></span>\
+            <svg aria-hidden="true"><svg viewBox="0 0 1000 46" preserveAspectRatio="none" width="100%" height="100%">\
+            <path class="plan" d="M\(self.x(set.at ?? set.createdAt)) 45V6H1000"/></svg>\
+            <line class="today" x1="\(today)" x2="\(today)" y1="0" y2="100%"/></svg>\
+            <span class="said-of">\(self.say("Scheduled", "Programado"))<small>\(view.time)</small></span></li>
             """
     }
 

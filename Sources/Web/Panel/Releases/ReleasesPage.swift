@@ -5,7 +5,7 @@ internal import Gateway
 internal import Markup
 internal import Service
 
-/// Changes that wait for approval, running releases with their controls, and the timeline.
+/// Changes that wait for approval, scheduled changes, running releases with their controls, and the timeline.
 struct ReleasesPage: PanelPage {
     let context: PanelContext
     /// Unfinished ones first.
@@ -25,23 +25,26 @@ struct ReleasesPage: PanelPage {
     var contents: HTML {
         let proposals = ProposalsView(self.context)
         let start = ReleaseStartPage.link(self.context, flag: "")
-        guard !self.releases.isEmpty else {
+        let coming = ComingChanges(self.context)
+        let waiting: HTML =
+            "\(proposals.open)\(ApprovalInbox(context: self.context).html)\(coming.html)"
+        guard !self.releases.isEmpty || !coming.sets.isEmpty else {
             let text = self.say(
                 "A release raises the percentage of a flag step by step, and waits for time or approvals in between.",
                 "Un lanzamiento sube el porcentaje de un flag paso a paso, y entre pasos espera tiempo o aprobaciones."
             )
             return """
-                <div class="head"><h1>\(self.title)</h1></div>\(proposals.open)
+                <div class="head"><h1>\(self.title)</h1></div>\(waiting)
                 \(self.empty(self.say("No releases yet", "Aún no hay lanzamientos"), text, action: start))\(proposals.decided)
                 """
         }
         let pagination = Pagination(self.context, total: self.releases.count)
         let shown = Array(self.releases[pagination.range])
         return """
-            <div class="head"><h1>\(self.title)</h1>\(start)</div>\(proposals.open)
+            <div class="head"><h1>\(self.title)</h1>\(start)</div>\(waiting)
             \(each: shown.filter(\.isUnfinished), { RunningRelease(self.context, $0, measurements: self.measurements)?.html ?? "" })
-            \(ReleaseTimeline(context: self.context, releases: shown).html)
-            \(pagination.footer(csv: "releases"))\(proposals.decided)
+            \(ReleaseTimeline(context: self.context, releases: shown, coming: coming.sets).html)
+            \(if: !self.releases.isEmpty, pagination.footer(csv: "releases"))\(proposals.decided)
             """
     }
 

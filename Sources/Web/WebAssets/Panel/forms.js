@@ -58,6 +58,8 @@ function advance(step) {
     const review = dialog('review')
     review.replaceChildren(step)
     if (!review.open) review.showModal()
+    const refused = $('[aria-invalid]', step)
+    if (refused) return refused.focus()
     return ($('[name=_typed], [name=_reason]:not([type=hidden])', step) ?? $('h2', step))?.focus({ preventScroll: true })
   }
   const next = $('[data-next]', step)?.getAttribute('href')

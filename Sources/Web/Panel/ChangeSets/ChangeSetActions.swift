@@ -1,0 +1,61 @@
+internal import BanderaClientProtocol
+internal import Flags
+internal import Markup
+internal import Service
+
+/// Cancels a scheduled change set.
+struct ChangeSetCancelAction: PanelAction {
+    static let name = "change-set-cancel"
+    static let right = AccessAction.readReleases
+    let context: PanelContext
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        let set = try self.existing(self.store.changeSet(form.revision("id"), in: self.environment))
+        let view = ChangeSetView(context: self.context, set: set)
+        let command = TenancyCommand(kind: .cancelChangeSet(set.organization, set.id))
+        return PanelChange(
+            title: self.say(
+                "Cancel the scheduled change of \(view.title)",
+                "Cancelar el cambio programado de \(view.title)"
+            ),
+            verb: self.say("Cancel the change", "Cancelar el cambio"),
+            writes: [WriteRequest(command: .tenancy(command))],
+            effect: self.say(
+                "None of its changes will be made.",
+                "No se hará ninguno de sus cambios."
+            ),
+            summary: "<div><p>\(view.time)</p>\(view.difference())</div>",
+            isDestructive: true
+        )
+    }
+}
+
+/// Takes back a change set, or a single change.
+struct ChangeUndoAction: PanelAction {
+    static let name = "change-undo"
+    static let right = AccessAction.prepare
+    let context: PanelContext
+
+    /// The button for the ID of a set, or the revision of a change.
+    func button(_ id: Revision) -> HTML {
+        self.button(
+            self.tell("Undo…", "Deshacer…"),
+            Self.self,
+            [("id", id.description)],
+            class: "link"
+        )
+    }
+
+    func change(_ form: PanelForm) throws -> PanelChange {
+        PanelChange(
+            title: self.say("Undo the change", "Deshacer el cambio"),
+            verb: self.here("Undo", "Deshacer"),
+            writes: [],
+            request: UndoRequest(
+                organization: self.environment.organization,
+                id: try form.revision("id"),
+                terms: ChangeTerms()
+            )
+        )
+    }
+}

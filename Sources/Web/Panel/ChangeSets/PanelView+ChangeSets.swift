@@ -1,0 +1,20 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Service
+
+extension PanelView {
+    /// Whether the cluster's format level has change sets.
+    var hasChangeSets: Bool { self.store.format >= FormatLevel.events }
+
+    /// The request that makes writes together; `nil` if they can only be made one by one.
+    func changeSet(of writes: [WriteRequest]) -> ChangeRequest? {
+        guard self.hasChangeSets, let organization = writes.first?.command.organization,
+            writes.allSatisfy({
+                ChangePart($0.command).isAllowed && $0.command.organization == organization
+            })
+        else { return nil }
+        return ChangeRequest(organization: organization, changes: writes, terms: ChangeTerms())
+    }
+}
