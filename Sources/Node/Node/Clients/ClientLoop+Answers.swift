@@ -15,7 +15,9 @@ extension ClientLoop {
         _ compute: @escaping @Sendable () throws(Status) -> Answer
     ) {
         let packer = call.packer
-        self.compute(call, for: organization, { () throws(Status) in packer.pack(try compute()) }) {
+        self.compute(call, for: organization) { () throws(Status) in
+            packer.pack(try compute())
+        } then: {
             call.answer($0)
         }
     }

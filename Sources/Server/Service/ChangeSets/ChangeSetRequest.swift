@@ -5,8 +5,9 @@ package import Flags
 package import Ledger
 package import TimeZones
 
-/// A request that makes a change set. It only says which changes it wants: planning, approvals, scheduling and
-/// committing are the same for all.
+/// A request that makes a change set.
+///
+/// It only says which changes it wants: planning, approvals, scheduling and committing are the same for all.
 package protocol ChangeSetRequest: ServedRequest, ChangeSetMessage {
     /// Whether `draft(in:)` reads the history.
     var readsRecords: Bool { get }

@@ -72,7 +72,9 @@ extension ChangedObjects.Item {
         }
     }
 
-    /// The change as answers list it. A flag's documents are those of files, so an archived flag has none.
+    /// The change as answers list it.
+    ///
+    /// A flag's documents are those of files, so an archived flag has none.
     package var change: ObjectChange {
         var (before, after) = (Value.null, Value.null)
         switch (self.first, self.last) {

@@ -57,7 +57,7 @@ enum ProposalRendering {
         return Document(text: lines.joined(separator: "\n") + self.comments(proposal)) { json in
             json.beginObject()
             json.member("proposal", self.heading(proposal))
-            json.member("changes", set.plans.flatMap(\.changes).map(\.shownDifference))
+            json.member("changes", set.plans.flatMap(\.changes).map(\.difference))
             set.plans.flatMap(\.effects).writeMember(to: &json)
             if let found = set.changeSets.first { json.member("change_set", found.document) }
             if !set.problem.isEmpty { json.member("problem", set.problem) }

@@ -60,7 +60,7 @@ struct ScheduleRendering {
 
     private func lines(of response: ChangeResponse) -> [String] {
         var lines = response.changes.map { change in
-            let text = DifferenceRendering.lines(change.shownDifference)
+            let text = DifferenceRendering.lines(change.difference)
             guard !change.environment.isEmpty else { return text }
             let end = text.firstIndex(of: "\n") ?? text.endIndex
             return "\(text[..<end]) (\(change.environment))\(text[end...])"
@@ -103,12 +103,5 @@ struct ScheduleRendering {
             let plural = tally.kind == "company" ? "companies" : "\(tally.kind)s"
             return "\(tally.action) \(tally.count) \(tally.count == 1 ? tally.kind : plural)"
         }.joined(separator: ", ")
-    }
-}
-
-extension ObjectChange {
-    /// The values that differ.
-    var shownDifference: Difference {
-        Difference(kind: self.kind, subject: self.subject, before: self.before, after: self.after)
     }
 }

@@ -41,7 +41,7 @@ struct EnvironmentDiffCommand: AsyncParsableCommand {
             var differences: [Difference] = []
             while true {
                 let page = try await session.client.call(request)
-                differences += page.differences.map(\.shownDifference)
+                differences += page.differences.map(\.difference)
                 guard page.hasMore, let last = page.differences.last else { break }
                 (request.after, request.atLeast) = ("\(last.kind)/\(last.subject)", page.revision)
             }
