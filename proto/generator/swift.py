@@ -14,6 +14,7 @@ import answers
 import apipage
 import commands
 import fields
+import fileschema
 import labels
 import methods
 import openapi
@@ -80,6 +81,7 @@ def main() -> None:
     (sources / "MCP" / "Generated" / "Tools.swift").write_text(tools.write(contract, offered))
     described = openapi.write(contract, offered)
     (sources / "Gateway" / "Generated" / "APIDocuments.swift").write_text(apipage.documents(described))
+    (sources / "CLI" / "Generated" / "FileSchema.swift").write_text(fileschema.write(contract))
     for file in spoken:
         name = Path(file.path).stem.capitalize() + "+Messages.swift"
         (folder / name).write_text(wire.file(file, partial(declaration, contract)))

@@ -28,6 +28,7 @@ struct Bandera: AsyncParsableCommand {
             AlertCommand.self, OrganizationCommand.self, EnvironmentCommand.self,
             PlanCommand.self, CompanyCommand.self, MemberCommand.self, TokenCommand.self,
             WhoAmICommand.self, ApplyCommand.self, DiffCommand.self, ExportCommand.self,
+            ValidateCommand.self,
             HistoryCommand.self, AuditCommand.self, UsageCommand.self, MetricsCommand.self,
             OverviewCommand.self, PanelCommand.self, MCPCommand.self,
             ExampleCommand.self, ExplainCommand.self, ManPagesCommand.self, VersionCommand.self,

@@ -4,8 +4,13 @@ enum ProgramLimits {
     static let releaseWait = Duration.seconds(3_600)
     static let releaseWaitMax = Duration.seconds(30 * 86_400)
     static let releaseWaitInterval = Duration.milliseconds(500)
-    /// Bytes of a file that is applied or compared.
+    /// Bytes of the files that are applied or compared.
     static let fileBytesMax = 64 << 20
+    /// Files that are applied or compared together.
+    static let filesMax = 20_000
+    /// Bytes of differences in Markdown, and characters of a line: GitHub's comments have 65,536.
+    static let markdownBytesMax = 55_000
+    static let markdownLineMax = 1_000
     /// Bytes of history after which `history prune --archive` starts a new file.
     static let archiveBytes = 16 << 20
     /// Values of such a file; each use of an alias counts.

@@ -120,24 +120,23 @@ def test_a_file_is_refused_before_the_question(shop, tmp_path):
         assert b"cannot become draft" in terminal.output and b"[y/N]" not in terminal.output
 
 
-def test_losses_between_the_writes_of_a_file_are_told(shop, tmp_path):
-    def apply(members, **flag):
+def test_nobody_loses_a_flag_between_the_changes_of_a_file(shop, tmp_path):
+    def losses(members, **flag):
         segments = [{"key": key, "included": [user]} for key, user in zip("ab", members)]
         flags = [{"key": "beta", "status": "active", "enabled": True, **flag}]
         (file := tmp_path / "flags.json").write_text(json.dumps({"segments": segments, "flags": flags}))
         answer = bandera("apply", "-f", str(file), *shop.place)
         bandera("flag", "get", "beta", "--linearizable", *shop.place)
-        return messages(answer)
+        return [effect for effect in answer.get("effects", []) if effect["kind"] == "loss"]
 
     def rules(segment):
         return [{"id": "r", "clauses": [{"operator": "segment", "values": [segment]}], "serve": {"variation": "on"}}]
 
-    passing = ["some users lose flag beta for a moment, while the changes are made"]
-    apply(["ana", "luis"], rules=rules("a"))
-    assert apply(["luis", "ana"], rules=rules("b")) == passing
+    losses(["ana", "luis"], rules=rules("a"))
+    assert losses(["luis", "ana"], rules=rules("b")) == []
     override = {"level": "user", "subject": "ana", "variation": "on"}
-    assert apply(["luis", "ana"], overrides=[override]) == passing
-    assert apply(["luis", "ana"], rules=rules("b")) == passing
+    assert losses(["luis", "ana"], overrides=[override]) == []
+    assert losses(["luis", "ana"], rules=rules("b")) == []
 
 
 def test_a_repeated_option_is_named(shop):

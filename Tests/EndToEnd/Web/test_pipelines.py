@@ -13,7 +13,8 @@ from cluster import NODES, Client, Organization, bandera, kill_node, leader, new
 from proxy import Proxy
 
 PAGE = Path(__file__).parents[3] / "Sources/Documentation/Guides/Pipelines.md"
-CREATE_TOKEN, JOB, CURL, REPEATING_CURL = re.findall(r"```sh\n(.*?)```", PAGE.read_text(), re.S)
+EXAMPLES = re.findall(r"```sh\n(.*?)```", PAGE.read_text(), re.S)
+CREATE_TOKEN, JOB, CURL, REPEATING_CURL, PULL_REQUEST, MERGE, APPROVE = EXAMPLES
 KEY = "new_checkout"
 WAIT = f"exec bandera release wait {KEY}"
 
@@ -49,6 +50,14 @@ class Project(Organization):
 
     def control(self, action):
         bandera("release", action, KEY, **self.place)
+
+    def approver(self):
+        """The operator created the job's token, so the approver needs a token from somebody else."""
+        client, role = self.operator, {"role": "organization_admin"}
+        for name in "ana", "luis":
+            client.change("PUT", f"{self.path}/members/{name}", role)
+            client = Client(client.change("POST", f"{self.path}/tokens", role | {"id": name, "member": name})["secret"])
+        return client
 
     def scoped(self, *scopes, **fields):
         token = {"id": new_name(), "environment": "production", "scopes": scopes} | fields
@@ -92,6 +101,26 @@ def test_jobs_survive_the_loss_of_their_node(project, tmp_path):
         start_dead_nodes()
 
 
+def test_flags_go_from_git_through_review_to_production(project, tmp_path):
+    def job(script, token, **variables):
+        project.catch_up()
+        return ends(project.job(f"cd {tmp_path}\n{script}", BANDERA_TOKEN=token, **variables), 0)
+
+    reviewer = project.approver().token
+    bandera("environment", "put", f"{project.name}/production", "--approvals", "1")
+    (tmp_path / "flags").mkdir()
+    (tmp_path / "flags/checkout.yaml").write_text(f"ignore: [state]\nflags: [{{key: {KEY}, owner: ana}}]")
+    (tmp_path / "flags/search.yaml").write_text("flags: [{key: search, enabled: true, status: active}]")
+    job(PULL_REQUEST, project.scoped("read").token)
+    assert "+ flag search" in (tmp_path / "comment.md").read_text()
+    printed = job(MERGE, project.deploy.token, COMMIT="abc")
+    assert printed.startswith("Approve proposal ") and job(MERGE, project.deploy.token, COMMIT="abc") == printed
+    assert project.operator.get(f"{project.flags}/search").status_code == 404
+    job(APPROVE, reviewer, PROPOSAL=printed.split()[-1])
+    assert bandera("flag", "get", "search", "--linearizable", **project.place)["enabled"]
+    assert job(MERGE, project.deploy.token, COMMIT="abc") == "unchanged\n"
+
+
 def test_job_rolls_back_after_its_timeout(project):
     ends(project.job(JOB.replace("2h", "100ms")), 7)
     ends(project.job(f"{WAIT} --for rolled_back"), 0)
@@ -124,12 +153,7 @@ def test_later_release_does_not_end_the_wait(project):
 @pytest.mark.parametrize("decision, status", [("approve", 0), ("reject", 6)])
 def test_earlier_release_is_not_taken_for_a_proposed_one(project, decision, status):
     ends(project.job(f"{WAIT} --release {project.start('50%')}"), 0)
-    # The operator created the job's token, so the approver needs a token from somebody else.
-    approver = project.operator
-    for name in "ana", "luis":
-        role = {"role": "organization_admin"}
-        approver.change("PUT", f"{project.path}/members/{name}", role)
-        approver = Client(approver.change("POST", f"{project.path}/tokens", role | {"id": name, "member": name})["secret"])
+    approver = project.approver()
     project.operator.change("PUT", project.environment, {"approvals": 1})
     proposal = project.start("100%", "--propose")
     job = project.waiting(WAIT)

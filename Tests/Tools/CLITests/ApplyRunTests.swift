@@ -64,9 +64,9 @@ import Testing
         var state = CurrentState()
         state.organizations["acme"] = Organization(id: "acme", name: "Acme")
         let most = ProgramLimits.changesInFlightMax
-        #expect(ApplyRun(steps, reason: "", on: state).inFlight == most)
+        #expect(SingleWrites(steps, reason: "", on: state).inFlight == most)
         state.organizations["acme"]?.quotas.writesPerSecond = 7
-        #expect(ApplyRun(steps, reason: "", on: state).inFlight == 7)
+        #expect(SingleWrites(steps, reason: "", on: state).inFlight == 7)
     }
 
     @Test("After an error nothing more is begun, and what was begun is awaited")
@@ -100,11 +100,13 @@ import Testing
         func text(_ count: Int, isVerbose: Bool) throws -> [Substring] {
             let flags = (0..<count).map { "{key: f\($0)}" }.joined(separator: ", ")
             let steps = try ApplyPlanTests.steps("flags: [\(flags)]")
+            var outcome = ApplyOutcome(count: count)
             let revisions = [Revision](repeating: Revision(1), count: count)
+            outcome.add(revisions, of: StepSet.all(of: steps)[0])
             let before = ApplyRendering.changes(steps, isVerbose: isVerbose).text
             let after = ApplyRendering.document(
                 steps,
-                at: revisions,
+                outcome,
                 in: "acme/production",
                 isVerbose: isVerbose
             )

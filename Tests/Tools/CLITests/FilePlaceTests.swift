@@ -68,7 +68,7 @@ import Testing
                 == "no differences in acme/production, acme/staging"
         )
         #expect(
-            ApplyRendering.document(steps, at: nil, in: two.subject).text
+            ApplyRendering.document(steps, ApplyOutcome(), in: two.subject).text
                 .hasSuffix("2 changes would be made in acme/production, acme/staging")
         )
     }

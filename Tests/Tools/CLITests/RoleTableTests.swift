@@ -24,7 +24,7 @@ import Testing
         "cluster restore", "cluster verify-backup",
         "node", "demo", "version", "certificates init", "certificates issue", "cluster recover",
         "certificates renew", "certificates show", "drill list", "drill report",
-        "explain", "man-pages", "experiment plan",
+        "explain", "man-pages", "validate", "experiment plan",
     ]
 
     private static let folder: String = Repository.root + "/Sources/Documentation"

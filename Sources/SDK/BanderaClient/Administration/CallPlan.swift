@@ -170,7 +170,8 @@ package struct CallPlan: Sendable {
             self.code(of: status),
             self.text(status, otherwise: "\(status.code)")
         )
-        error.reason = status.detail?.reason ?? ""
+        // Only a node of an earlier release lacks a method.
+        error.reason = status.code == .unimplemented ? "FORMAT_LEVEL" : status.detail?.reason ?? ""
         return error
     }
 

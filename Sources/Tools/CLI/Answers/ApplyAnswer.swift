@@ -4,13 +4,16 @@ internal import Flags
 /// The steps of `apply`.
 struct ApplyAnswer: JSONAnswer {
     let steps: [ApplyStep]
-    /// The revisions that the steps ended with; `nil` for a dry run.
-    let revisions: [Revision]?
+    let outcome: ApplyOutcome
     let effects: [UserEffect]
 
     func write(to json: inout JSONWriter) {
         json.beginObject()
-        json.member("dry_run", self.revisions == nil)
+        let (outcome, sets) = (self.outcome, self.outcome.times)
+        json.member("dry_run", outcome.isDryRun)
+        json.member("state", outcome.state)
+        json.member("change_set", sets.count == 1 ? sets[0].id.rawValue : nil)
+        json.member("at", sets.count == 1 ? sets[0].at?.rfc3339 : nil)
         json.members("applied", Array(self.steps.enumerated())) { item, json in
             let step = item.element
             json.beginObject()
@@ -18,7 +21,11 @@ struct ApplyAnswer: JSONAnswer {
             json.member("kind", step.difference.kind)
             json.member("environment", step.environment?.description)
             json.member("subject", step.difference.subject)
-            json.member("revision", self.revisions?[item.offset].rawValue)
+            json.member(
+                "revision",
+                outcome.isDryRun ? nil : outcome.revisions[item.offset]?.rawValue
+            )
+            json.member("change_set", outcome.isDryRun ? nil : outcome.sets[item.offset]?.rawValue)
             json.member("differences", step.difference.entries)
             json.endObject()
         }

@@ -34,6 +34,7 @@ extension ApplyPlan {
         if wanted.salt.isEmpty { wanted.salt = present.salt }
         if wanted.bucketBy.isEmpty { wanted.bucketBy = present.bucketBy }
         wanted.keepUnsaid(of: present, said: item.said)
+        for field in item.ignored.inOrder { wanted.take(field, from: present) }
         wanted.keepControlled(of: known)
         wanted = try self.completed(wanted)
         let difference = Difference(

@@ -40,7 +40,13 @@ enum ApplyPlan {
             {
                 item.definition.clientSide = false
             }
-            steps += try self.flag(item, current.flags[item.environment]?[item.definition.key])
+            let known = current.flags[item.environment]?[item.definition.key]
+            for var step in try self.flag(item, known) {
+                // Not all credentials can read the environment.
+                step.choosesClientSide =
+                    item.said.contains(.clientSide) || environments[item.environment] != nil
+                steps.append(step)
+            }
         }
         return steps + (isPruning ? try self.pruning(current, desired) : [])
     }
@@ -61,6 +67,29 @@ enum ApplyPlan {
         throw .usage(
             "the file has archived flags: \(names.joined(separator: ", "))",
             next: "remove them from the file, or restore them first:\(commands.joined())"
+        )
+    }
+
+    /// Refuses steps that would take a flag out of a rollback, and names all of them.
+    static func checkRollbacks(
+        in steps: [ApplyStep],
+        from current: CurrentState
+    ) throws(CommandFailure) {
+        let flags = steps.compactMap { step -> (place: EnvironmentID, key: FlagKey)? in
+            guard let place = step.environment, let wanted = step.definition,
+                current.flags[place]?[wanted.key]?.status == .rolledBack,
+                wanted.status != .rolledBack, wanted.status != .draft
+            else { return nil }
+            return (place, wanted.key)
+        }
+        guard !flags.isEmpty else { return }
+        let names = flags.map { "\($0.place)/\($0.key)" }.joined(separator: ", ")
+        let commands = flags.map { "\n  bandera flag reopen \($0.key) -e \($0.place)" }.joined()
+        throw CommandFailure(
+            .failed,
+            "nothing was changed: the file changes the status of flags that were rolled back: \(names)",
+            next: "to keep them rolled back, add 'ignore: [state]' to them in the file; to release "
+                + "them again, reopen them first:\(commands)"
         )
     }
 

@@ -2,29 +2,18 @@ internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Flags
 
-/// Makes the steps of a plan, many at a time.
+/// Makes the steps of a plan as one change set for each organization.
 struct ApplyRun: Sendable {
     let steps: [ApplyStep]
-    let reason: String
-    /// The number of steps that are sent before the first one is acknowledged.
-    let inFlight: Int
+    /// The `source` of the change sets.
+    let source: String
+    let terms: WriteTerms
+    /// The state that the steps start from.
+    let current: CurrentState
     /// The effects of all steps on users.
     var effects: [UserEffect] = []
     /// Whether a person is going to be asked, who must see refusals and warnings first.
     var isJudgedFirst = false
-
-    /// The steps of `plan`; an organization with a quota of changes gets no more at a time.
-    init(_ plan: [ApplyStep], reason: String, on current: CurrentState) {
-        self.steps = plan
-        self.reason = reason
-        let quotas = Set(plan.map(\.organization)).compactMap { owner in
-            current.organizations[owner].map { Int($0.quotas.writesPerSecond) }
-        }
-        self.inFlight = min(
-            ProgramLimits.changesInFlightMax,
-            quotas.filter { $0 > 0 }.min() ?? .max
-        )
-    }
 
     /// Prints the changes and makes them; for a dry run, only has the cluster check them.
     ///
@@ -33,137 +22,119 @@ struct ApplyRun: Sendable {
         in session: ClusterSession,
         on subject: String,
         isVerbose: Bool,
-        isDryRun: Bool,
         check: () async throws -> Void = {},
         confirm: () throws -> Void = {}
     ) async throws {
-        func answer(at revisions: [Revision]?) {
+        func answer(_ outcome: ApplyOutcome) {
             session.answer(
                 ApplyRendering.document(
                     self.steps,
-                    at: revisions,
+                    outcome,
                     in: subject,
                     effects: self.effects,
                     isVerbose: isVerbose
                 )
             )
         }
-        guard !isDryRun else {
-            answer(at: nil)
+        let sets = StepSet.all(of: self.steps)
+        var shown: Set<String> = []
+        guard !self.terms.isDryRun else {
+            answer(ApplyOutcome())
             try await check()
-            _ = try await self.judge(in: session)
-            return
+            return try await self.judge(sets, in: session, shown: &shown)
         }
         try await check()
         if session.format == .table, !self.steps.isEmpty {
             session.answer(ApplyRendering.changes(self.steps, isVerbose: isVerbose))
         }
-        let warnings = self.isJudgedFirst ? try await self.judge(in: session) : []
+        // A single set needs no trial: the cluster refuses it as a whole.
+        let isJudged = self.isJudgedFirst || sets.count > 1
+        if isJudged { try await self.judge(sets, in: session, shown: &shown) }
         try confirm()
-        answer(at: try await self.make(in: session, shown: warnings))
-    }
-
-    /// Makes the changes; returns the last revision of each step.
-    private func make(
-        in session: ClusterSession,
-        shown: Set<String>
-    ) async throws(CommandFailure) -> [Revision] {
-        Interruption.endsCommand()
-        defer { Interruption.endsProgram() }
-        var revisions = [Revision](repeating: .zero, count: self.steps.count)
-        var done = 0
-        var progress = ProgressBar(total: self.steps.count)
-        for wave in self.steps.waves {
-            let outcome = await Concurrently.run(
-                wave,
-                limit: self.inFlight,
-                goesOn: { count in
-                    progress.show(done + count)
-                    return !Interruption.isRequested
-                },
-                { index in try await self.make(self.steps[index], in: session, shown: shown) }
-            )
-            for (index, revision) in outcome.results { revisions[index] = revision }
-            done += outcome.results.count
-            guard let first = outcome.errors.first else {
-                if done < self.steps.count, Interruption.isRequested {
-                    progress.clear()
-                    throw self.interruption(after: done)
-                }
+        var outcome = ApplyOutcome(count: self.steps.count)
+        for (done, set) in sets.enumerated() {
+            let response = try await self.send(set, after: sets[..<done], in: session, &shown)
+            guard let response else {
+                if !isJudged { try await self.judge(sets, in: session, shown: &shown) }
+                try await self.writeSingly(set, into: &outcome, in: session, shown: shown)
                 continue
             }
-            progress.clear()
-            throw self.failure(first, others: outcome.errors.count - 1, after: done)
+            outcome.add(response, of: set)
         }
-        progress.clear()
-        return revisions
+        answer(outcome)
     }
 
-    /// Lets the cluster check the steps that do not depend on others; returns the warnings that it printed.
-    private func judge(in session: ClusterSession) async throws(CommandFailure) -> Set<String> {
-        let steps = self.steps.judgeable
-        let outcome = await Concurrently.run(Array(steps.indices), limit: self.inFlight) { index in
-            var warnings: [String] = []
-            for command in steps[index].judgedAlone {
-                let terms = WriteTerms(
-                    reason: self.reason,
-                    basedOn: steps[index].basis,
-                    isDryRun: true
-                )
-                let mutation = steps[index].mutation(command)
-                warnings += try await mutation.write(in: session, on: terms).warnings
+    /// Has the cluster check the sets, and prints their warnings.
+    private func judge(
+        _ sets: [StepSet],
+        in session: ClusterSession,
+        shown: inout Set<String>
+    ) async throws {
+        var claims: Set<String> = []
+        for set in sets {
+            // A host is only free once an earlier organization has given it up.
+            let own = set.steps.flatMap(\.claims)
+            defer { claims.formUnion(own) }
+            guard claims.isDisjoint(with: own) else { continue }
+            guard let plan = try await self.send(set, isTrial: true, in: session, &shown) else {
+                shown.formUnion(try await self.singleWrites(set).judge(in: session))
+                continue
             }
-            return warnings
+            guard plan.approvals > 0, !self.terms.isProposal else { continue }
+            let approvals = plan.approvals == 1 ? "1 approval" : "\(plan.approvals) approvals"
+            throw CommandFailure(
+                .failed,
+                "\(set.failure): the changes need \(approvals)",
+                next: "add --propose, so that others can approve them"
+            )
         }
-        if let first = outcome.errors.first {
-            throw Self.failure(first.error, doing: steps[first.index].name)
-        }
-        return Set(outcome.results.flatMap { $0.1 })
     }
 
-    private func make(
-        _ step: ApplyStep,
+    /// Sends a set and prints its new warnings; `nil` if the cluster can only take single writes.
+    private func send(
+        _ set: StepSet,
+        isTrial: Bool = false,
+        after done: ArraySlice<StepSet> = [],
+        in session: ClusterSession,
+        _ shown: inout Set<String>
+    ) async throws(CommandFailure) -> ChangeResponse? {
+        var terms = self.terms
+        terms.isDryRun = isTrial
+        do throws(BanderaError) {
+            let response = try await session.client.call(set.request(self.source, on: terms))
+            response.warnings.filter { shown.insert($0).inserted }.forEach(StandardStreams.warn)
+            return response
+        } catch {
+            if error.reason == "FORMAT_LEVEL", !terms.isProposal, terms.at.isEmpty { return nil }
+            let failure = CommandFailure(error, doing: set.failure)
+            let others = done.map(\.organization).joined(separator: ", ")
+            throw CommandFailure(
+                failure.status,
+                failure.what + (done.isEmpty ? "" : "; the change sets of \(others) were accepted"),
+                next: error.code == .stale
+                    ? "somebody changed the object meanwhile: check it, and run the command again"
+                    : failure.next
+            )
+        }
+    }
+
+    private func singleWrites(_ set: StepSet) -> SingleWrites {
+        SingleWrites(set.steps, reason: self.terms.reason, on: self.current)
+    }
+
+    private func writeSingly(
+        _ set: StepSet,
+        into outcome: inout ApplyOutcome,
         in session: ClusterSession,
         shown: Set<String>
-    ) async throws -> Revision {
-        var basis = step.basis
-        for command in step.commands {
-            let terms = WriteTerms(reason: self.reason, basedOn: basis, choosesClientSide: true)
-            var mutation = step.mutation(command)
-            mutation.shownWarnings = shown
-            basis = try await mutation.write(in: session, on: terms).revision
-        }
-        return basis
-    }
-
-    private func interruption(after done: Int) -> CommandFailure {
-        .usage(
-            "cancelled; \(done) of \(self.steps.count) changes were made",
-            next: "apply the file again to continue: finished changes are not repeated"
+    ) async throws(CommandFailure) {
+        StandardStreams.warn(
+            "change sets need all nodes upgraded: the changes in \(set.organization) are made one "
+                + "by one, and a failure leaves a part of them applied"
         )
-    }
-
-    private func failure(
-        _ first: (index: Int, error: any Error),
-        others: Int,
-        after done: Int
-    ) -> CommandFailure {
-        let failure = Self.failure(first.error, doing: self.steps[first.index].name)
-        let more = others == 0 ? "" : "; \(others) other changes failed, too"
-        return CommandFailure(
-            failure.status,
-            "\(failure.what)\(more); \(done) of \(self.steps.count) changes were made",
-            next: failure.next.isEmpty
-                ? "fix the cause and apply the file again: finished changes are not repeated"
-                : failure.next
-        )
-    }
-
-    private static func failure(_ error: any Error, doing what: String) -> CommandFailure {
-        switch error {
-        case let failure as CommandFailure: failure
-        case let error as BanderaError: CommandFailure(error, doing: what)
-        default: CommandFailure(.failed, "\(what): \(error)")
-        }
+        let effects = self.current.effects(of: set.steps, now: SystemClock.now, isAtomic: false)
+        let told = Set(self.effects.losses)
+        effects.losses.filter { !told.contains($0) }.forEach(StandardStreams.warn)
+        outcome.add(try await self.singleWrites(set).make(in: session, shown: shown), of: set)
     }
 }

@@ -29,6 +29,8 @@ struct ApplyStep: Sendable {
     var claims: [String] = []
     /// The flag after a step that creates or updates one.
     var definition: FlagDefinition?
+    /// Whether a new flag's `clientSide` holds, and not the default of its environment.
+    var choosesClientSide = true
 
     init(
         _ action: Action,

@@ -23,11 +23,38 @@ enum ApplyWarnings {
                 ? ("a release", self.released) : ("an experiment", Flag.experimentFields)
             let lasting = current.withoutExperiment(known)
             let fields = decided.filter {
-                item.said.contains($0) && item.definition.value(of: $0) != lasting.value(of: $0)
+                item.said.contains($0) && !item.ignored.contains($0)
+                    && item.definition.value(of: $0) != lasting.value(of: $0)
             }
             guard !fields.isEmpty else { return nil }
             return "\(owner) decides \(fields.map(\.rawValue).joined(separator: ", ")) of flag "
                 + "\(known.key) now: the values in the file are ignored"
+        }
+    }
+
+    /// The segments and prerequisites that steps need, and that neither the files nor the cluster have.
+    static func missing(in steps: [ApplyStep], from current: CurrentState) -> [String] {
+        let needing = steps.filter { step in
+            !step.isRemoval
+                && step.needs.contains { $0.hasPrefix("segment ") || $0.hasPrefix("flag ") }
+        }
+        guard !needing.isEmpty else { return [] }
+        var existing = Set(steps.map(\.fullName))
+        for (place, segments) in current.segments {
+            existing.formUnion(segments.keys.map { "segment \(place)/\($0)" })
+        }
+        for (place, flags) in current.flags {
+            existing.formUnion(
+                flags.values.filter { !$0.isArchived }.map { "flag \(place)/\($0.key)" }
+            )
+        }
+        existing.subtract(steps.filter(\.isRemoval).map(\.fullName))
+        return needing.flatMap { step in
+            Set(step.needs).sorted()
+                .filter {
+                    ($0.hasPrefix("segment ") || $0.hasPrefix("flag ")) && !existing.contains($0)
+                }
+                .map { "\(step.subject) needs \($0), which is missing" }
         }
     }
 

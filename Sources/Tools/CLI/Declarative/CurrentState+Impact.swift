@@ -4,22 +4,28 @@ internal import Flags
 internal import Service
 
 extension CurrentState {
-    /// The effects that all steps together have on users; the cluster only sees them one by one.
-    func effects(of steps: [ApplyStep], now: Timestamp) -> [UserEffect] {
+    /// The effects that all steps together have on users; the cluster analyzes only the first flags.
+    ///
+    /// Unless they are atomic, users can also lose a feature between two writes.
+    func effects(of steps: [ApplyStep], now: Timestamp, isAtomic: Bool = true) -> [UserEffect] {
         let places = Dictionary(grouping: steps, by: \.environment)
         return places.keys.compactMap(\.self).sorted().flatMap { place in
-            self.impact(of: places[place] ?? [], in: place, now: now).effects.map { effect in
-                var effect = effect
-                if places.keys.count(where: { $0 != nil }) > 1 { effect.message += " (\(place))" }
-                return effect
-            }
+            self.impact(of: places[place] ?? [], in: place, now: now, isAtomic: isAtomic).effects
+                .map { effect in
+                    var effect = effect
+                    if places.keys.count(where: { $0 != nil }) > 1 {
+                        effect.message += " (\(place))"
+                    }
+                    return effect
+                }
         }
     }
 
     private func impact(
         of steps: [ApplyStep],
         in place: EnvironmentID,
-        now: Timestamp
+        now: Timestamp,
+        isAtomic: Bool
     ) -> ChangeImpact {
         let old = Objects(
             now: now,
@@ -42,7 +48,7 @@ extension CurrentState {
             to: new.source(over: old.source()),
             limit: .max
         )
-        Self.addPassingLosses(of: steps, to: &impact, from: old, uses)
+        if !isAtomic { Self.addPassingLosses(of: steps, to: &impact, from: old, uses) }
         return impact
     }
 

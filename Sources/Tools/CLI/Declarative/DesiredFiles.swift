@@ -63,6 +63,27 @@ struct DesiredFiles {
     }
 }
 
+extension DesiredFiles {
+    /// Reads and merges files; the failure has the errors of all of them.
+    init(
+        _ files: [DeclarativeFile],
+        read: (DeclarativeFile) throws(CommandFailure) -> DesiredState
+    ) throws(CommandFailure) {
+        var parts: [Part] = []
+        var problems: [FileProblem] = []
+        for file in files {
+            do {
+                parts.append(Part(path: file.path, state: try read(file)))
+            } catch {
+                guard !error.problems.isEmpty else { throw error }
+                problems += error.problems
+            }
+        }
+        guard problems.isEmpty else { throw .file(problems) }
+        try self.init(parts)
+    }
+}
+
 extension DesiredFiles.Part {
     /// Whether the file asks for a step: it has the object, or lists the others of its environment.
     func causes(_ step: ApplyStep) -> Bool {

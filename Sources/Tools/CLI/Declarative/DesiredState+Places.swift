@@ -27,10 +27,22 @@ extension DesiredState {
         }
         guard !named.isEmpty else { return }
         let others = named.joined(separator: ", ")
+        let source = self.declaredEnvironment ?? self.places.first { $0 != requested }
+        let advice =
+            source?.organization == requested.organization
+            ? Texts.promotion(from: source, to: requested)
+            : "to use it for \(requested), change 'environment' in the file"
         throw .usage(
             "\(path) is about \(others), but --environment is \(requested)",
-            next: "to use the file as it is, leave out --environment; to use it for \(requested), "
-                + "change 'environment' in the file"
+            next: "to use the file as it is, leave out --environment; \(advice)"
         )
+    }
+}
+
+extension Texts {
+    /// The advice for a file of another environment.
+    static func promotion(from source: EnvironmentID?, to target: EnvironmentID) -> String {
+        "to bring flags to \(target), use 'bandera flag promote KEY --from "
+            + "\(source?.description ?? "ENVIRONMENT") --to \(target)'"
     }
 }

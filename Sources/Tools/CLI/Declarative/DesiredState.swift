@@ -17,6 +17,8 @@ struct DesiredState: Sendable {
         var said: FieldSet<Flag.Field> = []
         /// Whether the file writes a variation as a float, such as `2.0`.
         var writesFloats = false
+        /// The fields that stay with the cluster once the flag exists.
+        var ignored: FieldSet<Flag.Field> = []
     }
 
     var organizations: [Organization] = []
@@ -49,12 +51,14 @@ struct DesiredState: Sendable {
     }
 
     /// The organizations in the file.
-    var owners: [String] {
+    var owners: [String] { self.tenants.union(self.places.map(\.organization)).sorted() }
+
+    /// The organizations of which the file has more than flags and segments.
+    var tenants: Set<String> {
         let all =
             self.organizations.map(\.id) + self.environments.map(\.id.organization)
             + self.plans.map(\.organization) + self.companies.map(\.organization)
-            + self.places.map(\.organization)
-        return Set(all).sorted()
+        return Set(all)
     }
 
     /// An empty state.
@@ -72,6 +76,9 @@ struct DesiredState: Sendable {
         }
         var reader = Reader(file: file, environment: environment, zones: zones)
         try reader.readDefaults(members)
+        reader.collecting { (reader) throws(CommandFailure) in
+            reader.ignored = try file.ignoredFields(in: file.root, at: "")
+        }
         for member in members {
             reader.collecting { (reader) throws(CommandFailure) in try reader.read(member) }
         }
@@ -88,8 +95,7 @@ struct DesiredState: Sendable {
     /// The members at the top of a file.
     static let names = [
         "exported", "organization", "environment", "organizations", "environments", "plans",
-        "companies",
-        "segments", "flags",
+        "companies", "segments", "flags", "ignore", "$schema",
     ]
 }
 
@@ -100,6 +106,8 @@ private struct Reader {
     var environment: EnvironmentID?
     var organization: String?
     var state = DesiredState()
+    /// The fields that all flags of the file leave to the cluster.
+    var ignored: [Flag.Field] = []
     /// All that is wrong with the file.
     private(set) var problems: [FileProblem] = []
     /// Where the item that is being read is, such as `flags[2]`.
@@ -143,7 +151,7 @@ private struct Reader {
 
     mutating func read(_ member: FileNode.Member) throws(CommandFailure) {
         switch member.name {
-        case "organization", "environment": return
+        case "organization", "environment", "ignore", "$schema": return
         case "exported": self.state.exported = try self.file.item(member.node, at: member.name)
         case "organizations":
             try self.each(member) { (reader, node) throws(CommandFailure) in
@@ -217,8 +225,9 @@ private struct Reader {
 
     private static func readFlag(_ reader: inout Reader, _ node: FileNode) throws(CommandFailure) {
         let (environment, undated) = try reader.placed(node)
+        let ignored = try reader.file.ignoredFields(in: node, at: reader.place)
         let (rest, dependsOnZone) = try FileDates.resolved(
-            undated,
+            undated.without("ignore"),
             in: reader.zones[environment.organization],
             failure: reader.failure
         )
@@ -234,7 +243,8 @@ private struct Reader {
                 environment: environment,
                 definition: definition,
                 said: FieldSet(rest.names.compactMap { Flag.Field(rawValue: $0) }),
-                writesFloats: rest.writesFloats
+                writesFloats: rest.writesFloats,
+                ignored: FieldSet(reader.ignored + ignored)
             )
         )
     }
@@ -319,7 +329,7 @@ private struct Reader {
         guard case .object(let members) = node.content else {
             throw self.failure(at: node.line, Texts.expectedObject)
         }
-        let rest = FileNode(.object(members.filter { $0.name != "environment" }), line: node.line)
+        let rest = node.without("environment")
         guard let own = members.first(where: { $0.name == "environment" }) else {
             guard let environment = self.environment else {
                 throw self.failure(

@@ -116,7 +116,13 @@ struct FileNode: Sendable {
         return variations.contains { $0.member("value")?.isFloat == true }
     }
 
-    private func member(_ name: String) -> FileNode? {
+    /// The object without one member.
+    func without(_ name: String) -> FileNode {
+        guard case .object(let members) = self.content else { return self }
+        return FileNode(.object(members.filter { $0.name != name }), line: self.line)
+    }
+
+    func member(_ name: String) -> FileNode? {
         guard case .object(let members) = self.content else { return nil }
         return members.first { $0.name == name }?.node
     }

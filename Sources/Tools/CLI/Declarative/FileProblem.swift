@@ -14,7 +14,7 @@ extension CommandFailure {
     /// The errors of a file, of which there must be one or more.
     static func file(_ problems: [FileProblem]) -> CommandFailure {
         let max = ProgramLimits.fileProblemsShownMax
-        let problems = problems.sorted { ($0.line ?? 0) < ($1.line ?? 0) }
+        let problems = problems.sorted { ($0.file, $0.line ?? 0) < ($1.file, $1.line ?? 0) }
         var lines = problems.prefix(max).map { Texts.inFile($0.file, line: $0.line, $0.message) }
         if problems.count > max { lines.append("there are \(problems.count - max) more errors") }
         var failure = CommandFailure.usage(lines.joined(separator: "\nerror: "))

@@ -24,8 +24,7 @@ struct LaterChanges: Equatable, Sendable {
         in session: ClusterSession
     ) async throws {
         guard let origin, !steps.isEmpty else { return }
-        if !origin.cluster.isEmpty {
-            let cluster = try await session.client.status().cluster
+        if !origin.cluster.isEmpty, let cluster = try await session.clusterName() {
             guard cluster.isSame(as: origin.cluster) else { return }
         }
         let caller = try await session.client.whoAmI().actor
@@ -66,7 +65,7 @@ struct LaterChanges: Equatable, Sendable {
         }
     }
 
-    /// The same for many objects: reads the whole history of their organizations once.
+    /// The same for many objects: reads the whole history of their environments once.
     private static func rows(
         of steps: [ApplyStep],
         _ candidates: [Int],
@@ -81,9 +80,13 @@ struct LaterChanges: Equatable, Sendable {
             places[names] = index
         }
         var found: [Int: [AuditRow]] = [:]
-        for organization in Set(candidates.map { steps[$0].organization }) {
+        // Some credentials can read only the history of one environment.
+        let whole = Set(places.keys.filter { $0[1].isEmpty }.map { $0[0] })
+        for scope in Set(places.keys.map { [$0[0], whole.contains($0[0]) ? "" : $0[1]] }) {
+            let organization = scope[0]
             var request = AuditRequest(
                 organization: organization,
+                environment: scope[1],
                 after: AuditRow.lastID(of: revision),
                 limit: ProgramLimits.pageRows
             )
@@ -109,18 +112,77 @@ struct LaterChanges: Equatable, Sendable {
         guard let origin, let last = self.items.flatMap(\.rows).map(\.revision).max() else {
             return nil
         }
+        return CommandFailure(
+            .failed,
+            "cannot apply \(path): since it was exported at revision \(origin.revision), others "
+                + self.listing,
+            next: "export again and repeat your edits; to overwrite these changes, set 'revision' "
+                + "under 'exported' in the file to \(last)"
+        )
+    }
+
+    /// The same for a file that was exported from `source`, and names the environment `target`.
+    func failure(
+        _ path: String,
+        from source: EnvironmentID?,
+        to target: EnvironmentID
+    ) -> CommandFailure? {
+        guard !self.items.isEmpty else { return nil }
+        return CommandFailure(
+            .failed,
+            "cannot apply \(path): it was exported from \(source?.description ?? "another environment"), "
+                + "and in \(target) others " + self.listing,
+            next:
+                "\(Texts.promotion(from: source, to: target)); to overwrite these changes, remove "
+                + "'exported' from the file"
+        )
+    }
+
+    private var listing: String {
         let listed = self.items.prefix(Int(ProgramLimits.staleRowsMax))
         let lines = listed.flatMap { [$0.name] + $0.rows.map(AuditRendering.line) }
         let rest = self.items.count - listed.count
         let objects = self.items.count == 1 ? "1 object" : "\(self.items.count) objects"
-        return CommandFailure(
-            .failed,
-            "cannot apply \(path): since it was exported at revision \(origin.revision), others "
-                + "changed \(objects) that it would change back; nothing was changed\n"
-                + (lines + (rest > 0 ? ["and \(rest) more"] : [])).joined(separator: "\n"),
-            next: "export again and repeat your edits; to overwrite these changes, set 'revision' "
-                + "under 'exported' in the file to \(last)"
-        )
+        return "changed \(objects) that it would change back; nothing was changed\n"
+            + (lines + (rest > 0 ? ["and \(rest) more"] : [])).joined(separator: "\n")
+    }
+
+    /// Refuses the steps of a file if they change back changes of others that its export does not have.
+    static func check(
+        _ file: DesiredFiles.Part,
+        _ steps: [ApplyStep],
+        from current: CurrentState,
+        in session: ClusterSession
+    ) async throws {
+        guard let origin = file.state.exported else { return }
+        var own = steps.filter(file.causes)
+        for place in file.state.places where !origin.covers(place) {
+            // The export has none of this environment's changes; a new object undoes none.
+            let changes = try await LaterChanges(
+                of: own.filter { $0.environment == place && $0.action != .create },
+                since: ExportOrigin(cluster: "", revision: .zero),
+                in: session
+            )
+            let source = current.environments.keys.first {
+                ExportOrigin.fingerprint($0.description) == origin.source
+            }
+            if let failure = changes.failure(file.path, from: source, to: place) { throw failure }
+            own.removeAll { $0.environment == place }
+        }
+        let changes = try await LaterChanges(of: own, since: origin, in: session)
+        if let failure = changes.failure(file.path, origin) { throw failure }
+    }
+}
+
+extension ClusterSession {
+    /// The name of the cluster; `nil` if the credentials cannot read its status.
+    func clusterName() async throws(BanderaError) -> String? {
+        do {
+            return try await self.client.status().cluster
+        } catch {
+            guard error.code == .unauthorized else { throw error }
+            return nil
+        }
     }
 }
 

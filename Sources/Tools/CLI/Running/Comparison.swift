@@ -9,13 +9,14 @@ enum Comparison {
     static func run(
         _ options: some ConnectionSource,
         doing what: String,
+        in format: OutputFormat? = nil,
         _ body: (ClusterSession) async throws -> (document: Document, isDifferent: Bool)
     ) async throws {
         do {
             var isDifferent = false
             try await ClusterSession.run(options, doing: what, limiting: .bulk) { session in
                 let result = try await body(session)
-                session.answer(result.document)
+                session.answer(result.document, in: format)
                 isDifferent = result.isDifferent
             }
             if isDifferent { throw DifferencesFound() }

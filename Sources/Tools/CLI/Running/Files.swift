@@ -11,11 +11,27 @@ enum Files {
             throw .usage(Texts.cannotRead(path, Self.reason()))
         }
         defer { close(file) }
+        return try self.read(file, named: path, bytesMax: .max)
+    }
+
+    /// Standard input in a message.
+    static let inputName = "standard input"
+
+    /// The bytes of standard input; it stops reading once there are more than `bytesMax`.
+    static func readInput(bytesMax: Int) throws(CommandFailure) -> [UInt8] {
+        try self.read(STDIN_FILENO, named: self.inputName, bytesMax: bytesMax)
+    }
+
+    private static func read(
+        _ file: Int32,
+        named path: String,
+        bytesMax: Int
+    ) throws(CommandFailure) -> [UInt8] {
         var bytes: [UInt8] = []
         var part = [UInt8](repeating: 0, count: 1 << 16)
         while true {
             let count = unsafe Glibc.read(file, &part, part.count)
-            if count == 0 { return bytes }
+            if count == 0 || bytes.count > bytesMax { return bytes }
             if count > 0 {
                 bytes.append(contentsOf: part[..<count])
             } else if errno != EINTR {

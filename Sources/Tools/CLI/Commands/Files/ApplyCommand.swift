@@ -16,22 +16,26 @@ struct ApplyCommand: AsyncParsableCommand {
 
               bandera diff -f flags.yaml
               bandera apply -f flags.yaml --reason "release 42"
+              bandera apply -f flags/ --propose
+
+            The changes in an organization are one change set: they take effect entirely or not at \
+            all. Fields that the file lists under 'ignore' keep their values in existing flags; \
+            'ignore: [state]' stands for enabled, status and rollout_percentage.
 
             The command does not overwrite changes that somebody else makes at the same time or \
             made after the file was exported, or fields that a running release controls.
 
             With table output, the command prints the changes before it makes them, or their counts \
-            if there are many. With --dry-run, the cluster also checks permissions, quotas and \
-            status transitions, except for changes that depend on earlier ones.
+            if there are many. With --dry-run, the cluster also checks permissions, quotas, \
+            status transitions and required approvals.
 
             With --prune, an empty list of flags archives all flags of the environment, and an empty \
             list of segments removes all segments. The command asks first, as it does before users \
             lose a feature. Without a terminal it prints a warning and continues; --yes skips both.
 
-            After Ctrl-C, apply the file again to continue: finished changes are not repeated.
-
-            JSON fields: applied (action, kind, environment, subject, revision, differences); with \
-            --dry-run revision is null. effects (kind, flag, message).
+            JSON fields: state (planned, unchanged, applied, proposed or scheduled), change_set, at, \
+            applied (action, kind, environment, subject, revision, change_set, differences), effects \
+            (kind, flag, message). revision is null until a change is applied.
             """
     )
 
@@ -47,15 +51,23 @@ struct ApplyCommand: AsyncParsableCommand {
     )
     var verbose = false
 
+    @OptionGroup var waiting: WaitingOptions
     @OptionGroup var why: ReasonOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
+        var terms = self.why.terms
+        (terms.isProposal, terms.at) = (self.waiting.isProposal, self.waiting.at ?? "")
         let doing = Texts.cannot("apply", self.source.names)
         try await ClusterSession.run(self.connection, doing: doing, limiting: .bulk) { session in
             let plan = try await self.source.plan(session, self.connection)
             let subject = plan.desired.subject
-            var run = ApplyRun(plan.steps, reason: self.why.reason, on: plan.current)
+            var run = ApplyRun(
+                steps: plan.steps,
+                source: "apply",
+                terms: terms,
+                current: plan.current
+            )
             run.effects = plan.current.effects(of: plan.steps, now: SystemClock.now)
             let isRisky = !run.effects.losses.isEmpty || plan.steps.contains(where: \.isRemoval)
             run.isJudgedFirst = isRisky && !self.yes && Confirmation.isPossible
@@ -63,24 +75,17 @@ struct ApplyCommand: AsyncParsableCommand {
                 in: session,
                 on: subject,
                 isVerbose: self.verbose,
-                isDryRun: self.why.trial.isDryRun,
-                check: { try await self.checkLaterChanges(plan, in: session) },
+                check: { try await self.check(plan, in: session) },
                 confirm: { try self.confirm(run, in: subject) }
             )
         }
     }
 
-    /// Refuses to change back what others changed after a file was exported.
-    private func checkLaterChanges(_ plan: FileOption.Plan, in session: ClusterSession) async throws
-    {
+    /// Refuses to undo a rollback, or the changes that others made after a file was exported.
+    private func check(_ plan: FileOption.Plan, in session: ClusterSession) async throws {
+        try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
         for file in plan.files {
-            guard let origin = file.state.exported else { continue }
-            let changes = try await LaterChanges(
-                of: plan.steps.filter(file.causes),
-                since: origin,
-                in: session
-            )
-            if let failure = changes.failure(file.path, origin) { throw failure }
+            try await LaterChanges.check(file, plan.steps, from: plan.current, in: session)
         }
     }
 

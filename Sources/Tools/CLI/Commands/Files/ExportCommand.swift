@@ -28,9 +28,21 @@ struct ExportCommand: AsyncParsableCommand {
     )
     var compiled = false
 
+    @Option(
+        name: .customLong("flag"),
+        help: ArgumentHelp(
+            "Export only this flag, with the prerequisites and segments that it needs. May be repeated.",
+            valueName: "key"
+        )
+    )
+    var flags: [String] = []
+
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
+        guard !self.all || self.flags.isEmpty else {
+            throw CommandFailure.usage("--all and --flag cannot be used together")
+        }
         try await ClusterSession.run(
             self.connection,
             doing: Texts.cannot("export", "flags"),
@@ -55,12 +67,16 @@ struct ExportCommand: AsyncParsableCommand {
             } else {
                 try await state.load(environment, from: session.client)
             }
+            if !self.flags.isEmpty {
+                try state.keep(self.flags.map { FlagKey($0) }, in: environment)
+            }
             try await state.loadExperiments(from: session.client)
             state.exportWarnings.forEach(StandardStreams.warn)
-            // The credentials of an SDK read flags, but not the status of the cluster.
-            let cluster = try? await session.client.status().cluster
-            let revision = state.revision ?? .zero
-            let origin = cluster.map { ExportOrigin(cluster: $0, revision: revision) }
+            let origin = try await self.origin(
+                of: environment,
+                at: state.revision ?? .zero,
+                in: session
+            )
             var document = ExportDocument.value(state, environment: environment, from: origin)
             if self.compiled { document = ExportDocument.withPrograms(document) }
             // YAML is the default also when the output is not a terminal: people edit the file.
@@ -70,5 +86,24 @@ struct ExportCommand: AsyncParsableCommand {
                 ExportDocument.document(document).rendered(isJSON ? .json : .table)
             )
         }
+    }
+
+    /// The origin of the export; `nil` for an SDK's credentials, which cannot read the history.
+    private func origin(
+        of environment: EnvironmentID,
+        at revision: Revision,
+        in session: ClusterSession
+    ) async throws -> ExportOrigin? {
+        let cluster = try? await session.client.status().cluster
+        if cluster == nil {
+            let authority = try await session.client.whoAmI().authority
+            guard authority.permits(.readHistory, in: environment) else { return nil }
+        }
+        let name = self.all ? environment.organization : environment.description
+        return ExportOrigin(
+            cluster: cluster ?? "",
+            revision: revision,
+            source: ExportOrigin.fingerprint(name)
+        )
     }
 }

@@ -1,13 +1,21 @@
 internal import ArgumentParser
 internal import BanderaClient
+internal import BanderaClientProtocol
 internal import Flags
 internal import TimeZones
 
 /// The files of a command.
 struct FileOption: ParsableArguments {
+    static var help: ArgumentHelp {
+        ArgumentHelp(
+            "A YAML or JSON file, a folder of such files, or - for standard input; several are merged.",
+            valueName: "file"
+        )
+    }
+
     @Option(
         name: [.short, .long],
-        help: ArgumentHelp("A YAML or JSON file; several are merged.", valueName: "file"),
+        help: FileOption.help,
         completion: .file(extensions: ["yaml", "yml", "json"])
     )
     var file: [String]
@@ -32,11 +40,11 @@ struct FileOption: ParsableArguments {
         _ connection: ConnectionOptions
     ) async throws -> DesiredFiles {
         let environment = session.settings.environment
-        var seen: Set<String> = []
-        let files = try self.file.filter { seen.insert($0).inserted }.map(DeclarativeFile.read)
+        let files = try DeclarativeFile.readAll(self.file)
         func read(_ zones: [String: TimeZoneRules]) throws -> DesiredFiles {
-            let states = try files.map { try DesiredState($0, in: environment, zones: zones) }
-            return try DesiredFiles(zip(files, states).map { .init(path: $0.path, state: $1) })
+            try DesiredFiles(files) { file throws(CommandFailure) in
+                try DesiredState(file, in: environment, zones: zones)
+            }
         }
         let desired = try read([:])
         if connection.place.environment != nil, let environment {
@@ -46,6 +54,7 @@ struct FileOption: ParsableArguments {
         var zones: [String: TimeZoneRules] = [:]
         for id in desired.merged.zoned {
             let own = desired.merged.organizations.first { $0.id == id }?.timeZone ?? ""
+            if own.isEmpty { try await session.requireTimeZone(of: id) }
             zones[id] =
                 own.isEmpty
                 ? try await OrganizationTime.zone(of: id, in: session)
@@ -62,6 +71,8 @@ extension FileOption {
         let desired: DesiredState
         let current: CurrentState
         let steps: [ApplyStep]
+        /// The warnings, which are already printed.
+        let warnings: [String]
     }
 
     /// Compares the file with the cluster, and prints the warnings about it.
@@ -74,15 +85,34 @@ extension FileOption {
         let current = try await CurrentState(for: desired, from: session.client)
         let steps = try ApplyPlan.steps(from: current, to: desired, isPruning: self.prune)
         let warnings =
-            ApplyWarnings.ignored(desired, current) + ApplyWarnings.lostFloats(desired, current)
+            files.warnings + ApplyWarnings.missing(in: steps, from: current)
+            + ApplyWarnings.ignored(desired, current) + ApplyWarnings.lostFloats(desired, current)
             + ApplyWarnings.all(about: steps, from: current)
-        (files.warnings + warnings).forEach(StandardStreams.warn)
+        warnings.forEach(StandardStreams.warn)
         session.announce(desired)
-        return Plan(files: files.parts, desired: desired, current: current, steps: steps)
+        return Plan(
+            files: files.parts,
+            desired: desired,
+            current: current,
+            steps: steps,
+            warnings: warnings
+        )
     }
 }
 
 extension ClusterSession {
+    /// Refuses credentials that cannot read an organization's time zone: dates would be read in UTC.
+    fileprivate func requireTimeZone(of organization: String) async throws {
+        let authority = try await self.client.whoAmI().authority
+        guard !authority.permits(.readTenancy, organization: organization) else { return }
+        throw CommandFailure(
+            .unauthorized,
+            "the file has dates without an offset, and these credentials cannot read the time "
+                + "zone of \(organization)",
+            next: "write dates with an offset, such as 2026-12-24T00:00:00-06:00"
+        )
+    }
+
     /// Tells a person who reads JSON what the file is about; tables contain it.
     fileprivate func announce(_ desired: DesiredState) {
         guard self.format == .json, StandardStreams.isErrorTerminal else { return }

@@ -20,7 +20,8 @@ struct CompanyImportCommand: AsyncParsableCommand {
             --text and --number choose another type, as does a heading such as 'zip:text'.
 
             Empty cells and missing columns keep the current values. Companies that are not in the \
-            file are not changed. If a row has an error, nothing is changed.
+            file are not changed. The import is one change set: if a row has an error, nothing is \
+            changed.
 
             The separator can be a comma, a semicolon, a tab or '|', the encoding UTF-8, UTF-16 or \
             Windows-1252. Limits: \(SheetLimits.rowsMax) rows, \(SheetLimits.columnsMax) columns, \
@@ -91,12 +92,13 @@ struct CompanyImportCommand: AsyncParsableCommand {
                 return entry.changes.applied(to: known ?? Company(new: entry.id, of: owner))
             }
             let steps = try ApplyPlan.steps(from: current, to: desired, isPruning: false)
-            try await ApplyRun(steps, reason: self.why.reason, on: current).carryOut(
-                in: session,
-                on: owner,
-                isVerbose: self.verbose,
-                isDryRun: self.why.trial.isDryRun
+            try await ApplyRun(
+                steps: steps,
+                source: "import",
+                terms: self.why.terms,
+                current: current
             )
+            .carryOut(in: session, on: owner, isVerbose: self.verbose)
         }
     }
 

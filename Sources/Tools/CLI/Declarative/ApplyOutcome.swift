@@ -1,0 +1,50 @@
+internal import BanderaClientProtocol
+internal import Flags
+
+/// The result of the steps of a plan.
+struct ApplyOutcome: Sendable {
+    static let applied = ChangeSet.State.applied.rawValue
+
+    /// As in `ChangeResponse`.
+    private(set) var state = ChangeResponse.planned
+    /// The revision that each step ended with; `nil` unless it was applied.
+    private(set) var revisions: [Revision?] = []
+    /// The change set of each step; `nil` if it is in none.
+    private(set) var sets: [Revision?] = []
+    /// The IDs of the change sets, each with the time for which it is scheduled.
+    private(set) var times: [(id: Revision, at: Timestamp?)] = []
+    /// Whether the same changes were already proposed or scheduled.
+    private(set) var isRepeated = false
+
+    /// The result of a dry run.
+    init() {}
+
+    /// The result before any of `count` steps is made.
+    init(count: Int) {
+        self.state = ChangeResponse.unchanged
+        self.revisions = Array(repeating: nil, count: count)
+        self.sets = self.revisions
+    }
+
+    var isDryRun: Bool { self.state == ChangeResponse.planned }
+
+    /// Whether the changes wait for approvals or for their time.
+    var isWaiting: Bool {
+        [ChangeSet.State.proposed.rawValue, ChangeSet.State.scheduled.rawValue].contains(self.state)
+    }
+
+    /// Adds the answer to a change set.
+    mutating func add(_ response: ChangeResponse, of set: StepSet) {
+        guard response.state != ChangeResponse.unchanged else { return }
+        (self.state, self.isRepeated) = (response.state, response.isRepeated)
+        self.times.append((response.id, response.at))
+        for index in set.indices { self.sets[index] = response.id }
+        if response.state == Self.applied { self.add(set.revisions(in: response), of: set) }
+    }
+
+    /// Adds the revisions that the steps of a set ended with.
+    mutating func add(_ revisions: [Revision], of set: StepSet) {
+        self.state = Self.applied
+        for (index, revision) in zip(set.indices, revisions) { self.revisions[index] = revision }
+    }
+}

@@ -1,0 +1,66 @@
+internal import BanderaClient
+internal import BanderaClientProtocol
+internal import Flags
+
+/// The steps of one organization, which become one change set.
+struct StepSet: Sendable {
+    let organization: String
+    let steps: [ApplyStep]
+    /// The positions of the steps among all steps of the plan.
+    let indices: [Int]
+
+    /// The sets of a plan, in the order of their first steps.
+    static func all(of steps: [ApplyStep]) -> [StepSet] {
+        Dictionary(grouping: steps.indices) { steps[$0].organization }
+            .sorted { $0.value[0] < $1.value[0] }
+            .map {
+                StepSet(organization: $0.key, steps: $0.value.map { steps[$0] }, indices: $0.value)
+            }
+    }
+
+    /// The start of an error message; the cluster names the part of a set that has several.
+    var failure: String {
+        self.steps.count == 1 ? self.steps[0].name : Texts.cannot("change", self.organization)
+    }
+
+    func request(_ source: String, on terms: WriteTerms) -> ChangeRequest {
+        let changes = self.steps.flatMap { step in
+            step.commands.map { command in
+                WriteRequest(
+                    command: command,
+                    basedOn: step.basis,
+                    choosesClientSide: step.choosesClientSide
+                )
+            }
+        }
+        return ChangeRequest(
+            organization: self.organization,
+            changes: changes,
+            terms: ChangeTerms(
+                reason: terms.reason,
+                isDryRun: terms.isDryRun,
+                isProposal: terms.isProposal,
+                at: terms.at,
+                listed: 1
+            ),
+            source: source
+        )
+    }
+
+    /// The revision of each step in an applied set, whose parts have consecutive revisions.
+    ///
+    /// The cluster leaves out parts that change nothing. The first step's revision reveals that, and
+    /// all steps then get the last revision of the set.
+    func revisions(in response: ChangeResponse) -> [Revision] {
+        var next = response.revision.rawValue
+        var revisions: [Revision] = []
+        for step in self.steps.reversed() {
+            revisions.append(Revision(next))
+            next -= min(next, UInt64(step.commands.count))
+        }
+        guard revisions.last == response.changes.first?.revision else {
+            return self.steps.map { _ in response.revision }
+        }
+        return revisions.reversed()
+    }
+}

@@ -1,0 +1,116 @@
+internal import BanderaClientProtocol
+internal import Flags
+
+/// Prints the result of `apply`.
+enum ApplyRendering {
+    /// The changes, printed before they are made; their counts if there are many.
+    static func changes(_ steps: [ApplyStep], isVerbose: Bool) -> Document {
+        guard isVerbose || steps.count <= ProgramLimits.changesPrintedMax else {
+            let summary = ApplySummary(steps: steps).text
+            return Document(text: "\(summary) (--verbose prints every change)", json: Value.null)
+        }
+        let lines = steps.map { self.lines($0, at: nil).joined(separator: "\n") }
+        return Document(text: lines.joined(separator: "\n"), json: Value.null)
+    }
+
+    /// What 'bandera diff' prints; `subject` names the environments of the file.
+    static func comparison(_ steps: [ApplyStep], with subject: String) -> Document {
+        let text =
+            steps.isEmpty
+            ? "no differences in \(subject)" : self.changes(steps, isVerbose: true).text
+        return Document(text: text) { json in
+            json.beginObject()
+            json.members("changes", steps) { step, json in
+                json.beginObject()
+                json.member("action", step.action.rawValue)
+                json.member("kind", step.difference.kind)
+                json.member("environment", step.environment?.description)
+                json.member("subject", step.difference.subject)
+                json.member("differences", step.difference.entries)
+                json.endObject()
+            }
+            json.endObject()
+        }
+    }
+
+    /// The comparison as a comment on a pull request.
+    ///
+    /// All text from files and from the cluster is in a code block, whose fence is longer than any in it.
+    static func markdown(_ steps: [ApplyStep], with subject: String, notes: [String]) -> String {
+        let summary = steps.isEmpty ? "no differences" : ApplySummary(steps: steps).text
+        let heading = "### Bandera: \(summary) in `\(subject)`"
+        let all = notes.map { "! \($0)" } + steps.flatMap { self.lines($0, at: nil) }
+        guard !all.isEmpty else { return heading }
+        var (lines, room) = ([String](), ProgramLimits.markdownBytesMax)
+        for line in all {
+            let isLong = line.unicodeScalars.count > ProgramLimits.markdownLineMax
+            let start = String(
+                String.UnicodeScalarView(line.unicodeScalars.prefix(ProgramLimits.markdownLineMax))
+            )
+            lines.append(Table.printable(start) + (isLong ? "…" : ""))
+            room -= lines[lines.count - 1].utf8.count + 1
+            if room < 0 { break }
+        }
+        let text = lines.joined(separator: "\n")
+        let runs = text.utf8.split { $0 != UInt8(ascii: "`") }
+        let fence = String(repeating: "`", count: max(2, runs.map(\.count).max() ?? 0) + 1)
+        let omitted = all.count - lines.count
+        let rest = omitted == 0 ? "" : "\n\nLines left out: \(omitted). `bandera diff` prints all."
+        return "\(heading)\n\n\(fence)diff\n\(text)\n\(fence)\(rest)"
+    }
+
+    /// The change sets and, for those that wait, the commands that go on with them.
+    private static func sets(_ outcome: ApplyOutcome) -> [String] {
+        outcome.times.map { id, at in
+            let time = at.map { " for \($0.rfc3339)" } ?? ""
+            let state = (outcome.isRepeated ? "was already " : "is ") + outcome.state + time
+            guard outcome.isWaiting else { return "change set \(id)" }
+            return outcome.state == ChangeSet.State.proposed.rawValue
+                ? "change set \(id) \(state); others approve it with 'bandera proposal approve \(id)'"
+                : "change set \(id) \(state); cancel it with 'bandera schedule cancel \(id)'"
+        }
+    }
+
+    private static func summary(_ count: Int, in subject: String, isDryRun: Bool) -> String {
+        switch (count, isDryRun) {
+        case (0, _): "nothing to change in \(subject)"
+        case (1, true): "1 change would be made in \(subject)"
+        case (_, true): "\(count) changes would be made in \(subject)"
+        case (1, false): "1 change was made in \(subject)"
+        case (_, false): "\(count) changes were made in \(subject)"
+        }
+    }
+
+    private static func lines(_ step: ApplyStep, at revision: Revision?) -> [String] {
+        let place = step.environment.map { " (\($0))" } ?? ""
+        let note = revision.map { ", revision \($0.description)" } ?? ""
+        let text = DifferenceRendering.lines(step.difference)
+        let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+        return ["\(lines[0])\(place)\(note)"] + lines.dropFirst().map(String.init)
+    }
+
+    /// The steps and their result.
+    ///
+    /// The text of a finished step has no differences, because they were printed before.
+    static func document(
+        _ steps: [ApplyStep],
+        _ outcome: ApplyOutcome,
+        in subject: String,
+        effects: [UserEffect] = [],
+        isVerbose: Bool = true
+    ) -> Document {
+        var lines: [String] = []
+        if outcome.isDryRun, !steps.isEmpty {
+            lines.append(self.changes(steps, isVerbose: isVerbose).text)
+        } else if !outcome.isWaiting, isVerbose || steps.count <= ProgramLimits.changesPrintedMax {
+            lines = steps.enumerated().map { self.lines($1, at: outcome.revisions[$0])[0] }
+        }
+        lines += effects.map(\.line) + self.sets(outcome)
+        if !outcome.isWaiting {
+            let count = outcome.state == ChangeResponse.unchanged ? 0 : steps.count
+            lines.append(self.summary(count, in: subject, isDryRun: outcome.isDryRun))
+        }
+        let answer = ApplyAnswer(steps: steps, outcome: outcome, effects: effects)
+        return Document(text: lines.joined(separator: "\n"), json: answer)
+    }
+}

@@ -1,0 +1,196 @@
+"""`apply`, `diff`, `export` and `validate`: change sets, ignored fields, folders and limited tokens."""
+
+import json
+import os
+import re
+import subprocess
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import jsonschema
+import pytest
+import yaml
+
+from cluster import Organization, new_name
+
+PAGE = Path(__file__).parents[3] / "Sources/Documentation/Guides/Files.md"
+LIVE = {"enabled": True, "status": "active", "rollout_percentage": 100}
+
+
+class Shop(Organization):
+    """An organization, and commands that see all of its earlier changes."""
+
+    def run(self, *arguments, status=0, text="", token=None, place="production"):
+        self.catch_up()
+        environment = os.environ | {"BANDERA_ENVIRONMENT": f"{self.name}/{place}", "BANDERA_OUTPUT": "json"}
+        if token:
+            environment["BANDERA_TOKEN"] = token
+            del environment["BANDERA_CERTIFICATE"], environment["BANDERA_KEY"]
+        command = ["bandera", *map(str, arguments)]
+        result = subprocess.run(command, input=text, env=environment, capture_output=True, text=True, timeout=120)
+        assert result.returncode == status, result.stderr
+        return result
+
+    def apply(self, document, *options, **settings):
+        return self.run("apply", "-f", "-", *options, text=json.dumps(document), **settings)
+
+    def flag(self, key):
+        return self.operator.get(f"{self.flags}/{key}?linearizable=true")
+
+    def token(self, **fields):
+        return self.create_token({"id": new_name(), "environment": "production"} | fields)
+
+
+@pytest.fixture
+def shop():
+    shop = Shop()
+    yield shop
+    shop.remove()
+
+
+def in_segment(key):
+    return [{"id": "r", "clauses": [{"operator": "segment", "values": [key]}], "serve": {"variation": "on"}}]
+
+
+def test_a_file_is_one_change_set_with_a_revision_for_each_object(shop):
+    flags = [{"key": "a", "status": "paused"}, {"key": "b", "rules": in_segment("s")}, {"key": "c", "status": "paused"}]
+    document = {"segments": [{"key": "s"}], "flags": flags}
+    answer = json.loads(shop.apply(document).stdout)
+    assert answer["state"] == "applied" and answer["change_set"]
+    for step in answer["applied"][1:]:
+        assert step["revision"] == json.loads(shop.run("flag", "get", step["subject"]).stdout)["revision"]
+    again = json.loads(shop.apply(document).stdout)
+    assert (again["state"], again["change_set"], again["applied"]) == ("unchanged", None, [])
+
+
+@pytest.mark.parametrize("options", [[], ["--dry-run"]])
+def test_a_refused_change_leaves_all_organizations_as_they_are(shop, options):
+    other = Shop()
+    bad = {"key": "bad", "rules": in_segment("ghost")}
+    for place in shop, other:
+        flags = [{"key": "good"}, bad | {"environment": f"{place.name}/production"}]
+        assert "ghost" in shop.apply({"flags": flags}, *options, status=1).stderr
+        assert shop.flag("good").status_code == 404
+    other.remove()
+
+
+def test_an_import_over_the_quota_changes_nothing(shop, tmp_path):
+    shop.operator.change("PUT", shop.path, {"quotas": {"companies": 2}})
+    (file := tmp_path / "companies.csv").write_text("id\na\nb\nc\n")
+    assert "company c" in shop.run("company", "import", file, status=1).stderr
+    assert "companies" not in json.loads(shop.run("export", "--all").stdout)
+
+
+def test_a_dry_run_fails_if_approvals_are_needed(shop):
+    shop.operator.change("PUT", shop.environment, {"approvals": 1})
+    document = {"flags": [{"key": "a"} | LIVE, {"key": "b"}]}
+    for options in [], ["--dry-run"]:
+        assert "--propose" in shop.apply(document, *options, status=1).stderr
+    assert json.loads(shop.apply(document, "--dry-run", "--propose").stdout)["state"] == "planned"
+    assert shop.flag("b").status_code == 404
+
+
+def test_a_file_is_scheduled(shop):
+    document = {"flags": [{"key": "a"}]}
+    shop.apply(document, "--at", "2001-01-01 09:00", status=1)
+    shop.apply(document, "--at", "", status=2)
+    time = (datetime.now(UTC) + timedelta(days=2)).strftime("%Y-%m-%dT%H:%M")
+    answer = json.loads(shop.apply(document, "--at", time).stdout)
+    assert answer["state"] == "scheduled" and answer["at"].startswith(time)
+    assert answer["applied"][0]["revision"] is None and shop.flag("a").status_code == 404
+
+
+def test_ignored_fields_keep_a_kill_switch_and_a_rollback(shop):
+    flags = [{"key": key} | LIVE for key in "ab"]
+    shop.apply({"ignore": ["state"], "flags": flags})
+    shop.run("flag", "disable", "a")
+    shop.run("flag", "emergency-rollback", "b")
+    refusal = shop.apply({"flags": flags}, status=1).stderr
+    assert "ignore: [state]" in refusal and "bandera flag reopen b" in refusal
+    owned = [flags[0] | {"ignore": ["enabled"], "owner": "ana"}, flags[1] | {"ignore": ["state"]}]
+    (step,) = json.loads(shop.apply({"flags": owned}).stdout)["applied"]
+    assert [entry["path"] for entry in step["differences"]] == ["owner"]
+    assert 'cannot ignore "key"' in shop.apply({"ignore": ["key"], "flags": flags}, status=2).stderr
+
+
+def test_an_export_has_not_seen_another_environment(shop):
+    shop.run("environment", "put", f"{shop.name}/staging")
+    shop.apply({"flags": [{"key": "pay"} | LIVE]}, place="staging")
+
+    def renamed():
+        return json.loads(shop.run("export", place="staging").stdout.replace("/staging", "/production"))
+
+    shop.apply(renamed())
+    shop.run("flag", "disable", "pay", token=shop.token(role="release_manager"))
+    refusal = shop.apply(renamed(), status=1).stderr
+    assert f"flag promote KEY --from {shop.name}/staging --to {shop.name}/production" in refusal
+    released = renamed()
+    del released["exported"]["source"]
+    shop.apply(released)
+
+
+@pytest.mark.parametrize("limit", [{"scopes": ["release"]}, {"role": "release_manager"}])
+def test_limited_tokens_compare_and_apply(shop, limit):
+    shop.operator.change("PUT", shop.environment, {"hide_new_flags": True})
+    shop.create_flag("pay")
+    token = shop.token(**limit)
+    exported = json.loads(shop.run("export", token=token).stdout)
+    shop.run("diff", "-f", "-", text=json.dumps(exported), token=token)
+    exported["flags"].append({"key": "new"})
+    exported["segments"] = [{"key": f"s{number}"} for number in range(40)]
+    shop.apply(exported, token=token)
+    assert json.loads(shop.run("flag", "get", "new").stdout)["client_side"] is False
+    shop.change_flag("pay", enabled=False)
+    assert "others changed 1 object" in shop.apply(exported, token=token, status=1).stderr
+    shop.apply({"plans": [{"id": "PRO"}]}, token=token, status=4)
+    dated = {"flags": [{"key": "new", "start_date": "2040-01-01 09:00"}]}
+    assert "offset" in shop.apply(dated, token=token, status=4).stderr
+
+
+def test_markdown_keeps_text_in_its_block_and_names_a_missing_segment(shop):
+    flags = [{"key": "a", "description": "x\n```\n# @all <img>", "rules": in_segment("ghost")}]
+    result = shop.run("diff", "-f", "-", "--markdown", text=json.dumps({"flags": flags}), status=1)
+    heading, _, first, *block, last = result.stdout.splitlines()
+    assert heading == f"### Bandera: create 1 flag in `{shop.name}/production`"
+    assert (first, last) == ("````diff", "````") and not any(line.startswith(("`", "#")) for line in block)
+    assert block[0] == f"! flag a needs segment {shop.name}/production/ghost, which is missing"
+
+
+def test_one_flag_is_exported_with_all_that_it_needs(shop):
+    needs = [{"flag": "base", "variations": ["on"]}]
+    flags = [{"key": "a", "prerequisites": needs}, {"key": "base", "rules": in_segment("s")}, {"key": "other"}]
+    shop.apply({"segments": [{"key": "s"}, {"key": "unused"}], "flags": flags})
+    exported = json.loads(shop.run("export", "--flag", "a").stdout)
+    assert [each["key"] for each in exported["flags"] + exported["segments"]] == ["a", "base", "s"]
+    shop.run("export", "--flag", "none", status=1)
+
+
+def test_a_folder_is_validated_without_a_cluster(tmp_path):
+    def validate():
+        command = ["bandera", "validate", "-f", tmp_path, "-o", "json"]
+        result = subprocess.run(command, env={"PATH": os.environ["PATH"]}, capture_output=True, timeout=60)
+        return result.returncode, result.stdout and json.loads(result.stdout)
+
+    assert validate()[0] == 2
+    (tmp_path / "team").mkdir()
+    (tmp_path / "team/a.yml").write_text("flags: [{key: a, start_date: '2040-01-01 09:00'}]")
+    (tmp_path / "b.json").write_text('{"$schema": "bandera.schema.json", "flags": [{"key": "b"}]}')
+    for name in ".hidden.yaml", "bandera.schema.json", "README.md":
+        (tmp_path / name).write_text("[")
+    assert validate() == (0, {"files": [f"{tmp_path}/b.json", f"{tmp_path}/team/a.yml"], "objects": 2, "warnings": []})
+    for name in "c.yaml", "d.yaml":
+        (tmp_path / name).write_text("flags:\n- {key: c, colour: red}")
+    status, answer = validate()
+    assert status == 2 and [(Path(each["file"]).stem, each["line"]) for each in answer["errors"]] == [("c", 2), ("d", 2)]
+
+
+def test_the_schema_accepts_the_manual_and_exports(shop):
+    schema = json.loads(shop.run("validate", "--schema").stdout)
+    for example in re.findall(r"```yaml\n(.*?)```", PAGE.read_text(), re.S):
+        # PyYAML reads `on` as a Boolean, as YAML 1.1 does.
+        jsonschema.validate(yaml.safe_load(example.replace(": on}", ": 'on'}")), schema)
+        shop.run("apply", "-f", "-", text=example.replace("initrode/", f"{shop.name}/"))
+    jsonschema.validate(json.loads(shop.run("export", "--all").stdout), schema)
+    for flag in {"key": "a", "colour": "red"}, {"key": "a", "ignore": ["colour"]}:
+        with pytest.raises(jsonschema.ValidationError):
+            jsonschema.validate({"flags": [flag]}, schema)
