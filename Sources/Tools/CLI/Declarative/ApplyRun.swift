@@ -105,7 +105,14 @@ struct ApplyRun: Sendable {
             response.warnings.filter { shown.insert($0).inserted }.forEach(StandardStreams.warn)
             return response
         } catch {
-            if error.reason == "FORMAT_LEVEL", !terms.isProposal, terms.at.isEmpty { return nil }
+            if error.reason == "FORMAT_LEVEL" {
+                guard terms.isProposal || !terms.at.isEmpty else { return nil }
+                throw CommandFailure(
+                    .failed,
+                    "\(set.failure): --propose and --at need change sets, which some nodes lack",
+                    next: "upgrade all nodes first"
+                )
+            }
             let failure = CommandFailure(error, doing: set.failure)
             let others = done.map(\.organization).joined(separator: ", ")
             throw CommandFailure(
