@@ -5,7 +5,7 @@ internal import GRDB
 /// Where each organization's chain of history ends: read when a batch first needs it, and written
 /// when the batch is.
 struct HistoryHeads {
-    /// The kind of rows that are about flags; all others are an `ObjectHistoryRow.Kind`.
+    /// The kind of rows that are about flags; all others are `change_set` or an `ObjectHistoryRow.Kind`.
     static let flagKind = "flag"
     /// Rows that one revision may have: as many as the lowest three bits of an id tell apart.
     static let rowsPerRevisionMax: UInt64 = 8

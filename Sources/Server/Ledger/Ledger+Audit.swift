@@ -9,7 +9,7 @@ package struct AuditSelection: Hashable, Sendable {
     package var organization: String
     /// The only environment; empty means all, and what belongs to none.
     package var environment: String
-    /// `flag` or an `ObjectHistoryRow.Kind`; empty means all.
+    /// `flag`, `change_set` or an `ObjectHistoryRow.Kind`; empty means all.
     package var kind: String
     /// The key or id of one thing; empty means all.
     package var subject: String
@@ -59,6 +59,8 @@ package struct AuditPage: Hashable, Sendable {
     package let hasMore: Bool
     /// The rows up to this revision were pruned.
     package let prunedThrough: Revision
+    /// The ID of the applied change set of each row that has one, by the row's id.
+    package var changeSets: [UInt64: Revision] = [:]
 }
 
 extension Ledger {
@@ -78,7 +80,7 @@ extension Ledger {
             if let cut, selection.after > 0, selection.after < cut.head.lastID { throw cut.refusal }
             let pruned = cut?.revision ?? .zero
             var page: [ChainedRow] = []
-            var bytes = 0
+            var (bytes, hasMore) = (0, false)
             let (sql, arguments) = selection.query
             let statement = try database.cachedStatement(sql: sql)
             let rows = try Row.fetchCursor(statement, arguments: arguments)
@@ -89,12 +91,8 @@ extension Ledger {
                     || RecordedActor(try row.text("actor")).matches(selection.actor)
                 guard isWanted else { continue }
                 guard page.count < count, bytes < bytesMax else {
-                    return AuditPage(
-                        revision: revision,
-                        rows: page,
-                        hasMore: true,
-                        prunedThrough: pruned
-                    )
+                    hasMore = true
+                    break
                 }
                 var chained = try ChainedRow(
                     row,
@@ -105,7 +103,18 @@ extension Ledger {
                 bytes += chained.link.before.utf8.count + chained.link.after.utf8.count
                 page.append(chained)
             }
-            return AuditPage(revision: revision, rows: page, hasMore: false, prunedThrough: pruned)
+            var found = AuditPage(
+                revision: revision,
+                rows: page,
+                hasMore: hasMore,
+                prunedThrough: pruned
+            )
+            var sets = try AppliedSets(database)
+            // Ascending, so that one search answers for all rows up to the next set.
+            for id in page.map(\.link.id).sorted() {
+                found.changeSets[id] = try sets.set(of: id)?.id
+            }
+            return found
         }
     }
 }

@@ -15,16 +15,20 @@ package struct FeedPage<Item: Sendable>: Sendable {
 extension Ledger {
     /// Revisions that one page covers, so that a read stays short if few rows match.
     private static let feedRevisionsMax: Int64 = 100_000
+    private static let feedColumns =
+        "id, organization, environment, kind, subject, time_ms, actor, action, reason, hash, '' AS old_value"
+    private static let partKinds = [HistoryHeads.flagKind, ObjectHistoryRow.Kind.segment.rawValue]
 
     /// Reads the rows of some kinds after the id `cursor`, and keeps at most `limit` results of `select`.
     ///
-    /// Rows have no old values, and rows of flags no values at all. May be called from any thread.
+    /// Rows have no old values, and rows of flags no values at all. Flags and segments that a change set changed
+    /// come only as the `parts` of its row, wherever a page ends. May be called from any thread.
     package func feed<Item>(
         kinds: [String],
         after cursor: UInt64,
         through revision: Revision,
         limit: Int,
-        select: @escaping @Sendable (ChainedRow) -> Item?
+        select: @escaping @Sendable (ChainedRow, _ parts: [ChainedRow]) -> Item?
     ) throws(LedgerError) -> FeedPage<Item> {
         let (start, last) = (Int64(clamping: cursor), Int64(clamping: revision.rawValue << 3 | 7))
         return try self.read { database in
@@ -34,8 +38,7 @@ extension Ledger {
             let end = first + min(last - first, Self.feedRevisionsMax << 3)
             let statement = try database.cachedStatement(
                 sql: """
-                    SELECT id, organization, environment, kind, subject, time_ms, actor, action, reason, hash,
-                        '' AS old_value, CASE kind WHEN 'flag' THEN '' ELSE new_value END AS new_value
+                    SELECT \(Self.feedColumns), CASE kind WHEN 'flag' THEN '' ELSE new_value END AS new_value
                     FROM release_history NOT INDEXED
                     WHERE id > ? AND id <= ? AND kind IN (\(databaseQuestionMarks(count: kinds.count)))
                     ORDER BY id
@@ -46,9 +49,15 @@ extension Ledger {
                 statement,
                 arguments: [start, end] + StatementArguments(kinds)
             )
+            var sets = try AppliedSets(database)
             while let row = try rows.next() {
+                let kind = try row.text("kind")
+                let set = try sets.set(of: UInt64(bitPattern: try row.integer("id")))
+                if set != nil, Self.partKinds.contains(kind) { continue }
                 let chained = try ChainedRow(row, previousHash: "")
-                if let item = select(chained) { page.items.append(item) }
+                var parts: [ChainedRow] = []
+                if let set, kind == ChangeSet.kind { parts = try Self.parts(of: set, database) }
+                if let item = select(chained, parts) { page.items.append(item) }
                 if page.items.count >= limit {
                     return FeedPage(items: page.items, end: chained.link.id, hasMore: true)
                 }
@@ -59,6 +68,20 @@ extension Ledger {
             page.end = max(cursor, try UInt64.fetchOne(database, sql: sql, arguments: [end]) ?? 0)
             return page
         }
+    }
+
+    /// The rows of the flags and segments that a set changed, without values.
+    private static func parts(of set: ChangeSet, _ database: Database) throws -> [ChainedRow] {
+        let rows = try Row.fetchCursor(
+            database,
+            sql: """
+                SELECT \(Self.feedColumns), '' AS new_value FROM release_history NOT INDEXED
+                WHERE id >= ? AND id < ? AND kind IN (?, ?) ORDER BY id
+                """,
+            arguments: [Int64(clamping: set.firstRowID), Self.historyEnd(set.revision)]
+                + StatementArguments(Self.partKinds)
+        )
+        return try Array(rows.map { try ChainedRow($0, previousHash: "") })
     }
 
     /// The segment as its first change after `revision` found it; `nil` if that change created it.

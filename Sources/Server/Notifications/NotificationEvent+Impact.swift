@@ -18,33 +18,43 @@ extension NotificationEvent {
             readFlag: pastFlag,
             readSegment: pastSegment
         )
+        var event = self
+        let impact =
+            if let set = self.changeSet {
+                self.impact(of: set, in: store, past)
+            } else {
+                self.impact(of: action, on: subject, in: store, past)
+            }
+        event.impact = past.isIncomplete ? nil : impact
+        guard !self.segment.isEmpty else { return event }
+        let changes = (self.changeSet?.segments ?? [self.segment]).map {
+            Change(revision: Revision(self.row >> 3), environment: place, item: .segmentRemoved($0))
+        }
+        let first =
+            event.affectedFlags.first
+            ?? (event.impact?.affectsUsers == false
+                ? nil : store.flags(affectedBy: changes, in: place).first?.rawValue)
+        // The segments of another environment can affect users.
+        guard first != nil || (self.changeSet?.environments.count ?? 1) > 1 else { return nil }
+        event.subject = .flag(place, key: first ?? "", action: HistoryAction.update.rawValue)
+        return event
+    }
+
+    private func impact(
+        of action: String,
+        on subject: String,
+        in store: FlagStore,
+        _ past: PastObjects
+    ) -> ChangeImpact? {
         let (key, revision) = (FlagKey(subject), Revision(self.row >> 3))
         let previous = Revision(revision.rawValue - 1)
-        var after = FlagSource(
-            at: self.time,
-            flag: { past.flag($0, at: revision) },
-            segment: { past.segment($0, at: revision) }
-        )
+        var after = past.source(at: revision, self.time)
         var before = after
-        var event = self
         guard self.segment.isEmpty else {
             before.segment = { past.segment($0, at: $0 == self.segment ? previous : revision) }
-            let impact = store.impact(segments: [self.segment], in: place, from: before, to: after)
-            let change = Change(
-                revision: revision,
-                environment: place,
-                item: .segmentRemoved(self.segment)
-            )
-            event.impact = past.isIncomplete ? nil : impact
-            let first =
-                event.affectedFlags.first
-                ?? (event.impact?.affectsUsers == false
-                    ? nil : store.flags(affectedBy: [change], in: place).first?.rawValue)
-            guard let first else { return nil }
-            event.subject = .flag(place, key: first, action: HistoryAction.update.rawValue)
-            return event
+            return store.impact(segments: [self.segment], in: past.place, from: before, to: after)
         }
-        guard let flag = after.flag(key) else { return self }
+        guard let flag = after.flag(key) else { return nil }
         before.flag = { past.flag($0, at: $0 == key ? previous : revision) }
         let date: Timestamp? =
             switch HistoryAction(rawValue: action) {
@@ -53,9 +63,24 @@ extension NotificationEvent {
             default: nil
             }
         if let date { (before.now, after.now) = (date.advanced(by: -1), date) }
-        let impact = store.impact(flags: [key], in: place, from: before, to: after)
-        event.impact = past.isIncomplete ? nil : impact
-        return event
+        return store.impact(flags: [key], in: past.place, from: before, to: after)
+    }
+
+    /// The impact of a whole set: users never get the states between its parts.
+    private func impact(
+        of set: ReportedChangeSet,
+        in store: FlagStore,
+        _ past: PastObjects
+    ) -> ChangeImpact? {
+        guard set.environments.count == 1, set.count <= ChangeImpact.flagsMax else { return nil }
+        let previous = Revision(max(set.revisions.lowerBound.rawValue, 1) - 1)
+        return store.impact(
+            flags: set.flags.map { FlagKey($0) },
+            segments: set.segments,
+            in: past.place,
+            from: past.source(at: previous, self.time),
+            to: past.source(at: set.revisions.upperBound, self.time)
+        )
     }
 
     /// The flags whose values changed for some users.
@@ -70,7 +95,7 @@ extension NotificationEvent {
 /// The flags and segments of an environment at earlier revisions, each read once.
 private final class PastObjects {
     private let store: FlagStore
-    private let place: EnvironmentID
+    let place: EnvironmentID
     private let readFlag: (EnvironmentID, FlagKey, Revision) throws -> Flag?
     private let readSegment: (EnvironmentID, String, Revision) throws -> Segment?
     private var flags: [Revision: [FlagKey: Flag?]] = [:]
@@ -86,6 +111,14 @@ private final class PastObjects {
     ) {
         (self.store, self.place) = (store, place)
         (self.readFlag, self.readSegment) = (readFlag, readSegment)
+    }
+
+    func source(at revision: Revision, _ time: Timestamp) -> FlagSource {
+        FlagSource(
+            at: time,
+            flag: { self.flag($0, at: revision) },
+            segment: { self.segment($0, at: revision) }
+        )
     }
 
     func flag(_ key: FlagKey, at revision: Revision) -> Flag? {

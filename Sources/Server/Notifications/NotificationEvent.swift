@@ -14,6 +14,7 @@ package struct NotificationEvent: Hashable, Sendable {
 
     static let flagChanged = "flag_changed"
     static let guardrailWarning = "guardrail_warning"
+    static let scheduleFailed = "schedule_failed"
 
     /// The same for every attempt and on every node.
     package let id: String
@@ -27,6 +28,8 @@ package struct NotificationEvent: Hashable, Sendable {
     var segment = ""
     /// The impact of a change of a flag on users; `nil` if it is not known.
     var impact: ChangeImpact?
+    /// The change set that was applied; `subject` is then its first change.
+    package internal(set) var changeSet: ReportedChangeSet?
 
     /// An event that is not in the history.
     package init(id: String, _ subject: Subject, at time: Timestamp) {
@@ -60,6 +63,24 @@ package struct NotificationEvent: Hashable, Sendable {
             subject = .flag(place, key: row.subject, action: row.action)
         default: return nil
         }
+        self.init(chained, subject)
+        if row.kind == ObjectHistoryRow.Kind.segment.rawValue { self.segment = row.subject }
+    }
+
+    /// The event of an applied change set; `nil` without parts.
+    init?(_ chained: ChainedRow, parts: [ChainedRow]) {
+        guard
+            let lead = (parts.first { $0.link.kind == "flag" } ?? parts.first).flatMap({ Self($0) }
+            ),
+            let set = try? ChangeSet(document: JSONReader.value(chained.link.after))
+        else { return nil }
+        self.init(chained, lead.subject)
+        self.segment = lead.segment
+        self.changeSet = ReportedChangeSet(set, parts: parts.map(\.link))
+    }
+
+    private init(_ chained: ChainedRow, _ subject: Subject) {
+        let row = chained.link
         // The hash tells clusters apart, and revisions that are used again after a restore.
         self.init(
             id: "\(row.revision)-\(chained.hash.prefix(12))",
@@ -67,7 +88,6 @@ package struct NotificationEvent: Hashable, Sendable {
             at: Timestamp(milliseconds: row.time)
         )
         self.row = row.id
-        if row.kind == ObjectHistoryRow.Kind.segment.rawValue { self.segment = row.subject }
         self.actor = self.incident == nil ? RecordedActor(row.actor).actor : ""
         self.reason = row.reason
     }
@@ -75,6 +95,7 @@ package struct NotificationEvent: Hashable, Sendable {
     /// Such as `emergency_rollback` or `node_recovered`.
     var type: String {
         switch self.subject {
+        case .alert(let alert) where alert.isAboutSchedule: Self.scheduleFailed
         case .alert(let alert): alert.isWarning ? Self.guardrailWarning : alert.kind.rawValue
         case .flag: Self.flagChanged
         case .incident(let incident): incident.eventType
@@ -90,7 +111,7 @@ package struct NotificationEvent: Hashable, Sendable {
     }
 
     /// `nil` for events of the cluster.
-    var flag: (environment: EnvironmentID, key: String)? {
+    package var flag: (environment: EnvironmentID, key: String)? {
         switch self.subject {
         case .alert(let alert): (alert.environment, alert.flag.rawValue)
         case .flag(let environment, let key, _): (environment, key)

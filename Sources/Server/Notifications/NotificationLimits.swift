@@ -21,6 +21,8 @@ package enum NotificationLimits {
     package static let impactTime = 100
     /// The later changes of a flag that are undone to find the impact of an earlier one.
     package static let laterChangesMax = 100
+    /// The flags or segments of a change set that a message for programs lists.
+    static let keysMax = 1_000
     /// Changes in one request to Sentry.
     static let batchMax = 100
     /// Attempts after which a channel stores its progress.

@@ -59,7 +59,9 @@ extension AuditRequest: ServedRequest {
             let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
             return AuditResponse(
                 revision: page.revision,
-                rows: page.rows.map { AuditRow($0) },
+                rows: page.rows.map {
+                    AuditRow($0, changeSet: page.changeSets[$0.link.id] ?? .zero)
+                },
                 hasMore: page.hasMore,
                 prunedThrough: page.prunedThrough
             )
@@ -141,7 +143,7 @@ extension VerifyHistoryRequest: ServedRequest {
 }
 
 extension AuditRow {
-    fileprivate init(_ row: ChainedRow) {
+    fileprivate init(_ row: ChainedRow, changeSet: Revision) {
         let link = row.link
         self.init(
             id: link.id,
@@ -158,7 +160,8 @@ extension AuditRow {
             after: link.after,
             previousHash: row.previousHash,
             hash: row.hash,
-            isErased: row.isErased
+            isErased: row.isErased,
+            changeSet: changeSet
         )
     }
 }

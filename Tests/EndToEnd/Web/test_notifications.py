@@ -166,6 +166,46 @@ def test_changes_are_reported_by_their_effect_on_users(cluster):
         cluster.reload(node)
 
 
+def test_a_change_set_is_one_message(cluster):
+    hook = cluster.channels["hook"] | {"name": "sets", "url": f"{cluster.web.url}/sets", "events": ["flag_changed", "alerts"]}
+    url = f"{cluster.web.url}/staging"
+    chat = {"name": "staging", "type": "slack", "url": url, "events": ["flag_changed"], "scope": ["*/staging"], "language": "es"}
+    flag = cluster.create_flag("acme", new_name())
+    cluster.http.change("PUT", f"{cluster.api}/environments/acme/staging", {})
+    for node in cluster.nodes:
+        cluster.reload(node, hook, chat)
+    eventually(lambda: {"sets", "staging"} <= {channel["name"] for channel in cluster.state(cluster.nodes[0])["channels"]})
+
+    def apply(options, *flags):
+        (cluster.folder / "set.json").write_text(json.dumps({"environment": "acme/production", "flags": flags}))
+        cluster.json(f"apply -f set.json {options}")
+
+    keys = [f"set_{number:02}" for number in range(25)]
+    apply("--reason many", *({"key": key} for key in keys), {"key": "set_staged", "environment": "acme/staging"})
+    event = cluster.event("flag_changed", "sets", reason="many")
+    found = event["data"]["change_set"]
+    assert event["summary"] == f"Change set {found['id']} applied: 26 changes in acme/production, acme/staging"
+    assert sorted(found["flags"]) == [*keys, "set_staged"]
+    assert found["counts"] == [{"action": "create", "kind": "flag", "count": 26}]
+    text = eventually(lambda: cluster.web.requests["staging"])[0].json["text"]
+    assert f"Conjunto de cambios: {found['id']}" in text and "set_staged" in text and keys[0] not in text
+    eventually(lambda: set(keys) <= {c["flag"] for r in cluster.web.requests["sentry"] for c in r.json["data"]})
+
+    apply("--reason on", *({"key": key, "enabled": True, "status": "active", "rollout_percentage": 100} for key in keys[:2]))
+    assert cluster.event("flag_changed", "sets", reason="on")["data"]["affected_flags"] == keys[:2]
+    sent = [request.json for request in cluster.web.requests["sets"]]
+    assert len({event["id"] for event in sent if event["data"].get("flag", "").startswith("set_")}) == 2
+
+    tomorrow = (datetime.now(timezone.utc) + timedelta(days=1)).strftime("%Y-%m-%dT%H:%M:%SZ")
+    apply(f"--at {tomorrow}", {"key": keys[2], "description": "later"})
+    cluster.http.change("PATCH", f"{flag.rpartition('/')[0]}/{keys[2]}", {"description": "now"})
+    event = cluster.event("schedule_failed", "sets")
+    assert event["summary"] == f"Scheduled change failed: change set {event['data']['change_set']['id']} in acme/production"
+    eventually(lambda: "schedule_failed" in cluster.run("alert list -o table").stdout)
+    for node in cluster.nodes:
+        cluster.reload(node)
+
+
 def test_a_stopped_release_is_reported(cluster):
     flag = cluster.create_flag("acme", "search")
     cluster.json("release start search --steps 5%:1h,100% -e acme/production")

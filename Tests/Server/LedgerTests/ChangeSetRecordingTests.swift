@@ -1,3 +1,4 @@
+import BanderaChecksum
 import FlagStore
 import Flags
 import Ledger
@@ -131,6 +132,37 @@ struct ChangeSetRecordingTests {
         let portion = ChangeSetPortion(organization: "acme", parts: parts)
         try twin.apply(.submitChanges(ChangeSubmission(organization: "acme", portion: portion)))
         #expect(try twin.ledger.verifyHistory("acme").firstBad == nil)
+    }
+
+    @Test(arguments: [false, true]) func rowsNameTheirSet(isNewestFirst: Bool) throws {
+        let twin = try Twin()
+        let first = try twin.submit("first")
+        try twin.apply(creation("single").command)
+        try twin.submit("later", isScheduled: true)
+        let second = try twin.submit("second")
+        var selection = AuditSelection(organization: "acme")
+        selection.isNewestFirst = isNewestFirst
+        let page = try twin.ledger.audit(selection)
+        let sets = page.rows.map(\.link.id).sorted().map { page.changeSets[$0] }
+        let expected: [Revision?] = [nil, first, first, first, nil, nil, second, second, second]
+        #expect(Array(sets.suffix(9)) == expected)
+        selection.subject = "first_1"
+        #expect(Array(try twin.ledger.audit(selection).changeSets.values) == [first])
+    }
+
+    @Test func theFeedHasASetOnceWhereverAPageBegins() throws {
+        let twin = try Twin()
+        try twin.submit("now")
+        let end = twin.log.store.applied
+        for cursor in (end.rawValue - 2)...end.rawValue {
+            let page = try twin.ledger.feed(
+                kinds: ["flag", ChangeSet.kind],
+                after: cursor << 3,
+                through: end,
+                limit: 1
+            ) { _, parts in parts.map(\.link.subject) }
+            #expect(page.items == [["now_1", "now_2"]])
+        }
     }
 
     @Test func aNameIsErasedFromSetsAndComments() throws {

@@ -63,9 +63,7 @@ struct NotificationHost: Sendable {
                         after: cursor,
                         through: revision,
                         limit: NotificationLimits.pageMax
-                    ) { row in
-                        NotificationEvent(row).flatMap { filter.matches($0) ? $0 : nil }
-                    }
+                    ) { filter.event(of: $0, parts: $1) }
                     done(page.withImpacts(store, ledger))
                 } catch {
                     self.node.logger.error(
@@ -124,6 +122,9 @@ struct NotificationHost: Sendable {
 
     private func link(to event: NotificationEvent) -> String? {
         guard let origin = self.node.web?.url else { return nil }
+        if let set = event.changeSet, set.count > 1, let place = event.flag?.environment {
+            return origin + PanelAddress.link(toRevisions: set.revisions, in: place)
+        }
         return switch event.subject {
         case .alert(let alert): origin + PanelAddress.link(to: alert)
         case .flag(let environment, let key, _):

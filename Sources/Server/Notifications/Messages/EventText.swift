@@ -14,9 +14,13 @@ struct EventText {
     }
 
     private var summary: String {
+        if let set = self.event.changeSet, set.count > 1 { return self.title(of: set) }
         let flag =
             self.event.flag.map { "\($0.key) \(self.say("in", "en")) \($0.environment)" } ?? ""
         return switch self.event.subject {
+        case .alert(let alert) where alert.isAboutSchedule:
+            "\(alert.heading.text(in: self.language)): \(self.say("change set", "conjunto de cambios")) "
+                + "\(alert.changeSet) \(self.say("in", "en")) \(alert.environment)"
         case .alert(let alert): "\(alert.heading.text(in: self.language)): \(flag)"
         case .flag where self.event.impact?.affectsUsers == false:
             "\(self.say("Flag edited, no effect on users", "Flag editado, sin efecto en los usuarios")): \(flag)"
@@ -41,8 +45,11 @@ struct EventText {
                 facts.append((self.say("Details", "Detalles"), alert.message))
             }
         case .flag(_, _, let action):
-            facts.append((self.say("Action", "Acción"), action))
-            facts.append((self.say("Segment", "Segmento"), self.event.segment))
+            facts +=
+                self.event.changeSet.map(self.facts) ?? [
+                    (self.say("Action", "Acción"), action),
+                    (self.say("Segment", "Segmento"), self.event.segment),
+                ]
             for note in self.event.impact?.notes ?? [] where note.kind != .unchanged {
                 facts.append((self.say("Effect", "Efecto"), note.text.text(in: self.language)))
             }
@@ -66,6 +73,36 @@ struct EventText {
             line.unicodeScalars.append(isBlank ? " " : scalar)
         }
         return line
+    }
+
+    private func title(of set: ReportedChangeSet) -> String {
+        let organization = self.event.flag?.environment.organization ?? ""
+        let places = set.environments.map { "\(organization)/\($0)" }.joined(separator: ", ")
+        let isIdle = self.event.impact?.affectsUsers == false
+        return self.say(
+            "Change set \(set.id) applied\(isIdle ? ", no effect on users" : ""): "
+                + "\(set.count) changes in \(places)",
+            "Conjunto de cambios \(set.id) aplicado\(isIdle ? ", sin efecto en los usuarios" : ""): "
+                + "\(set.count) cambios en \(places)"
+        )
+    }
+
+    private func facts(of set: ReportedChangeSet) -> [(String, String)] {
+        func list(_ keys: [String]) -> String {
+            let rest = keys.count - ChangeSetLimits.flagsNamedMax
+            return keys.prefix(ChangeSetLimits.flagsNamedMax).joined(separator: ", ")
+                + (rest > 0 ? self.say(" and \(rest) more", " y \(rest) más") : "")
+        }
+        let counts = set.counts.map { tally in
+            let kind = tally.kind == "flag" ? "flag" : self.say("segment", "segmento")
+            return "\(kind) \(tally.action) (\(tally.count))"
+        }
+        return [
+            // The title of a single change names its flag instead.
+            (self.say("Change set", "Conjunto de cambios"), set.count > 1 ? "" : "\(set.id)"),
+            (self.say("Changes", "Cambios"), counts.joined(separator: ", ")),
+            ("Flags", list(set.flags)), (self.say("Segments", "Segmentos"), list(set.segments)),
+        ]
     }
 
     private func title(of incident: NodeIncident) -> String {

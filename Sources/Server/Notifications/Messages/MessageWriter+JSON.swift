@@ -15,7 +15,7 @@ extension MessageWriter {
         let flag = Value.document(self.place(of: event), and: change)
         let data: Value =
             switch event.subject {
-            case .alert(let alert): .document(flag, and: ["message": .string(alert.message)])
+            case .alert(let alert): .document(flag, and: self.details(of: alert))
             case .flag(_, _, let action): .document(flag, and: self.change(event, action))
             case .incident(let incident): incident.document
             case .test(let node): ["node": .whole(node)]
@@ -28,8 +28,16 @@ extension MessageWriter {
         ])
     }
 
+    private func details(of alert: Alert) -> Value {
+        let set: Value = alert.isAboutSchedule ? ["id": .whole(alert.changeSet.rawValue)] : .null
+        return .document(["message": .string(alert.message), "change_set": set])
+    }
+
     private func change(_ event: NotificationEvent, _ action: String) -> Value {
-        let change = Value.document(["action": .string(action), "segment": .text(event.segment)])
+        let change = Value.document([
+            "action": .string(action), "segment": .text(event.segment),
+            "change_set": event.changeSet?.document ?? .null,
+        ])
         guard let impact = event.impact else { return change }
         let effects = impact.notes.map { note in
             Value.document([
@@ -104,25 +112,35 @@ extension MessageWriter {
     /// Sentry suspects changes of causing errors, so edits without an effect on users are left out.
     func sentry(_ event: NotificationEvent) -> [Value] {
         guard case .flag(_, let key, let name) = event.subject else { return [] }
-        let action = HistoryAction(rawValue: name)
-        let verb =
-            switch action {
-            case .create: "created"
-            case .archive, .remove: "deleted"
-            default: "updated"
-            }
-        if verb == "updated", action != .emergencyRollback, event.impact?.affectsUsers == false {
-            return []
+        var edits = event.changeSet?.flagChanges ?? []
+        if edits.isEmpty, !key.isEmpty { edits = [.init(row: event.row, key: key, action: name)] }
+        let edited = Set(edits.map(\.key))
+        let dependents = event.affectedFlags.filter { !edited.contains($0) }.enumerated().map {
+            ReportedChangeSet.Part(
+                row: event.row + UInt64($0.offset + 1) * Self.sentryIDStride,
+                key: $0.element,
+                action: HistoryAction.update.rawValue
+            )
         }
         // The format has no other place for the mark of a drill.
         let author = event.drill.isEmpty ? event.actor : event.drill
         let actor = String(author.unicodeScalars.suffix(Self.sentryActorScalarsMax))
-        return ([key] + event.affectedFlags.filter { $0 != key }).enumerated().map { index, flag in
-            [
-                "action": .string(index == 0 ? verb : "updated"),
-                "change_id": .whole(event.row + UInt64(index) * Self.sentryIDStride),
+        return (edits + dependents).compactMap { part -> Value? in
+            let action = HistoryAction(rawValue: part.action)
+            let verb =
+                switch action {
+                case .create: "created"
+                case .archive, .remove: "deleted"
+                default: "updated"
+                }
+            if verb == "updated", action != .emergencyRollback, event.impact?.affectsUsers == false
+            {
+                return nil
+            }
+            return [
+                "action": .string(verb), "change_id": .whole(part.row),
                 "created_at": .moment(event.time),
-                "created_by": ["id": .string(actor), "type": "name"], "flag": .string(flag),
+                "created_by": ["id": .string(actor), "type": "name"], "flag": .string(part.key),
             ]
         }
     }

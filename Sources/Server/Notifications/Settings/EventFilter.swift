@@ -1,3 +1,4 @@
+package import BanderaChecksum
 package import Flags
 
 /// Selects the events of a channel.
@@ -6,7 +7,9 @@ package struct EventFilter: Hashable, Sendable {
     private static let groups: [(name: String, rowKind: String, topics: [String])] = [
         (
             "alerts", ObjectHistoryRow.Kind.alert.rawValue,
-            Alert.Kind.allCases.map(\.rawValue) + [NotificationEvent.guardrailWarning]
+            Alert.Kind.allCases.map(\.rawValue) + [
+                NotificationEvent.guardrailWarning, NotificationEvent.scheduleFailed,
+            ]
         ),
         (
             "incidents", ObjectHistoryRow.Kind.incident.rawValue,
@@ -14,6 +17,7 @@ package struct EventFilter: Hashable, Sendable {
         ),
         (NotificationEvent.flagChanged, "flag", [NotificationEvent.flagChanged]),
         (NotificationEvent.flagChanged, "segment", [NotificationEvent.flagChanged]),
+        (NotificationEvent.flagChanged, ChangeSet.kind, [NotificationEvent.flagChanged]),
     ]
 
     private var topics: Set<String> = []
@@ -58,6 +62,14 @@ package struct EventFilter: Hashable, Sendable {
         guard self.topics.contains(event.topic) else { return false }
         guard let scope, let place = event.flag?.environment else { return true }
         return Self.scopes(of: place).contains(where: scope.contains)
+    }
+
+    /// The event of a history row for the channel; that of a change set has only the parts in its scope.
+    package func event(of row: ChainedRow, parts: [ChainedRow]) -> NotificationEvent? {
+        guard row.link.kind == ChangeSet.kind else {
+            return NotificationEvent(row).flatMap { self.matches($0) ? $0 : nil }
+        }
+        return NotificationEvent(row, parts: parts.filter { self.event(of: $0, parts: []) != nil })
     }
 
     /// The entries of a scope that select an environment.

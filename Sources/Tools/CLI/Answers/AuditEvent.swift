@@ -54,6 +54,7 @@ extension AuditEvent: JSONAnswer {
             json.member("subject", row.subject)
             json.member("reason", row.reason)
             json.member("revision", row.revision.rawValue)
+            if row.changeSet != .zero { json.member("change_set", row.changeSet.rawValue) }
             json.member("before", AuditRendering.value(row.before))
             json.member("after", AuditRendering.value(row.after))
         case .calls(let calls, let organization):

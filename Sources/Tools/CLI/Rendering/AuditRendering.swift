@@ -15,6 +15,11 @@ enum AuditRendering {
 
     /// What a row changed, in one line.
     static func changes(_ row: AuditRow) -> String {
+        if let set = row.recordedSet {
+            let time = set.state == .scheduled ? set.at.map { " for \($0.rfc3339)" } ?? "" : ""
+            let counts = set.counts.map { "\($0.action) \($0.kind) (\($0.count))" }
+            return "\(set.state.rawValue)\(time): \(counts.joined(separator: ", "))"
+        }
         let after = self.value(row.after)
         if row.kind == ObjectHistoryRow.Kind.cluster.rawValue,
             let recovery = try? DocumentReader(opening: after, "a recovery"),

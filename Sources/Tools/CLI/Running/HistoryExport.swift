@@ -35,7 +35,7 @@ enum HistoryExport {
     private static let names = [
         "id", "revision", "organization", "environment", "kind", "subject", "time_ms", "actor",
         "token", "action", "reason", "before", "after", "previous_hash", "hash",
-        "erased",
+        "erased", "change_set",
     ]
 
     private static func row(_ line: ArraySlice<UInt8>) throws(FlagsError) -> ChainedRow {

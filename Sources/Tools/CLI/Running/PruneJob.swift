@@ -67,7 +67,7 @@ struct PruneJob {
         request.before = AuditRow.lastID(of: self.found.through) &+ 1
         var bytes: [UInt8] = []
         while case let rows = try await self.client.audit(request).rows, let last = rows.last {
-            for row in rows { bytes += (row.json + "\n").utf8 }
+            for row in rows { bytes += row.exportLine.utf8 }
             request.after = last.id
             if bytes.count >= ProgramLimits.archiveBytes {
                 // Pruning deletes whole revisions, so the file needs the rest of this one.

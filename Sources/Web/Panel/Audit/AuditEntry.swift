@@ -5,6 +5,8 @@ internal import Markup
 /// One change in the audit log: its sentence, its difference, and whether it can be undone.
 struct AuditEntry: PanelView {
     let sentence: AuditSentence
+    /// The rows that are shown below that of a change set.
+    var parts: [AuditRow] = []
 
     var context: PanelContext { self.sentence.context }
     private var row: AuditRow { self.sentence.row }
@@ -14,17 +16,50 @@ struct AuditEntry: PanelView {
         let isElsewhere = !row.environment.isEmpty && row.place != self.environment
         let open: HTML =
             "<a class=\"button\" href=\"\(self.sentence.objectLink ?? "")\">\(self.say("Open", "Abrir"))</a>"
-        let difference = DifferenceView(context: self.context)
         return """
             <li id="entry-\(String(row.id))"><details><summary>\
             <time datetime="\(row.time.rfc3339)">\(self.format.clock(row.time))</time>\(self.icon)
             <span class="sentence">\(self.sentence.unlinked)</span>\(if: isElsewhere, self.badge(row.place))
             <small class="num">\(self.format.revision(row.revision))</small>\(icon: .down)</summary>
-            <div class="more">\(if: !DifferenceView.sideEffects.contains(row.kind), difference.lines(self.sentence.before, self.sentence.after))
+            <div class="more">\(self.difference)
             \(self.sentence.experimentEntry?.details ?? "")
             <div class="acts">\(if: self.sentence.objectLink != nil, open)\(self.undo)</div>
-            <small>\(RecordedActor(row.actor).words) · hash <code>\(String(row.hash.prefix(16)))</code></small></div></details></li>
+            <small>\(RecordedActor(row.actor).words) · \(if: row.isPartOfSet, "\(self.say("change set", "conjunto de cambios")) \(row.changeSet.description) · ")hash <code>\(String(row.hash.prefix(16)))</code></small></div></details></li>
             """
+    }
+
+    private var difference: HTML {
+        if let set = self.sentence.changeSet { return self.contents(of: set) }
+        guard !DifferenceView.sideEffects.contains(self.row.kind) else { return "" }
+        return DifferenceView(context: self.context).lines(
+            self.sentence.before,
+            self.sentence.after
+        )
+    }
+
+    private func contents(of set: ChangeSet) -> HTML {
+        let parts = self.parts.map {
+            AuditEntry(sentence: AuditSentence(context: self.context, row: $0))
+        }
+        let flags =
+            set.flags.joined(separator: ", ")
+            + (set.flags.count < ChangeSetLimits.flagsNamedMax ? "" : "…")
+        let facts: HTML = """
+            \(if: !parts.isEmpty, "<ol>\(each: parts, { $0.html })</ol>")\
+            \(if: parts.isEmpty && !flags.isEmpty, "<p>Flags: \(flags)</p>")
+            """
+        guard set.state == .applied else {
+            guard let time = set.at else { return facts }
+            return
+                "<p>\(self.say("Scheduled for", "Programado para el")) \(self.format.day(time)), \(self.format.clock(time))</p>\(facts)"
+        }
+        guard parts.isEmpty || parts.count == PanelLimits.auditPartsMax else { return facts }
+        let link = PanelAddress.link(
+            toRevisions: min(set.firstRevision, set.revision)...set.revision,
+            in: self.environment
+        )
+        return
+            "\(facts)<p><a href=\"\(link)\">\(self.say("Show all changes", "Ver todos los cambios"))</a></p>"
     }
 
     private var icon: HTML {

@@ -22,7 +22,7 @@ struct AuditExport: PanelView {
                 as: name
             )
         case "json":
-            let lines = try await self.rows().reversed().map { $0.json + "\n" }
+            let lines = try await self.rows().reversed().map(\.exportLine)
             return .download(
                 "audit.jsonl",
                 type: "application/x-ndjson",

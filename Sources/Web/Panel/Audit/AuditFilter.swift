@@ -70,13 +70,16 @@ struct AuditFilter: PanelView {
         return request
     }
 
-    /// The ids that rows of a revision such as `r48,213` can have; `nil` for another text.
+    /// The ids that rows of a revision such as `r48,213`, or of a range such as `r12-40`, can have; `nil` for another text.
     static func rowIDs(ofRevision text: String) -> Range<UInt64>? {
-        guard text.first == "r",
-            let revision = UInt64(text.dropFirst().filter { !",.".contains($0) }),
-            (1..<UInt64.max >> 4).contains(revision)
+        let ends = text.dropFirst().filter { !",.".contains($0) }
+            .split(separator: "-", maxSplits: 1, omittingEmptySubsequences: false).map {
+                UInt64($0)
+            }
+        guard text.first == "r", case let first?? = ends.first, case let last?? = ends.last,
+            first > 0, first <= last, last < UInt64.max >> 4
         else { return nil }
-        return (revision << 3)..<((revision + 1) << 3)
+        return (first << 3)..<((last + 1) << 3)
     }
 
     /// The form; `actors` are those of the entries that are shown.

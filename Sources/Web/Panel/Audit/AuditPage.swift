@@ -9,9 +9,8 @@ internal import TimeZones
 struct AuditPage: PanelPage {
     let context: PanelContext
     private let selection: AuditFilter
-    private var rows: [AuditRow] = []
-    private var hasMore = false
-    private var isPruned = false
+    /// `nil` on the tabs of calls.
+    private var rows: AuditRows?
     /// `nil` on the tab of changes.
     private var calls: AuditCalls?
 
@@ -23,12 +22,11 @@ struct AuditPage: PanelPage {
             return
         }
         var request = try self.selection.request()
-        request.limit = UInt32(PanelLimits.rowsMax)
         request.before = UInt64(context.parameter("before")) ?? request.before
-        let answer = try await context.ask(request)
-        (self.rows, self.hasMore) = (answer.rows, answer.hasMore)
-        self.isPruned = !answer.hasMore && answer.prunedThrough > .zero
+        self.rows = try await AuditRows(request) { try await context.ask($0) }
     }
+
+    private var groups: [AuditRows.Group] { self.rows?.groups ?? [] }
 
     var contents: HTML {
         let verify = self.button(
@@ -39,8 +37,8 @@ struct AuditPage: PanelPage {
         return """
             <div class="head"><h1>\(self.title)</h1><div class="acts">\
             \(if: self.calls == nil, "\(self.liveSwitch)\(if: self.selection.seesOrganization, verify)\(self.exports)")</div></div>
-            \(self.selection.html(actors: self.calls?.actors ?? self.rows.map(\.actor)))
-            \(self.calls?.html ?? self.changes)\(if: self.isPruned, self.prunedNotice)
+            \(self.selection.html(actors: self.calls?.actors ?? self.groups.map(\.row.actor)))
+            \(self.calls?.html ?? self.changes)\(if: self.rows?.isPruned == true, self.prunedNotice)
             """
     }
 
@@ -57,7 +55,7 @@ struct AuditPage: PanelPage {
                 \(self.say("Show the newest", "Ver lo más reciente"))</a>
                 """
         }
-        guard let newest = self.rows.first else { return "" }
+        guard let newest = self.groups.first?.row else { return "" }
         return """
             <a class="button" href="\(self.link(changing: ["before": String(newest.id + 1)]))">\
             \(icon: .pause)\(self.say("Pause", "Pausar"))</a>
@@ -74,21 +72,14 @@ struct AuditPage: PanelPage {
     }
 
     private var changes: HTML {
-        guard let last = self.rows.last else {
+        guard !self.groups.isEmpty else {
             return self.noMatch(self.say("No entry matches", "Ninguna entrada coincide"))
         }
-        // One command can record the same action for a flag and for its release.
-        let shown = self.rows.filter { row in
-            row.kind != "release"
-                || !self.rows.contains {
-                    $0.kind == "flag" && $0.revision == row.revision && $0.action == row.action
-                }
-        }
-        let days = Dictionary(grouping: shown) { self.format.dayNumber($0.time) }.sorted {
+        let days = Dictionary(grouping: self.groups) { self.format.dayNumber($0.row.time) }.sorted {
             $0.key > $1.key
         }
         let earlier: HTML = """
-            <a href="\(self.link(changing: ["before": String(last.id)]))">\(self.say("Earlier", "Anteriores"))\(icon: .right)</a>
+            <a href="\(self.link(changing: ["before": String(self.rows?.next ?? 0)]))">\(self.say("Earlier", "Anteriores"))\(icon: .right)</a>
             """
         let note = self.say(
             "Entries form a SHA-256 hash chain. Time zone: \(self.format.zone.name).",
@@ -96,18 +87,18 @@ struct AuditPage: PanelPage {
         )
         return """
             <div class="entries" id="entries">\(each: days, { self.day($0.key, $0.value) })</div>
-            <div class="foot">\(if: self.hasMore, earlier)<span>\(note)</span></div>
+            <div class="foot">\(if: self.rows?.next != nil, earlier)<span>\(note)</span></div>
             """
     }
 
-    private func day(_ number: Int64, _ rows: [AuditRow]) -> HTML {
+    private func day(_ number: Int64, _ groups: [AuditRows.Group]) -> HTML {
         let age = self.format.dayNumber(self.context.now) - number
         let name =
             age == 0
             ? self.say("Today, ", "Hoy, ") : age == 1 ? self.say("Yesterday, ", "Ayer, ") : ""
         return """
-            <section id="day-\(String(number))"><h2>\(name)\(self.format.day(rows[0].time))</h2>
-            <ol>\(each: rows, { AuditEntry(sentence: AuditSentence(context: self.context, row: $0)).html })</ol></section>
+            <section id="day-\(String(number))"><h2>\(name)\(self.format.day(groups[0].row.time))</h2>
+            <ol>\(each: groups, { AuditEntry(sentence: AuditSentence(context: self.context, row: $0.row), parts: $0.parts).html })</ol></section>
             """
     }
 }

@@ -10,10 +10,13 @@ struct AuditSentence: PanelView {
     /// The recorded documents; null where the object did not exist.
     let before: Value
     let after: Value
+    /// `nil` unless the row is that of a change set.
+    let changeSet: ChangeSet?
 
     init(context: PanelContext, row: AuditRow) {
         self.context = context
         self.row = row
+        self.changeSet = row.recordedSet
         self.before = (try? JSONReader.value(row.before)) ?? .null
         self.after = (try? JSONReader.value(row.after)) ?? .null
     }
@@ -53,7 +56,7 @@ struct AuditSentence: PanelView {
         self.kind == .experiment ? ExperimentEntry(sentence: self) : nil
     }
 
-    /// `nil` for a flag.
+    /// `nil` for a flag and for a change set.
     private var kind: ObjectHistoryRow.Kind? { ObjectHistoryRow.Kind(rawValue: self.row.kind) }
 
     private func page(in place: EnvironmentID) -> (PanelSection, [String])? {
@@ -73,11 +76,21 @@ struct AuditSentence: PanelView {
         }
     }
 
+    private var verb: AuditWords.Text {
+        if let set = self.changeSet { return AuditWords.verb(set.state) }
+        if self.kind == .proposal, self.after.fields["kind"] == .string(ChangeSet.kind) {
+            return AuditWords.verb(proposingSet: self.row.action)
+        }
+        return self.experimentEntry?.verb ?? AuditWords.verb(self.row.action, kind: self.row.kind)
+    }
+
     private func sentence(_ object: HTML) -> HTML {
-        let (english, spanish) =
-            self.experimentEntry?.verb ?? AuditWords.verb(self.row.action, kind: self.row.kind)
+        let (english, spanish) = self.verb
+        let size = self.changeSet.map {
+            " (\(self.count($0.count, ("change", "changes"), ("cambio", "cambios"))))"
+        }
         return """
-            <b>\(self.person(self.row.actor))</b> \(self.say(english, spanish)) \(object)\
+            <b>\(self.person(self.row.actor))</b> \(self.say(english, spanish)) \(object)\(size ?? "")\
             \(if: !self.row.reason.isEmpty, " <span class=\"any\">“\(self.row.reason)”</span>")
             """
     }

@@ -13,6 +13,10 @@ enum AuditWords {
             "experiment", ("Experiments and guardrails", "Experimentos y guardrails"),
             ("the experiment on", "el experimento de")
         ),
+        (
+            "change_set", ("Change sets", "Conjuntos de cambios"),
+            ("the change set", "el conjunto de cambios")
+        ),
         ("proposal", ("Proposals", "Propuestas"), ("a proposal for", "una propuesta para")),
         ("alert", ("Alerts", "Alertas"), ("an alert for", "una alerta de")),
         (
@@ -36,6 +40,7 @@ enum AuditWords {
 
     private static let proposals: [HistoryAction: Text] = [
         .create: ("requested approval to change", "solicitó aprobación para cambiar"),
+        .update: ("commented on the proposal", "comentó la propuesta"),
         .releaseApprove: ("approved a change of", "aprobó un cambio de"),
         .complete: ("gave the last approval to change", "dio la última aprobación para cambiar"),
         .revoke: ("cancelled the proposal to change", "canceló la propuesta para cambiar"),
@@ -51,6 +56,30 @@ enum AuditWords {
         }
         let noun: Text = self.kinds.first { $0.id == kind }?.definite ?? (kind, kind)
         return ("\(verb.english) \(noun.english)", "\(verb.spanish) \(noun.spanish)")
+    }
+
+    /// The words before the ID of a change set that reached a state.
+    static func verb(_ state: ChangeSet.State) -> Text {
+        switch state {
+        case .scheduled: self.aboutSet("scheduled", "programó")
+        case .cancelled: self.aboutSet("cancelled", "canceló")
+        case .failed: self.aboutSet("could not apply", "no pudo aplicar")
+        case .applied, .proposed, .staging: self.aboutSet("applied", "aplicó")
+        }
+    }
+
+    /// The same for an action on its proposal.
+    static func verb(proposingSet action: String) -> Text {
+        switch HistoryAction(rawValue: action) {
+        case .create: self.aboutSet("requested approval for", "solicitó aprobación para")
+        case .complete: self.aboutSet("gave the last approval for", "dio la última aprobación para")
+        case .revoke: self.aboutSet("cancelled", "canceló")
+        default: self.aboutSet("approved", "aprobó")
+        }
+    }
+
+    private static func aboutSet(_ english: String, _ spanish: String) -> Text {
+        ("\(english) the change set", "\(spanish) el conjunto de cambios")
     }
 
     private static func verb(_ action: HistoryAction) -> Text {

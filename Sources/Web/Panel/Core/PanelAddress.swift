@@ -52,6 +52,14 @@ package struct PanelAddress: Hashable, Sendable {
         Self(environment, .flags, [key]).link
     }
 
+    /// The link to the rows of some revisions in the audit log.
+    package static func link(
+        toRevisions range: ClosedRange<Revision>,
+        in environment: EnvironmentID
+    ) -> String {
+        Self(environment, .audit).link([("q", "r\(range.lowerBound)-\(range.upperBound)")])
+    }
+
     /// A link to any path below the root.
     static func link(_ parts: [String]) -> String {
         "/" + (self.root + parts).map(WebAddress.encode).joined(separator: "/")

@@ -16,6 +16,10 @@ enum PanelLimits {
 
     /// Rows on one page of a list.
     static let rowsMax = 50
+    /// The parts that the audit log shows below a change set.
+    static let auditPartsMax = 20
+    /// The reads for one page of the audit log; each large change set takes up to two.
+    static let auditReadsMax = 10
     /// Entries of the organization menu, and suggestions of an input.
     static let choicesMax = 50
     /// Flags of a list that one change can select.

@@ -28,6 +28,12 @@ struct OverviewPage: PanelPage {
         latest.limit = UInt32(PanelLimits.highlightsMax * 3)
         latest.newestFirst = true
         for row in (try? await context.ask(latest))?.rows ?? [] {
+            // The row of a change set stands for its parts.
+            if row.isPartOfSet, self.changes.last?.kind == ChangeSet.kind,
+                self.changes.last?.changeSet == row.changeSet
+            {
+                continue
+            }
             if self.changes.last?.revision == row.revision { self.changes.removeLast() }
             self.changes.append(row)
         }

@@ -20,8 +20,8 @@ struct AuditCommand: AsyncParsableCommand {
 
             The JSON output has one object per line: time, type, actor, token (if a member used \
             one), action and organization. A change also has environment, kind, subject, reason, \
-            revision, before and after. Calls have the method as action, count, and hour; their \
-            time is that of the last call.
+            revision, before, after, and change_set if it belongs to one. Calls have the method \
+            as action, count, and hour; their time is that of the last call.
             """
     )
 
@@ -51,7 +51,7 @@ struct AuditCommand: AsyncParsableCommand {
     var type: String?
 
     @Option(
-        help: "Only changes of this kind of object, such as flag, member or token.",
+        help: "Only changes of this kind of object, such as flag, change_set or member.",
         completion: .list(Self.kinds)
     )
     var kind: String = ""
@@ -72,7 +72,8 @@ struct AuditCommand: AsyncParsableCommand {
     @OptionGroup var owner: OrganizationOption
     @OptionGroup var connection: ConnectionOptions
 
-    private static let kinds = ["flag"] + ObjectHistoryRow.Kind.allCases.map(\.rawValue)
+    private static let kinds =
+        ["flag", ChangeSet.kind] + ObjectHistoryRow.Kind.allCases.map(\.rawValue)
     private static let pause = Duration.seconds(2)
 
     func run() async throws {
@@ -146,23 +147,27 @@ struct AuditCommand: AsyncParsableCommand {
         _ format: OutputFormat
     ) async throws {
         var log = log
-        let rendering = AuditEventRendering(format: format)
+        var rendering = AuditEventRendering(
+            format: format,
+            groups: self.kind.isEmpty && self.subject.isEmpty
+        )
         var heading = rendering.heading
-        func output(_ text: String?) {
-            for line in [heading, text].compactMap(\.self) { StandardStreams.output(line + "\n") }
+        func output(_ lines: [String]) {
+            for line in [heading].compactMap(\.self) + lines { StandardStreams.output(line + "\n") }
             heading = nil
         }
-        try await log.read(now: SystemClock.now) { output(rendering.line($0)) }
+        try await log.read(now: SystemClock.now) { output(rendering.lines($0)) }
         // A table without events has its headings, too.
-        output(nil)
+        output(rendering.rest())
         var isInterrupted = false
         while self.follow {
             try await Task.sleep(for: Self.pause)
             do throws(BanderaError) {
                 try await log.read(now: SystemClock.now) { event in
                     // Otherwise this command would report itself for ever.
-                    if !event.isPoll(by: caller) { output(rendering.line(event)) }
+                    if !event.isPoll(by: caller) { output(rendering.lines(event)) }
                 }
+                output(rendering.rest())
                 isInterrupted = false
             } catch {
                 guard error.isOutage else { throw error }

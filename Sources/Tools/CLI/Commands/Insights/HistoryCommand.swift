@@ -80,7 +80,7 @@ struct HistoryCommand: AsyncParsableCommand {
                 while true {
                     let part = try await session.client.audit(request)
                     for row in part.rows {
-                        StandardStreams.output(row.json + "\n")
+                        StandardStreams.output(row.exportLine)
                     }
                     if !part.hasMore || part.rows.isEmpty {
                         guard self.follow else { return }

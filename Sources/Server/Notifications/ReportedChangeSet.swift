@@ -1,0 +1,53 @@
+internal import BanderaChecksum
+package import Flags
+
+/// An applied change set, as far as it changes flags and segments in the scope of a channel.
+package struct ReportedChangeSet: Hashable, Sendable {
+    /// One change.
+    struct Part: Hashable, Sendable {
+        let row: UInt64
+        let key: String
+        let action: String
+    }
+
+    let id: Revision
+    let source: String
+    package let revisions: ClosedRange<Revision>
+    /// The number of changes.
+    package let count: Int
+    let counts: [ChangeTally]
+    /// Sorted, without the organization.
+    let environments: [String]
+    /// The first changes of flags.
+    let flagChanges: [Part]
+    /// The keys, each once.
+    let flags: [String]
+    let segments: [String]
+
+    init(_ set: ChangeSet, parts: [HistoryLink]) {
+        func keys(of kind: String) -> [String] {
+            var seen: Set<String> = []
+            return parts.filter { $0.kind == kind && seen.insert($0.subject).inserted }.map(
+                \.subject
+            )
+        }
+        (self.id, self.source, self.count) = (set.id, set.source, parts.count)
+        self.revisions = min(set.firstRevision, set.revision)...set.revision
+        self.counts = parts.reduce(into: []) { $0.add($1.action, $1.kind) }
+        self.environments = Set(parts.map(\.environment)).sorted()
+        self.flagChanges = parts.filter { $0.kind == "flag" }.prefix(NotificationLimits.keysMax)
+            .map { Part(row: $0.id, key: $0.subject, action: $0.action) }
+        (self.flags, self.segments) = (keys(of: "flag"), keys(of: "segment"))
+    }
+
+    /// The member `change_set` of a webhook.
+    var document: Value {
+        .document([
+            "id": .whole(self.id.rawValue), "source": .text(self.source),
+            "count": .whole(UInt64(self.count)), "counts": .documents(self.counts),
+            "environments": .texts(self.environments),
+            "flags": .texts(Array(self.flags.prefix(NotificationLimits.keysMax))),
+            "segments": .texts(Array(self.segments.prefix(NotificationLimits.keysMax))),
+        ])
+    }
+}
