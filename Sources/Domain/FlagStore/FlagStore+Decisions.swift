@@ -33,6 +33,9 @@ extension FlagStore {
                 )
             }
             if let set = self.changeSet(of: before)?.set {
+                for place in set.author == stamp.actor ? [] : self.places(of: before) {
+                    try stamp.authority.demand(.release, in: place)
+                }
                 return self.end(set, as: .cancelled, stamp)
             }
             after.finish(.rejected, by: stamp.hand, at: self.time, reason: stamp.reason)

@@ -102,9 +102,15 @@ extension FlagStore {
         for stored in self.flags(in: id, includeArchived: true) ?? [] {
             try self.checkOverrides(of: stored.flag, stamp.authority, in: id)
         }
+        let waiting = self.changeSets(of: id.organization).reversed().filter(\.isWaiting)
+        if let set = waiting.first(where: {
+            $0.home == id.environment && $0.environments != [$0.home]
+        }) {
+            throw Refusal(code: .illegalTransition, message: .homeOfChangeSet(set.id, id))
+        }
         var effects: [Effect] = []
         // Another environment of that name must not get their changes.
-        for set in self.changeSets(of: id.organization).reversed() where set.isWaiting {
+        for set in waiting {
             guard set.home != id.environment, set.environments.contains(id.environment),
                 var stored = self.changeSets[id.organization, set.id], set.conflict == nil
             else { continue }

@@ -5,6 +5,9 @@ package import Flags
 /// The state machine adopts the copy after the last part, and plans only look at it. Each part has a revision
 /// of its own, so that history, watches and releases treat it like a single write.
 package struct ChangeSetRun: Sendable {
+    /// Bounds the memory of a set: 4,000 changes of overrides on flags with 1,000 of them.
+    private static let overrideCopiesMax = 4_000_000
+
     /// The state after the parts so far.
     package private(set) var store: FlagStore
     /// The first environment whose approvals the parts so far need.
@@ -14,6 +17,7 @@ package struct ChangeSetRun: Sendable {
     private let organization: String
     private let count: Int
     private var index = 0
+    private var overrideCopies = 0
 
     /// Prepares `count` parts, of which the first has the revision of `stamp`.
     package init(_ count: Int, of organization: String, on store: FlagStore, _ stamp: CommandStamp)
@@ -64,6 +68,14 @@ package struct ChangeSetRun: Sendable {
         try self.store.authorize(part.command, by: stamp.authority)
         try self.store.rejectLostBase(stamp)
         var effects = try self.store.effects(of: part.command, stamp)
+        // The row of each changed override holds a copy of all overrides of its flag.
+        for case .flag(let row) in effects
+        where [.overrideSet, .overrideRemove].contains(row.action) {
+            self.overrideCopies += row.after.targeting.overrides.count
+        }
+        guard self.overrideCopies <= Self.overrideCopiesMax else {
+            throw Refusal(code: .limitExceeded, message: .tooManyOverrideChanges)
+        }
         guard !self.store.openExperimentHomes.isEmpty else { return effects }
         effects += self.store.followPhase(after: effects, stamp)
         return effects + self.store.noteDisruptions(after: effects, stamp)

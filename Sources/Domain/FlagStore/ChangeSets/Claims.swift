@@ -5,7 +5,8 @@ struct Claims: Sendable {
     /// The claim on one object; only flags have fields.
     struct Claim: Sendable {
         var fields: FieldSet<Flag.Field> = []
-        var overrides: [Override] = []
+        /// The places of overrides.
+        var overrides: Set<String> = []
     }
 
     /// The fields that decide whom a release or an experiment reaches.
@@ -20,7 +21,7 @@ struct Claims: Sendable {
 
     init(of parts: some Sequence<ChangePart>) {
         for part in parts {
-            var claim = self.objects[part.object] ?? Claim()
+            var claim = self.objects.removeValue(forKey: part.object) ?? Claim()
             var keys: [String] = []
             switch part.command {
             case .updateFlag(_, _, let patch):
@@ -28,10 +29,12 @@ struct Claims: Sendable {
                 keys = patch.values.targeting.segmentKeys
             case .setOverride(_, _, let override):
                 claim.fields.insert(.archived)
-                claim.overrides.append(override)
+                claim.overrides.insert(override.claimName)
             case .removeOverride(_, _, let level, let subject):
                 claim.fields.insert(.archived)
-                claim.overrides.append(Override(level: level, subject: subject, variation: ""))
+                claim.overrides.insert(
+                    Override(level: level, subject: subject, variation: "").claimName
+                )
             case .createFlag(_, let flag), .restoreFlag(_, _, let flag, _):
                 claim.fields = FieldSet(Flag.Field.inOrder)
                 keys = flag.targeting.segmentKeys
@@ -46,22 +49,29 @@ struct Claims: Sendable {
         }
     }
 
+    /// Whether the set names a segment in new rules, or changes a flag.
+    func depends(on object: ChangedObject) -> Bool {
+        object.kind == .flag ? self.objects[object] != nil : self.segments.contains(object)
+    }
+
     /// The conflict with a change; `nil` if both can be made.
-    func conflict(with change: Alteration, isProposed: Bool) -> ChangeConflict? {
-        let object = change.object
-        guard let claim = self.objects[object] else {
-            return isProposed && self.segments.contains(object) ? change.conflict : nil
-        }
+    func conflict(with change: Alteration, isReviewed: Bool) -> ChangeConflict? {
+        guard let claim = self.objects[change.object] else { return nil }
         guard let row = change.row, let before = row.before, row.action != .remove else {
             return change.conflict
         }
+        let fields = isReviewed ? claim.fields.union(before.unguardedFields) : claim.fields
         var conflict = change.conflict
         conflict.isRollback = row.isRollback
         conflict.fields = row.after.changedFields(since: before).filter { field in
-            claim.fields.contains(field) || field == .overrides && claim.overridesDiffer(in: row)
+            fields.contains(field) || field == .overrides && claim.overridesDiffer(in: row)
         }.map(\.rawValue)
         return conflict.isRollback || !conflict.fields.isEmpty ? conflict : nil
     }
+}
+
+extension Override {
+    fileprivate var claimName: String { "\(self.level.rawValue) \(self.subject)" }
 }
 
 extension Claims.Claim {
@@ -70,9 +80,7 @@ extension Claims.Claim {
             from: row.before?.targeting.overrides ?? [],
             to: row.after.targeting.overrides
         )
-        return (removed + set).contains { changed in
-            self.overrides.contains { $0.hasPlace(of: changed) }
-        }
+        return (removed + set).contains { self.overrides.contains($0.claimName) }
     }
 }
 
@@ -110,6 +118,15 @@ struct Alteration {
             actor: self.actor,
             revision: self.revision
         )
+    }
+}
+
+extension Flag {
+    /// The fields that decide what users get, and that can be changed without an approval.
+    ///
+    /// Reviewers approve them as they are: otherwise an approved activation could serve anything.
+    var unguardedFields: FieldSet<Field> {
+        self.status == .draft ? ChangeImpact.evaluatedFields : []
     }
 }
 

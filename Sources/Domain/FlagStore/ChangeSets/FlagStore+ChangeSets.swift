@@ -25,7 +25,13 @@ extension FlagStore {
     /// The number of revisions that must be reserved right before the entry of a command.
     ///
     /// The last part of a change set has the revision of the entry, and the others have those before it.
-    package func revisionsToReserve(for command: Command, isProposal: Bool = false) -> Int {
+    ///
+    /// - Parameter actor: the caller, if it is known; an approval that cannot be the last reserves nothing.
+    package func revisionsToReserve(
+        for command: Command,
+        isProposal: Bool = false,
+        by actor: String? = nil
+    ) -> Int {
         guard case .tenancy(let command) = command else { return 0 }
         let count: Int?
         switch command.kind {
@@ -35,6 +41,11 @@ extension FlagStore {
             let set = self.changeSets[organization, id]?.set
             count = set?.state == .scheduled && set?.conflict == nil ? set?.count : nil
         case .decideProposal(let environment, let id, isApproved: true):
+            guard let proposal = self.tenants[environment.organization]?.proposals[id],
+                proposal.proposedBy != actor,
+                proposal.approvals.count(where: { $0.actor != actor }) + 1
+                    >= self.approvalsNeeded(for: proposal)
+            else { return 0 }
             let set = self.changeSets[environment.organization, id]?.set
             count =
                 set?.state == .proposed && set?.at == nil && set?.conflict == nil ? set?.count : nil

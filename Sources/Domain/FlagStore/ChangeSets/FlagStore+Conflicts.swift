@@ -22,7 +22,8 @@ extension FlagStore {
 
     /// The waiting change sets that conflict with effects, by ascending ID.
     ///
-    /// Scheduled sets do not conflict with each other: 25 % on Monday and 50 % on Tuesday is one plan.
+    /// Scheduled sets do not conflict with each other: 25 % on Monday and 50 % on Tuesday is one plan. Only
+    /// an approved set can prepare the way for another approved one.
     package func conflicts(
         in organization: String,
         with effects: [Effect]
@@ -30,18 +31,54 @@ extension FlagStore {
         guard let waiting = self.changeSets.claims[organization] else { return [] }
         let changes = Dictionary(grouping: effects.compactMap(Alteration.init), by: \.object)
         guard !changes.isEmpty else { return [] }
-        let wasScheduled = effects.appliedChangeSet?.at != nil
+        let applied = effects.appliedChangeSet
+        let segments = changes.filter { $0.key.kind == .segment }.flatMap(\.value).map {
+            (change: $0, dependents: self.unguardedUsers(of: $0.object, in: organization))
+        }
         return waiting.sorted { $0.key < $1.key }.compactMap { id, claims in
-            guard let set = self.changeSets[organization, id]?.set, !wasScheduled || set.at == nil
-            else { return nil }
+            guard let set = self.changeSets[organization, id]?.set else { return nil }
+            let isReviewed = set.state == .proposed || set.isApproved
+            if let applied, applied.at != nil, set.at != nil, applied.isApproved || !isReviewed {
+                return nil
+            }
             // The smaller side is searched, so that neither a large set nor many sets cost much.
             let objects =
                 changes.count <= claims.objects.count
-                ? Array(changes.keys) : Array(claims.objects.keys) + claims.segments
-            return objects.flatMap { changes[$0] ?? [] }
-                .compactMap { claims.conflict(with: $0, isProposed: set.state == .proposed) }
-                .min { ($0.revision, $0.subject) < ($1.revision, $1.subject) }.map { (id, $0) }
+                ? Array(changes.keys) : Array(claims.objects.keys)
+            var conflicts = objects.flatMap { changes[$0] ?? [] }
+                .compactMap { claims.conflict(with: $0, isReviewed: isReviewed) }
+            for (change, dependents) in isReviewed ? segments : []
+            where dependents.contains(where: claims.depends(on:)) {
+                conflicts.append(change.conflict)
+            }
+            return conflicts.min { ($0.revision, $0.subject) < ($1.revision, $1.subject) }
+                .map { (id, $0) }
         }
+    }
+
+    /// A segment, the segments that contain it, and the drafts that use any of them.
+    private func unguardedUsers(
+        of segment: ChangedObject,
+        in organization: String
+    ) -> Set<ChangedObject> {
+        let name = segment.environment
+        var reached: Set = [segment]
+        guard let state = self.states[EnvironmentID(organization: organization, environment: name)]
+        else { return reached }
+        var open = [segment.subject]
+        while let next = open.popLast() {
+            for user in state.segmentUsers.users(of: next) {
+                switch user {
+                case .flag(let key) where state.flags[FlagKey(key)]?.flag.status == .draft:
+                    reached.insert(ChangedObject(.flag, key, in: name))
+                case .segment(let key)
+                where reached.insert(ChangedObject(.segment, key, in: name)).inserted:
+                    open.append(key)
+                default: continue
+                }
+            }
+        }
+        return reached
     }
 
     /// Carries changes of other fields into the open proposals of their flags.
@@ -80,6 +117,7 @@ extension Proposal {
     fileprivate mutating func rebase(over row: HistoryRow) -> Bool {
         guard let before = row.before, !row.isRollback, row.action != .remove else { return false }
         let changed = FieldSet(row.after.changedFields(since: before))
+        guard changed.isDisjoint(with: before.unguardedFields) else { return false }
         guard var flag = self.flag else {
             let claimed = self.kind == "flag" ? ChangeImpact.evaluatedFields : Claims.reach
             guard changed.isDisjoint(with: claimed) else { return false }

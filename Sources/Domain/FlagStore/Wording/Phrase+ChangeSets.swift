@@ -84,6 +84,15 @@ extension Phrase {
         es: "esto deja obsoleta la propuesta {0} de {1}: cambia los mismos campos"
     )
     static let inEnvironment = Phrase(en: "{0}: {1}", es: "{0}: {1}")
+    static let tooManyOverrideChanges = Phrase(
+        en: "the change set changes too many overrides of flags that have many: split it",
+        es: "el conjunto cambia demasiados overrides de flags que tienen muchos: divídelo"
+    )
+    static let homeOfChangeSet = Phrase(
+        en: "change set {0} waits in {1}, and also changes other things: cancel it first",
+        es:
+            "el conjunto de cambios {0} espera en {1} y también cambia otras cosas: cancélalo primero"
+    )
     static let emptyComment = Phrase(en: "the comment is empty", es: "el comentario está vacío")
     static let commentsOn = Phrase(en: "comments on {0}", es: "comentarios sobre {0}")
 }

@@ -27,7 +27,8 @@ extension ClientLoop {
         )
         let reserved = self.store.revisionsToReserve(
             for: write.command,
-            isProposal: write.isProposal
+            isProposal: write.isProposal,
+            by: caller.actor
         )
         self.ask(.write(call, attempt, answer: answer)) { id in
             .submit(

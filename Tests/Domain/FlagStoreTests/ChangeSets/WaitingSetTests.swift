@@ -33,6 +33,10 @@ import Testing
             environment: "production"
         )
         #expect(log.approve(id, as: limited).refusal == .permissionDenied)
+        let rejection = TenancyCommand(kind: .decideProposal(Log.production, id, isApproved: false))
+        #expect(
+            log.apply(.tenancy(rejection), actor: "luis", as: limited).refusal == .permissionDenied
+        )
     }
 
     @Test(arguments: [true, false])
@@ -117,6 +121,59 @@ import Testing
         log.pass(days: 1)
         #expect(log.set(id)?.state == (isApproved ? .applied : .failed))
         #expect(log.store.proposals(in: Log.production, includeFinished: false) == [])
+    }
+
+    /// Drafts and the segments that only they use can be changed without an approval.
+    @Test(arguments: ["rollout", "segment", "scheduled"])
+    func anApprovedActivationServesOnlyWhatWasReviewed(way: String) {
+        var log = Log.withTwoFlags(approvals: 1)
+        let inner = Clause(attribute: "", .segment, [.string("inner")])
+        let outer = Clause(attribute: "", .segment, [.string("outer")])
+        log.apply(.putSegment(Log.production, SegmentDefinition(key: "inner")))
+        log.apply(.putSegment(Log.production, SegmentDefinition(key: "outer", rules: [[inner]])))
+        log.create("draft") {
+            $0.status = .draft
+            $0.targeting.rules = [Rule(id: "r", clauses: [outer], serve: .variation("on"))]
+        }
+        let activation = Log.update("draft") { $0.status = .active }
+        let single = log.apply(activation, isProposal: true).answer
+        let id = log.submit([activation], inDays: 3, isProposal: true).answer
+        #expect(log.approve(id).refusal == nil)
+        let widening = Log.update("draft") { $0.rollout = .all }
+        switch way {
+        case "rollout": log.apply(widening)
+        case "segment":
+            log.apply(
+                .putSegment(Log.production, SegmentDefinition(key: "inner", included: ["eva"]))
+            )
+        default: log.submit([widening], inDays: 1)
+        }
+        log.pass(days: 1)
+        log.pass(days: 2)
+        #expect(log.set(id)?.state == .failed && log.approve(single).refusal == .stale)
+        #expect(log.flag("draft")?.status == .draft)
+    }
+
+    @Test func onlyTheLastApprovalReservesRevisions() {
+        var log = Log.withTwoFlags(approvals: 2)
+        let id = log.submit(self.openBoth, isProposal: true).answer
+        let approval = Command.tenancy(
+            TenancyCommand(kind: .decideProposal(Log.production, id, isApproved: true))
+        )
+        #expect(log.store.revisionsToReserve(for: approval, by: "luis") == 0)
+        log.approve(id)
+        #expect(
+            ["ana", "luis", "eva"].map { log.store.revisionsToReserve(for: approval, by: $0) } == [
+                0, 0, 1,
+            ]
+        )
+    }
+
+    @Test func anEnvironmentDoesNotTakeTheChangesOfOthersWithIt() {
+        var log = Log.withTwoFlags()
+        log.submit([.putPlan(Plan(organization: "acme", id: "P", name: "P"))], inDays: 1)
+        let removal = Command.tenancy(TenancyCommand(kind: .removeEnvironment(Log.production)))
+        #expect(log.apply(removal).refusal == .illegalTransition)
     }
 
     @Test func itsAuthorAndReleaseManagersCancelASet() {
