@@ -16,6 +16,7 @@ Schema = TypedDict(
         "maxLength": int,
         "readOnly": bool,
         "items": "Schema",
+        "anyOf": list["Schema"],
         "properties": dict[str, "Schema"],
         "required": list[str],
         "additionalProperties": bool,
