@@ -72,6 +72,10 @@ struct AuditEntry: PanelView {
     }
 
     private var undo: HTML {
+        if let set = self.sentence.changeSet {
+            return set.state == .applied
+                ? ChangeUndoAction(context: self.context).button(set.id) : ""
+        }
         do throws(InputError) {
             guard
                 let write = try UndoEntryAction(context: self.context).writes(
