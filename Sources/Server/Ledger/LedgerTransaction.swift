@@ -102,14 +102,9 @@ struct LedgerTransaction {
         case .changeSetPortion(let portion, let id): try self.database.write(portion, of: id)
         case .changeSetForgotten(let id): try self.database.remove(changeSet: id)
         case .flagDeleted(let environment, let key):
-            try self.database.remove(
-                FlagStoreContents.EnvironmentFlag.self,
-                [environment.organization, environment.environment, key.rawValue]
-            )
-            try self.database.remove(
-                UsageTotals.self,
-                [environment.organization, environment.environment, key.rawValue]
-            )
+            let row = [environment.organization, environment.environment, key.rawValue]
+            try self.database.remove(FlagStoreContents.EnvironmentFlag.self, row)
+            try self.database.remove(UsageTotals.self, row)
         case .flagErased(let environment, let flag):
             try self.database.write(flags: [.init(environment: environment, flag: flag)])
         case .segmentErased(let environment, let segment):
