@@ -17,6 +17,7 @@ extension TransportConnection {
                 body: piece.encode(),
                 timeout: .milliseconds(max(1, deadline - Moment.now))
             )
+            if end.status.code == .unimplemented { end = End(status: .nodeLacksChangeSets) }
             guard end.status.code == .ok else { return false }
             guard let answer = try? TransferResponse.decode(end.body) else {
                 throw BanderaError(.protocolViolation, "a piece of the answer cannot be read")
@@ -43,4 +44,11 @@ extension TransportConnection {
         }
         return whole
     }
+}
+
+extension Status {
+    fileprivate static let nodeLacksChangeSets = Status(
+        code: .unimplemented,
+        message: "this node runs an earlier release without change sets; upgrade all nodes first"
+    )
 }

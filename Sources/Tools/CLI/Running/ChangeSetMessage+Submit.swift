@@ -17,7 +17,7 @@ extension ChangeSetMessage {
         if mayLose, Confirmation.isPossible {
             var trial = request
             trial.terms.isDryRun = true
-            let plan = try await trial.send(in: session)
+            let plan = try await session.client.call(trial)
             // The write itself reports missing approvals.
             if plan.approvals == 0 {
                 plan.warnings.forEach(StandardStreams.warn)
@@ -26,7 +26,7 @@ extension ChangeSetMessage {
                 request.terms.digest = plan.digest
             }
         }
-        let response = try await request.send(in: session)
+        let response = try await session.client.call(request)
         response.warnings.filter { !shown.contains($0) }.forEach(StandardStreams.warn)
         if mayLose, !Confirmation.isPossible {
             response.effects.losses.forEach(StandardStreams.warn)
@@ -34,18 +34,6 @@ extension ChangeSetMessage {
         let zone = response.at == nil ? .utc : await session.displayZone(of: self.organization)
         session.answer(ScheduleRendering(zone: zone).document(response))
         return response
-    }
-
-    private func send(in session: ClusterSession) async throws(BanderaError) -> ChangeResponse {
-        do {
-            return try await session.client.call(self)
-        } catch {
-            guard error.code == .protocolViolation else { throw error }
-            throw BanderaError(
-                .refused,
-                "\(error.message); change sets need all nodes to run this version"
-            )
-        }
     }
 }
 
