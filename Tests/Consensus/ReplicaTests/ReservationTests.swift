@@ -94,4 +94,35 @@ struct ReservationTests {
             #expect(Self.revisions(in: store) == [before + 1, before + 2, before + 3])
         }
     }
+
+    @Test func largeSetsThatAreDueTogetherLetOtherWritesBetweenThem() {
+        let parts = ChangeSetLimits.portionPartsMax
+        let at = self.cluster.wallTime.advanced(by: 5_000)
+        for set in 0..<3 {
+            let plans = (0..<parts).map {
+                ChangePart(.putPlan(Plan(organization: "acme", id: "P\(set)", name: "Plan \($0)")))
+            }
+            let submission = ChangeSubmission(
+                organization: "acme",
+                portion: ChangeSetPortion(organization: "acme", parts: plans),
+                home: Tenant.environment.environment,
+                at: at
+            )
+            let command = TenancyCommand(kind: .submitChanges(submission))
+            self.cluster.write(1, WriteRequest(command: .tenancy(command)))
+        }
+        func applied(on id: UInt64) -> [ChangeSet] {
+            self.cluster.replica(id).store.changeSets(of: "acme").filter { $0.state == .applied }
+        }
+        self.cluster.run(20_000) { !applied(on: 1).isEmpty }
+        let call = self.cluster.write(1, WriteRequest(command: .openSession))
+        self.cluster.run(20_000) { (UInt64(1)...3).allSatisfy { applied(on: $0).count == 3 } }
+        guard case .judged(.done(let between))? = self.cluster.result(call) else {
+            Issue.record("the write was not applied")
+            return
+        }
+        let sets = applied(on: 1)
+        #expect(sets.count == 3 && applied(on: 2) == sets && applied(on: 3) == sets)
+        #expect(sets.contains { $0.firstRevision > between })
+    }
 }

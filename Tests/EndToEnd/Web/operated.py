@@ -29,10 +29,14 @@ class Node:
         for name in (f"node-{self.number}-key.pem", f"node-{self.number}.pem"):
             shutil.copy(pki / name, self.folder)
 
-    def start(self, *options):
+    def start(self, *options, program="bandera"):
         with open(self.folder / "log", "w") as log:
-            command = ["bandera", "node", "--config", self.config, "--initialize", "--log-format", "json", *options]
+            command = [program, "node", "--config", self.config, "--initialize", "--log-format", "json", *options]
             self.process = subprocess.Popen(command, stderr=log)
+
+    def kill(self):
+        self.process.kill()
+        self.process.wait()
 
     def logged(self, message, **fields):
         """The log events with this message and these fields."""
@@ -97,7 +101,7 @@ class Cluster:
 
     def run(self, command):
         arguments = ["bandera", *command.split()]
-        return subprocess.run(arguments, cwd=self.folder, env=self.variables, capture_output=True, text=True, timeout=60)
+        return subprocess.run(arguments, cwd=self.folder, env=self.variables, capture_output=True, text=True, timeout=180)
 
     def json(self, command):
         result = self.run(f"{command} -o json")
@@ -123,5 +127,4 @@ class Cluster:
     def __exit__(self, *_):
         for node in self.nodes:
             if node.process:
-                node.process.kill()
-                node.process.wait()
+                node.kill()

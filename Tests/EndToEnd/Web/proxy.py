@@ -1,7 +1,11 @@
-"""nginx as a reverse proxy."""
+"""nginx as a reverse proxy, and a relay that counts bytes."""
 
+import contextlib
+import select
 import socket
+import socketserver
 import subprocess
+import threading
 
 from cluster import HOST, wait_until
 
@@ -53,6 +57,34 @@ class Proxy:
         self.closed = socket.socket()
         self.closed.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         self.closed.bind((HOST, self.port))
+
+
+class FatalRelay(socketserver.ThreadingTCPServer):
+    """Relays connections to a node's client port. Kills the node when a connection has carried so many bytes in one direction."""
+
+    daemon_threads = True
+
+    def __init__(self, node, sent=float("inf"), received=float("inf")):
+        super().__init__((HOST, 0), None)
+        self.node, self.limits = node, (sent, received)
+        self.address = f"{HOST}:{self.server_address[1]}"
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def finish_request(self, client, _):
+        host, port = self.node.client.split(":")
+        with contextlib.suppress(ConnectionError), socket.create_connection((host, int(port))) as server:
+            room = dict(zip((client, server), self.limits))
+            while min(room.values()) > 0:
+                source = select.select(room, [], [])[0][0]
+                if not (data := source.recv(1 << 16)):
+                    return
+                (server if source is client else client).sendall(data)
+                room[source] -= len(data)
+            self.node.kill()
+
+    def server_close(self):
+        self.shutdown()
+        super().server_close()
 
 
 def free_port():

@@ -20,7 +20,9 @@ struct CrashPlan {
     /// What chance is derived from: `BANDERA_CRASH_SEED`, to plan the same again.
     static let seed = Self.number("BANDERA_CRASH_SEED") ?? UInt64.random(in: 1...999_999)
     /// Ample for the rounds, so that a test that hangs ends.
-    static let minutesMax = 3 + Self.rounds / 6
+    static let minutesMax = 3 + Self.rounds / 6 + Self.changeSets / 500
+    /// The change sets that are applied while nodes are killed.
+    static let changeSets = Int(Self.number("BANDERA_SETS") ?? 200)
 
     /// Half of all seeds read with leases; every log is compacted often, so that a node which was
     /// down, or is new, may need a snapshot.
