@@ -6,7 +6,7 @@ internal import PeerProtocol
 package import Raft
 
 /// A command of the log, decoded.
-struct LoggedWrite {
+struct LoggedWrite: Sendable {
     let command: LogCommand
     let request: WriteRequest
 
@@ -26,6 +26,14 @@ struct LoggedWrite {
             case .raiseFormat(let level, _) = command.kind
         else { return nil }
         return level
+    }
+
+    /// The number of parts of the change set that it submits; they are tried even if the set will wait.
+    var submittedParts: Int {
+        guard case .tenancy(let command) = self.request.command,
+            case .submitChanges(let submission) = command.kind
+        else { return 0 }
+        return Int(submission.portion.offset) + submission.portion.parts.count
     }
 
     func stamp(at revision: Revision) -> CommandStamp {

@@ -98,8 +98,10 @@ extension Replica {
     mutating func observeCondition() {
         self.conditionWatch.observe(
             hasLeader: self.raft.leader != nil,
-            // Reservations change nothing, so a node that waits for their entry lacks nothing.
-            applied: LogIndex(self.raft.applied.rawValue + self.reserved),
+            // Reservations change nothing, so a node that waits for their entry lacks nothing. While it
+            // applies a large set, the others do too, and clients would gain nothing by leaving.
+            applied: self.applying == nil
+                ? LogIndex(self.raft.applied.rawValue + self.reserved) : self.raft.commit,
             committed: self.links.committed
         )
     }

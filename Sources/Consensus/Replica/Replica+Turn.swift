@@ -33,6 +33,7 @@ extension Replica {
         var turn = Turn()
         let before = self.store.applied
         if self.haltReason == nil {
+            self.finishApplyJob(into: &turn)
             self.followLeadership()
             self.handOverWaiting(now)
             self.askForReads(now)
@@ -103,7 +104,7 @@ extension Replica {
             )
         }
         if let install = ready.install { turn.install = install }
-        if !ready.committed.isEmpty { self.apply(ready.committed, now: now) }
+        if !ready.committed.isEmpty { self.apply(ready.committed, into: &turn) }
     }
 
     private mutating func publish(since before: Revision, into turn: inout Turn) {

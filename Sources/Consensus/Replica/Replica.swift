@@ -86,6 +86,8 @@ package struct Replica {
     var unrecorded: [AppliedRecord] = []
     /// The number of committed reservations after the state's revision.
     var reserved: UInt64 = 0
+    /// The command that another thread applies, with the committed entries that wait behind it.
+    var applying: (job: ApplyJob, behind: [Entry])?
     var recordedThrough: Revision
     var ledgerApplied: Revision
     /// Gathered for the turn's answer.

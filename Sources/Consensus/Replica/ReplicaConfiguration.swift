@@ -24,6 +24,8 @@ package struct ReplicaConfiguration: Sendable {
     package var webURL = ""
     /// How much of the log is kept for followers that are behind.
     package var compaction = CompactionPolicy()
+    /// The number of parts from which a change set is applied on another thread.
+    package var applyJobPartsMin = ReplicaLimits.applyJobPartsMin
     /// How many bytes of snapshots this node sends at most, in all.
     package var snapshotBytesPerSecond = ReplicaLimits.snapshotBytesPerSecond
     /// What an earlier life of the process received of a snapshot and still has in a file.

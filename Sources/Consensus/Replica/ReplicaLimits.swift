@@ -26,6 +26,8 @@ package enum ReplicaLimits {
     /// Writes that are proposed at once, and their bytes unless a single one is larger.
     package static let proposalLotMax = 4_096
     package static let proposalLotBytesMax = 4 << 20
+    /// A change set with this many parts takes some milliseconds, and is applied on another thread.
+    package static let applyJobPartsMin = 500
     /// How long writes rest after a node that was taken for the leader refused them.
     package static let forwardPauseMilliseconds: UInt64 = 10
     /// When a caller that was refused for lack of room should try again.

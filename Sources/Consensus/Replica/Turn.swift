@@ -95,6 +95,8 @@ package struct Turn: Sendable {
     /// The revision that `records` leads up to, `nil` when nothing new may be recorded.
     package var recordedThrough: Revision?
     package var fetches: [FetchRequest] = []
+    /// Perform it on another thread, then call `Replica.applied`.
+    package var applyJob: ApplyJob?
     /// Who belongs to the cluster, when that changed, and in the first turn: open links to the new
     /// peers, close those to the others, tell the client loops.
     package var topology: Topology?

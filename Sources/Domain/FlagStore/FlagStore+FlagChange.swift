@@ -56,16 +56,19 @@ extension FlagStore {
             to: after.endToRecord
         )
         self.noteEarlyDates(from: before, to: after, in: environment)
-        let organization = environment.organization
-        let (wasServing, isServing) = (before?.isServing == true, after.isServing)
-        if wasServing != isServing {
-            self.tenants[organization]?.servingCount += isServing ? 1 : -1
-        }
-        let (wasThere, isThere) = (before?.isArchived == false, !after.isArchived)
-        if wasThere != isThere {
-            self.tenants[organization]?.flagCount += isThere ? 1 : -1
-            self.states[environment]?.unarchivedCount += isThere ? 1 : -1
-        }
+        let serving = (after.isServing ? 1 : 0) - (before?.isServing == true ? 1 : 0)
+        let unarchived = (after.isArchived ? 0 : 1) - (before?.isArchived == false ? 1 : 0)
+        guard serving != 0 || unarchived != 0 else { return }
+        self.tenants[environment.organization]?.count(unarchived: unarchived, serving: serving)
+        if unarchived != 0 { self.states[environment]?.unarchivedCount += unarchived }
+    }
+}
+
+extension FlagStore.Tenant {
+    /// Changes both counts in one access, because each access copies the tenant.
+    fileprivate mutating func count(unarchived: Int, serving: Int) {
+        self.flagCount += unarchived
+        self.servingCount += serving
     }
 }
 

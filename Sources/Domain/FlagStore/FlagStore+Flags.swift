@@ -40,9 +40,8 @@ extension FlagStore {
             revision: stamp.revision
         )
         flag.settleDates(since: nil, at: self.time)
-        self.states[environment]?.add(StoredFlag(compiled: CompiledFlag(flag)))
+        self.states[environment]?.create(flag)
         self.noteChange(from: nil, to: flag, in: environment)
-        self.states[environment]?.noteReferences(from: nil, to: flag)
         let row = HistoryRow(
             environment: environment,
             revision: stamp.revision,
@@ -198,6 +197,13 @@ extension FlagStore {
                 Alert.message(restoring: key, in: environment, to: revision, stamp),
                 stamp
             )
+    }
+}
+
+extension FlagStore.EnvironmentState {
+    fileprivate mutating func create(_ flag: Flag) {
+        self.add(FlagStore.StoredFlag(compiled: CompiledFlag(flag)))
+        self.noteReferences(from: nil, to: flag)
     }
 }
 

@@ -207,6 +207,9 @@ struct NodeThreads: Sendable {
     let log: LogThread
     let ledger: LedgerThread
     let answers: AnswerThread
+    let planners = PlanningThreads()
+    /// Applies large change sets.
+    let applier = JobThread()
     let source: SnapshotSource
     let sink: SnapshotSink
     let backups: BackupCopier
@@ -221,6 +224,8 @@ struct NodeThreads: Sendable {
     /// Ends the threads that no event loop runs on.
     func stopWork() async {
         await self.answers.stop()
+        await self.planners.stop()
+        await self.applier.stop()
         await self.sink.stop()
         await self.log.stop()
         await self.backups.stop()

@@ -113,6 +113,8 @@ enum NodeLimits {
     static let pageReadsPerOrganizationMax = max(1, Self.recordReaders - 1)
     /// Lists of one organization that wait or are put together: each takes some milliseconds.
     static let answersPerOrganizationMax = 64
+    /// Organizations whose change sets are planned at once.
+    static let planners = 4
     /// How long a comparison of nodes may hold this node's recording.
     static let recordHoldTimeout = TimeAmount.seconds(10)
     /// Comparisons that hold it at one time.

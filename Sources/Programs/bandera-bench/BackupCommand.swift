@@ -50,14 +50,6 @@ struct BackupCommand: AsyncParsableCommand {
 
     private func measure(_ cluster: LocalCluster, options: [String]) async throws -> Report {
         let node = try cluster.node(1)
-        guard
-            case .certificate(let authority, let certificate, let key) = cluster.access.credentials
-        else { throw BenchError("the cluster has no operator's certificate") }
-        let connection = [
-            "--endpoint", node.client.address, "--cluster", cluster.access.cluster, "--ca",
-            authority,
-            "--certificate", certificate, "--key", key,
-        ]
         let scratch = try ScratchFolder(under: node.folder)
         defer { scratch.remove() }
         let file = "\(scratch.path)/flags.backup"
@@ -70,7 +62,7 @@ struct BackupCommand: AsyncParsableCommand {
         try Data(settings.utf8).write(to: URL(filePath: configuration))
         let bandera = try BanderaExecutable.locate(self.binary)
         let steps = [
-            ("backup", ["cluster", "backup", file] + connection),
+            ("backup", ["cluster", "backup", file] + (try cluster.connectionArguments)),
             ("verify", ["cluster", "verify-backup", file]),
             ("restore", ["cluster", "restore", file, "--config", configuration]),
         ]

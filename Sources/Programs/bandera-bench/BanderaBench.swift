@@ -17,7 +17,7 @@ struct BanderaBench: AsyncParsableCommand {
             RecoveryCommand.self, MetricsCommand.self,
             RecordCommand.self, UsageCommand.self, FairnessCommand.self, SDKCommand.self,
             ReconnectsCommand.self, HTTPCommand.self, BackupCommand.self, GuardrailCommand.self,
-            CompareCommand.self, GrowthCommand.self, FloorCommand.self,
+            CompareCommand.self, GrowthCommand.self, FloorCommand.self, ApplyCommand.self,
         ]
     )
 

@@ -70,3 +70,18 @@ struct ClusterOptions: ParsableArguments {
         )
     }
 }
+
+extension LocalCluster {
+    /// The options with which the command line reaches the first node.
+    var connectionArguments: [String] {
+        get throws {
+            guard
+                case .certificate(let authority, let certificate, let key) = self.access.credentials
+            else { throw BenchError("the cluster has no operator's certificate") }
+            return [
+                "--endpoint", try self.node(1).client.address, "--cluster", self.access.cluster,
+                "--ca", authority, "--certificate", certificate, "--key", key,
+            ]
+        }
+    }
+}

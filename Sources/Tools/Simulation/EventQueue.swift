@@ -35,6 +35,8 @@ enum SimulatedEvent {
     case watcherGetsCredit(Int)
     /// The watch hub of a node's life sends a part of what waits.
     case hubTurn(node: Int, life: Int)
+    /// Another thread has applied a change set.
+    indirect case applied(node: Int, life: Int, ApplyJob)
     case fault
     case diskHasRoom(node: Int)
     /// A fault that waits for its moment.

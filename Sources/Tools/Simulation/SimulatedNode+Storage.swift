@@ -93,6 +93,8 @@ extension SimulatedNode {
         configuration.formatMax = self.formatMax
         configuration.adaptsTiming = plan.core.adaptsTiming
         configuration.startNumber = self.starts
+        // Nodes must agree, whichever thread applies a set.
+        if self.starts % 3 != 0 { configuration.applyJobPartsMin = 2 }
         configuration.compaction = plan.parameters.snapshots.compaction
         configuration.snapshotBytesPerSecond = plan.parameters.snapshots.bytesPerSecond
         configuration.partialSnapshot = self.incoming.map {

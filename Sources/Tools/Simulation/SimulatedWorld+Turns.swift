@@ -34,6 +34,9 @@ extension SimulatedWorld {
         for fetch in turn.fetches {
             self.plan(.fetched(node: index, life: life, fetch), after: self.draw(20...3_000))
         }
+        if let job = turn.applyJob {
+            self.plan(.applied(node: index, life: life, job), after: self.draw(100...400_000))
+        }
         if let reason = turn.halt {
             self.halted(index, reason)
             return

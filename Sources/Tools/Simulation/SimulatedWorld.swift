@@ -160,6 +160,8 @@ package final class SimulatedWorld {
         case .retryDisk(let node, let life): self.retryDisk(node, life)
         case .fetched(let node, let life, let request): self.fetched(node, life, request)
         case .recorded(let node, let life, let state): self.recorded(node, life, state)
+        case .applied(let node, let life, let job):
+            if self.takes(event, node, life) { self.input(node) { $0.applied(job.performed()) } }
         case .wake(let node, let life): self.wake(node, life)
         case .probe(let node, let life): self.probe(node, life)
         case .peerConnected(let node, let life, let peer):

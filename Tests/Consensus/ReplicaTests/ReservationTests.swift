@@ -15,8 +15,14 @@ struct ReservationTests {
         WriteRequest(command: .putEnvironment(Environment(id: Tenant.environment, name: "P"))),
     ]
 
-    private static var set: WriteRequest {
-        let parts = Self.keys.map {
+    private static var set: WriteRequest { Self.set(creating: Self.keys) }
+
+    private static var largeSet: WriteRequest {
+        Self.set(creating: (0..<ReplicaLimits.applyJobPartsMin).map { FlagKey("f\($0)") })
+    }
+
+    private static func set(creating keys: [FlagKey]) -> WriteRequest {
+        let parts = keys.map {
             ChangePart(.createFlag(Tenant.environment, FlagDefinition(key: $0)))
         }
         let portion = ChangeSetPortion(organization: "acme", parts: parts)
@@ -68,6 +74,30 @@ struct ReservationTests {
             let changes = self.cluster[id].publications.last?.changes ?? []
             #expect(changes.map(\.revision.rawValue) == [before + 1, before + 2, before + 3])
         }
+    }
+
+    @Test func consensusGoesOnWhileALargeSetIsApplied() throws {
+        let (before, term) = (
+            self.cluster.replica(1).store.applied, self.cluster.replica(1).raft.term
+        )
+        self.cluster.write(2, Self.largeSet)
+        self.cluster.run(100)
+        self.cluster.write(3, Self.set)
+        self.cluster.run(4_000)
+        let last = before.rawValue + UInt64(ReplicaLimits.applyJobPartsMin + Self.keys.count)
+        for id in UInt64(1)...3 {
+            let replica = self.cluster.replica(id)
+            #expect(replica.raft.term == term && replica.raft.commit.rawValue == last)
+            #expect(replica.store.applied == before && replica.vitals.condition == .well)
+            let job = try #require(self.cluster[id].applyJob)
+            self.cluster.nodes[NodeID(id)]?.replica?.applied(job.performed())
+        }
+        self.cluster.run(100)
+        for id in UInt64(1)...3 {
+            let changes = self.cluster[id].publications.last?.changes ?? []
+            #expect(changes.map(\.revision.rawValue) == Array(before.rawValue + 1...last))
+        }
+        #expect(self.cluster[2].replies.count == 1 && self.cluster[3].replies.count == 1)
     }
 
     @Test func reservationsOfALostLeaderStayUnused() throws {

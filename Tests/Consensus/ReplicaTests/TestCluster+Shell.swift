@@ -32,6 +32,7 @@ extension TestCluster {
         }
         if let publication = turn.publication { self.nodes[id]?.publications.append(publication) }
         for reply in turn.replies { self.nodes[id]?.replies[reply.call] = reply.result }
+        if let job = turn.applyJob { self.nodes[id]?.applyJob = job }
         if let topology = turn.topology { self.nodes[id]?.topology = topology }
         if let halt = turn.halt { self.nodes[id]?.halt = halt }
         if let stop = turn.stop { self.nodes[id]?.stop = stop }

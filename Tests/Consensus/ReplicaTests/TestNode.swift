@@ -62,6 +62,8 @@ struct TestNode {
     var stop: StopOutcome?
     var topology: Topology?
     var publications: [Publication] = []
+    /// The last job that the replica handed out; the test performs it.
+    var applyJob: ApplyJob?
     var life: UInt64 = 0
     /// Whether the record store takes nothing.
     var isLedgerFull = false

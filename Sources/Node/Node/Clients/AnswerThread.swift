@@ -3,9 +3,7 @@
 final class AnswerThread: Sendable {
     /// The answers that wait or are being put together.
     let calls = WaitingCalls(perOrganizationMax: NodeLimits.answersPerOrganizationMax)
-    private let worker = SerialWorker<@Sendable () -> Void> { jobs in
-        for job in jobs { job() }
-    }
+    private let worker = JobThread()
 
     /// Whether the job will be done: not once the thread was stopped.
     func submit(_ job: @escaping @Sendable () -> Void) -> Bool { self.worker.submit(job) }

@@ -23,9 +23,12 @@ extension ClientLoop {
     }
 
     /// Hands `proceed`, on this loop, what another thread has computed; ends the call when that fails.
+    ///
+    /// - Parameter isPlan: whether it can take seconds, so that other organizations' answers must not wait for it.
     func compute<Found: Sendable>(
         _ call: any ServiceCall,
         for organization: String,
+        isPlan: Bool = false,
         _ compute: @escaping @Sendable () throws(Status) -> Found,
         then proceed: @escaping (Found) -> Void
     ) {
@@ -38,7 +41,9 @@ extension ClientLoop {
             then: proceed
         )
         guard let answer else { return }
-        let isTaken = answers.submit { answer.fulfil(compute) }
+        let job = { @Sendable in answer.fulfil(compute) }
+        let isTaken =
+            isPlan ? self.surroundings.planners.submit(for: organization, job) : answers.submit(job)
         if !isTaken { answer.fulfil { () throws(Status) in throw .answersStopped } }
     }
 }

@@ -27,7 +27,13 @@ extension ClientLoop {
             }
         }
         guard job.readsRecords else {
-            return self.compute(call, for: job.organization, { prepare(nil) }, then: proceed)
+            return self.compute(
+                call,
+                for: job.organization,
+                isPlan: true,
+                { prepare(nil) },
+                then: proceed
+            )
         }
         self.readRecords(
             call,

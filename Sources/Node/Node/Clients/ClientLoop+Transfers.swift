@@ -29,7 +29,13 @@ extension ClientLoop {
             }
             guard piece.id != 0 else { return dispatch(try read()) }
             // Reading many megabytes here would delay the loop's other calls.
-            self.compute(call, for: caller.authority.organization, read, then: dispatch)
+            self.compute(
+                call,
+                for: caller.authority.organization,
+                isPlan: true,
+                read,
+                then: dispatch
+            )
         }
     }
 }

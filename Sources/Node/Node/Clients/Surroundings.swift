@@ -24,6 +24,7 @@ extension ClientLoop {
         let certificates: NodeCertificates
         let ledger: LedgerThread
         let answers: AnswerThread
+        let planners: PlanningThreads
         let downloads: BackupDownloads
         let transfers = Transfers()
         let usage: UsageCounter

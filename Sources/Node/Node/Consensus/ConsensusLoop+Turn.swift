@@ -35,6 +35,7 @@ extension ConsensusLoop {
         for batch in turn.persists { surroundings.log.submit(.persist(batch)) }
         for fetch in turn.fetches { surroundings.log.submit(.fetch(fetch)) }
         for send in turn.sends { self.send(send) }
+        if let job = turn.applyJob { self.perform(job, on: surroundings.applier) }
         self.deliver(turn, to: surroundings.clients, now: now)
         self.gatherRecords(turn, for: surroundings.ledger)
         self.moveSnapshots(turn, surroundings)
@@ -48,6 +49,17 @@ extension ConsensusLoop {
             return
         }
         self.armTimer(now)
+    }
+
+    private func perform(_ job: ApplyJob, on thread: JobThread) {
+        let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
+        thread.submit {
+            let result = job.performed()
+            bound.eventLoop.execute {
+                bound.value.replica.applied(result)
+                bound.value.scheduleTurn()
+            }
+        }
     }
 
     private func logCondition(isBehind: Bool) {

@@ -24,6 +24,7 @@ final class ConsensusLoop {
     struct Surroundings {
         let log: LogThread
         let ledger: LedgerThread
+        let applier: JobThread
         /// Copies the record store for others.
         let source: SnapshotSource
         /// Receives a copy from another.

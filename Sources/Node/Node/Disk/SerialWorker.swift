@@ -62,3 +62,14 @@ final class SerialWorker<Item: Sendable>: Sendable {
         }
     }
 }
+
+/// A thread that runs jobs in order.
+typealias JobThread = SerialWorker<@Sendable () -> Void>
+
+extension JobThread {
+    convenience init() {
+        self.init { jobs in
+            for job in jobs { job() }
+        }
+    }
+}

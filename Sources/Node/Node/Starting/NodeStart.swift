@@ -172,6 +172,7 @@ struct NodeStart {
                 ConsensusLoop.Surroundings(
                     log: threads.log,
                     ledger: threads.ledger,
+                    applier: threads.applier,
                     source: threads.source,
                     sink: threads.sink,
                     backups: threads.backups,
@@ -226,6 +227,7 @@ struct NodeStart {
             certificates: certificates,
             ledger: threads.ledger,
             answers: threads.answers,
+            planners: threads.planners,
             downloads: BackupDownloads(copier: threads.backups),
             usage: UsageCounter(
                 node: self.configuration.node.rawValue,
