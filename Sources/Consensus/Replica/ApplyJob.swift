@@ -1,4 +1,5 @@
-package import FlagStore
+internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 
 /// A command with so many parts that another thread applies it, while the replica goes on with consensus.

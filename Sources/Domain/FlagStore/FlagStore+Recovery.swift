@@ -50,10 +50,11 @@ extension FlagStore {
         self.time = max(self.time, stamp.time)
         let after = Value.document(recovery.document, and: details)
         let row = self.history(.cluster, subject, of: "", .create, after: after, stamp)
+        let stopped = self.stopOverdueSets(stamp)
         let applied = Applied(
             outcome: .done(stamp.revision),
             isDuplicate: false,
-            effects: [.cluster(self.cluster), row],
+            effects: [.cluster(self.cluster), row] + stopped,
             session: nil,
             expiredSessions: [],
             time: self.time

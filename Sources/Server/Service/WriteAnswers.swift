@@ -4,6 +4,7 @@ package import FlagStore
 package import Flags
 internal import Ledger
 internal import Replica
+internal import TimeZones
 
 /// A change: tried on a copy of the state, or handed to the leader.
 extension WriteRequest: ServedRequest {
@@ -73,6 +74,7 @@ extension WriteRequest: ServedRequest {
             return .node(.checkQueries(self, packed: context.packed))
         }
         let (store, caller, now) = (context.store, context.caller, context.now)
+        let zone = context.timeZone
         let warnings =
             context.warnings(about: self.command) + self.floatWarnings(in: store)
             + self.repetitionWarnings(in: context)
@@ -80,10 +82,10 @@ extension WriteRequest: ServedRequest {
         let set = store.changeSet(approvedBy: self.command)
         guard !self.isDryRun else {
             guard let set else {
-                return .state(try self.preview(on: store, by: caller, at: now, warnings))
+                return .state(try self.preview(on: store, by: caller, at: now, zone, warnings))
             }
             return .computed(for: set.organization) { () throws(Status) in
-                try self.preview(on: store, by: caller, at: now, warnings)
+                try self.preview(on: store, by: caller, at: now, zone, warnings)
             }
         }
         do throws(Refusal) {
@@ -98,7 +100,7 @@ extension WriteRequest: ServedRequest {
         }
         let packed = context.packed
         let work = { @Sendable () -> NodeWork in
-            let answer = self.forecast(on: store, by: caller, at: now, warnings)
+            let answer = self.forecast(on: store, by: caller, at: now, zone, warnings)
             return .write(self, packed: packed, answer: answer)
         }
         guard let set else { return .node(work()) }
@@ -110,10 +112,16 @@ extension WriteRequest: ServedRequest {
         on store: FlagStore,
         by caller: Caller,
         at now: Timestamp,
+        _ zone: (String) -> TimeZoneRules?,
         _ warnings: [Phrase]
     ) -> WriteResponse {
         let stamp = self.stamp(after: store, by: caller, at: now)
-        let warnings = warnings + store.conflictWarnings(about: self.command, stamp: stamp)
+        let warnings =
+            warnings
+            + store.waitingWarnings(about: self.command, stamp: stamp) { time in
+                let name = store.organization(self.command.organization)?.timeZone
+                return (name.flatMap(zone) ?? .utc).rfc3339(time)
+            }
         var answer = WriteResponse(revision: .zero, warnings: warnings.map(\.english))
         guard self.isDryRun || self.command.mayAffectUsers else { return answer }
         let impact = store.impact(of: self.command, stamp: stamp)
@@ -126,6 +134,7 @@ extension WriteRequest: ServedRequest {
         on store: FlagStore,
         by caller: Caller,
         at now: Timestamp,
+        _ zone: (String) -> TimeZoneRules?,
         _ warnings: [Phrase]
     ) throws(Status) -> WriteResponse {
         var copy = store
@@ -133,7 +142,7 @@ extension WriteRequest: ServedRequest {
         if case .refused(let refusal) = applied.outcome {
             throw Status(refusal, to: caller.authority, in: store)
         }
-        var answer = self.forecast(on: store, by: caller, at: now, warnings)
+        var answer = self.forecast(on: store, by: caller, at: now, zone, warnings)
         answer.revision = store.applied
         // The parts of a change set are listed by its plan, which has a limit.
         let isSet = applied.effects.appliedChangeSet != nil

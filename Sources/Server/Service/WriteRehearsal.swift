@@ -53,9 +53,10 @@ extension WriteRequest {
         if case .refused(let refusal) = applied.outcome {
             throw Status(refusal, to: caller.authority, in: store)
         }
-        let conflicts = before?.conflictWarnings(
+        let conflicts = before?.warnings(
+            about: IntendedChange([ChangePart(self.command)], effects: applied.effects),
             in: self.command.organization,
-            with: applied.effects
+            show: \.rfc3339
         )
         return WriteRehearsal(
             previews: applied.effects.compactMap { WritePreview($0) },

@@ -80,9 +80,9 @@ struct ReservationTests {
         let (before, term) = (
             self.cluster.replica(1).store.applied, self.cluster.replica(1).raft.term
         )
-        self.cluster.write(2, Self.largeSet)
+        let large = self.cluster.write(2, Self.largeSet)
         self.cluster.run(100)
-        self.cluster.write(3, Self.set)
+        let next = self.cluster.write(3, Self.set)
         self.cluster.run(4_000)
         let last = before.rawValue + UInt64(ReplicaLimits.applyJobPartsMin + Self.keys.count)
         for id in UInt64(1)...3 {
@@ -97,7 +97,7 @@ struct ReservationTests {
             let changes = self.cluster[id].publications.last?.changes ?? []
             #expect(changes.map(\.revision.rawValue) == Array(before.rawValue + 1...last))
         }
-        #expect(self.cluster[2].replies.count == 1 && self.cluster[3].replies.count == 1)
+        #expect(self.cluster[2].replies[large] != nil && self.cluster[3].replies[next] != nil)
     }
 
     @Test func reservationsOfALostLeaderStayUnused() throws {

@@ -48,9 +48,13 @@ package struct ChangeSetRun: Sendable {
 
     /// A refusal of the next part, with its position and its name.
     package func naming(_ part: ChangePart, in refusal: Refusal) -> Refusal {
-        Refusal(
+        let isSum = refusal.code == .limitExceeded && self.index > 0
+        return Refusal(
             code: refusal.code,
-            message: self.naming(part, in: refusal.phrase),
+            message: self.naming(
+                part,
+                in: isSum ? .withEarlierParts(refusal.phrase) : refusal.phrase
+            ),
             needed: refusal.needed
         )
     }

@@ -58,6 +58,12 @@ struct ChangeSetTable: Sendable {
         return self.sets[organization]?.end(set.id, keeping: ChangeSetLimits.finishedMax)
     }
 
+    /// Replaces a waiting set by one with other parts.
+    mutating func replaceParts(of stored: StoredChangeSet) {
+        self.unlist(stored.set)
+        _ = self.store(stored)
+    }
+
     /// Forgets the sets of an organization for which `isGone` holds.
     mutating func remove(of organization: String, where isGone: (ChangeSet) -> Bool) {
         for stored in self.unfinished(of: organization) where isGone(stored.set) {

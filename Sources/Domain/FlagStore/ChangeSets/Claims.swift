@@ -7,6 +7,8 @@ struct Claims: Sendable {
         var fields: FieldSet<Flag.Field> = []
         /// The places of overrides.
         var overrides: Set<String> = []
+        /// Whether the author edited a revision of a flag or a segment, instead of stating its values.
+        var isEdit = false
     }
 
     /// The fields that decide whom a release or an experiment reaches.
@@ -42,6 +44,9 @@ struct Claims: Sendable {
             case .archiveFlag: claim.fields = claim.fields.union(ChangeImpact.evaluatedFields)
             default: claim.fields = claim.fields.union(Self.reach)
             }
+            if part.basedOn != nil, [.flag, .segment].contains(part.object.kind) {
+                claim.isEdit = true
+            }
             self.objects[part.object] = claim
             for key in keys {
                 self.segments.insert(ChangedObject(.segment, key, in: part.command.environment))
@@ -52,6 +57,23 @@ struct Claims: Sendable {
     /// Whether the set names a segment in new rules, or changes a flag.
     func depends(on object: ChangedObject) -> Bool {
         object.kind == .flag ? self.objects[object] != nil : self.segments.contains(object)
+    }
+
+    /// The first object that both sets change; a flag only if both change the same one of `fields`.
+    func sharedObject(
+        with other: Claims,
+        among fields: FieldSet<Flag.Field> = FieldSet(Flag.Field.inOrder.filter { $0 != .archived })
+    ) -> ChangedObject? {
+        guard self.objects.count <= other.objects.count else {
+            return other.sharedObject(with: self, among: fields)
+        }
+        return self.objects.filter { object, mine in
+            guard let theirs = other.objects[object] else { return false }
+            return object.kind != .flag
+                || mine.fields.inOrder.contains {
+                    theirs.fields.contains($0) && fields.contains($0)
+                }
+        }.keys.min { ($0.subject, $0.environment) < ($1.subject, $1.environment) }
     }
 
     /// The conflict with a change; `nil` if both can be made.
@@ -139,9 +161,16 @@ extension HistoryRow {
 }
 
 extension ChangeConflict {
+    /// The `kind` of the conflict of a set whose time passed before a restore or a recovery.
+    static let recovery = "recovery"
+
+    /// The object that was changed, such as `flag x`.
+    var object: Phrase { ChangedObject(.init(rawValue: self.kind) ?? .flag, self.subject).phrase }
+
     /// The change in words, such as `ana changed rollout_percentage of flag x at revision 12`.
     package var phrase: Phrase {
-        let object = ChangedObject(.init(rawValue: self.kind) ?? .flag, self.subject).phrase
+        guard self.kind != Self.recovery else { return .missedBeforeRecovery }
+        let object = self.object
         if self.isRollback { return .conflictRollback(self.actor, object, self.revision) }
         guard !self.fields.isEmpty else {
             return .conflictObject(self.actor, object, self.revision)

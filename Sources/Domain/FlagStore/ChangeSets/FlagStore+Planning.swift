@@ -27,30 +27,6 @@ extension FlagStore {
         }
     }
 
-    /// Warnings about the scheduled and proposed change sets that effects would stop.
-    ///
-    /// - Parameter time: the time for which the effects are scheduled; `nil` for now.
-    package func conflictWarnings(
-        in organization: String,
-        with effects: [Effect],
-        at time: Timestamp? = nil
-    ) -> [Phrase] {
-        self.conflicts(in: organization, with: effects).compactMap { id, _ in
-            guard let set = self.changeSets[organization, id]?.set else { return nil }
-            guard let at = set.at else { return .outdatesProposal(id, set.author) }
-            return time == nil ? .stopsSchedule(id, set.author, at.rfc3339) : nil
-        }
-    }
-
-    /// Warnings about the waiting change sets that one command would stop; free if there are none.
-    package func conflictWarnings(about command: Command, stamp: CommandStamp) -> [Phrase] {
-        guard self.changeSets.claims[command.organization] != nil, !stamp.isProposal,
-            command.place != nil || ChangePart(command).isAllowed
-        else { return [] }
-        let (trial, effects) = self.trial(of: command, stamp)
-        return trial.conflictWarnings(in: command.organization, with: effects)
-    }
-
     /// The change set whose proposal a command approves.
     package func changeSet(approvedBy command: Command) -> ChangeSet? {
         guard case .tenancy(let command) = command,

@@ -54,7 +54,10 @@ extension FlagStore {
         if set.state == .scheduled, set.conflict == nil {
             do {
                 let author = try self.authorStamp(of: set, reason: set.reason, stamp)
-                return try self.run(stored, as: author, isApproved: set.isApproved)
+                let before = self
+                let effects = try self.run(stored, as: author, isApproved: set.isApproved)
+                return effects
+                    + self.rebaseSchedules(of: organization, after: effects, since: before)
             } catch {
                 guard error.retryAfterMilliseconds == 0 else { throw error }
                 problem = error.phrase
@@ -73,6 +76,25 @@ extension FlagStore {
             changeSet: id
         )
         return self.raise(alert, stamp) + self.end(set, as: .failed, stamp)
+    }
+
+    /// Stops the sets whose time has passed: the changes that a recovery lost may have stopped them.
+    mutating func stopOverdueSets(_ stamp: CommandStamp) -> [Effect] {
+        let overdue = self.changeSets.sets.values.flatMap(\.values).filter {
+            $0.set.state == .scheduled && $0.set.conflict == nil
+                && $0.set.at ?? self.time <= self.time
+        }
+        return overdue.sorted { $0.set.id < $1.set.id }.flatMap { stored in
+            var stopped = stored
+            stopped.set.conflict = ChangeConflict(
+                kind: ChangeConflict.recovery,
+                environment: "",
+                subject: "",
+                actor: stamp.actor,
+                revision: stamp.revision
+            )
+            return self.keep(stopped)
+        }
     }
 
     /// Ends a set that waits; its author may, and whoever could approve it.

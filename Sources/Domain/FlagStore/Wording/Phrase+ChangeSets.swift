@@ -74,14 +74,43 @@ extension Phrase {
         en: "{0} changed {3} of {1} at revision {2}",
         es: "{0} cambió {1} ({3}) en la revisión {2}"
     )
+    static let scheduledSet = Phrase(
+        en: "change set {0}, which {1} scheduled for {2}",
+        es: "el conjunto de cambios {0}, que {1} programó para {2}"
+    )
+    static let proposedSet = Phrase(en: "proposal {0} by {1}", es: "la propuesta {0} de {1}")
     static let stopsSchedule = Phrase(
-        en: "this stops change set {0}, which {1} scheduled for {2}: it changes the same fields",
-        es:
-            "esto detiene el conjunto de cambios {0}, que {1} programó para {2}: cambia los mismos campos"
+        en: "this stops {0}: it depends on {1}",
+        es: "esto detiene {0}: depende de {1}"
     )
     static let outdatesProposal = Phrase(
-        en: "this outdates proposal {0} by {1}: it changes the same fields",
-        es: "esto deja obsoleta la propuesta {0} de {1}: cambia los mismos campos"
+        en: "this outdates {0}: it depends on {1}",
+        es: "esto deja obsoleta {0}: depende de {1}"
+    )
+    static let onlyOneIsApplied = Phrase(
+        en: "this conflicts over {1} with {0}: the first that is applied stops the other",
+        es: "esto entra en conflicto por {1} con {0}: el primero que se aplique detiene al otro"
+    )
+    static let stillRuns = Phrase(
+        en: "{1} will still be changed by {0}; to stop it: bandera schedule cancel {2}",
+        es: "{0}, todavía cambiará {1}; para detenerlo: bandera schedule cancel {2}"
+    )
+    static let editsCombined = Phrase(
+        en: "{1} is also edited by {0}: the additions and removals of both will be kept",
+        es: "{0}, también edita {1}: se conservará lo que ambos añadan y quiten"
+    )
+    static let laterReplaces = Phrase(
+        en: "{1} is also changed by {0}: the later of the two replaces the earlier one's values",
+        es: "{0}, también cambia {1}: el último de los dos reemplaza los valores del primero"
+    )
+    static let missedBeforeRecovery = Phrase(
+        en:
+            "its time passed before the cluster was restored: schedule it again if it is still wanted",
+        es: "su hora pasó antes de restaurar el clúster: vuelve a programarlo si aún hace falta"
+    )
+    static let withEarlierParts = Phrase(
+        en: "with the changes before it, {0}",
+        es: "con los cambios anteriores, {0}"
     )
     static let inEnvironment = Phrase(en: "{0}: {1}", es: "{0}: {1}")
     static let tooManyOverrideChanges = Phrase(

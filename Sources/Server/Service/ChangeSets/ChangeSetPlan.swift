@@ -51,13 +51,18 @@ package struct ChangeSetPlan: Sendable {
             since: context.store,
             at: self.at ?? context.now
         )
-        self.warnings += context.store.conflictWarnings(
+        let asked = draft.writes.map { ChangePart($0.command, basedOn: $0.basedOn) }
+        var intended = IntendedChange(asked, effects: effects)
+        (intended.at, intended.source) = (self.at, draft.source)
+        if terms.isProposal { intended.proposer = context.caller.actor }
+        let zone = (try? context.zone(of: organization)) ?? .utc
+        self.warnings += context.store.warnings(
+            about: intended,
             in: organization,
-            with: effects,
-            at: self.at
+            show: zone.rfc3339
         )
         if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
-            self.warnings.append(.tokenExpiresFirst(expiry.rfc3339))
+            self.warnings.append(.tokenExpiresFirst(zone.rfc3339(expiry)))
         }
     }
 

@@ -62,6 +62,8 @@ struct Mutation: Sendable {
         ClauseWarnings.all(about: self.command).forEach(StandardStreams.warn)
         await self.warnAboutSpelling(in: session)
         guard !self.needsChangeSet(on: terms) else {
+            var terms = terms
+            terms.basedOn = terms.basedOn ?? self.basis
             return try await ChangeRequest([self.command], of: self.organization, on: terms)
                 .submit(in: session, on: terms).revision
         }

@@ -29,11 +29,12 @@ extension Log {
         offset: UInt32 = 0,
         inDays days: Int64? = nil,
         isProposal: Bool = false,
+        isEdit: Bool = false,
         actor: String = "ana",
         as authority: Authority = .platform,
         token: String? = nil
     ) -> Applied {
-        let parts = commands.map { ChangePart($0) }
+        let parts = commands.map { ChangePart($0, basedOn: isEdit ? self.store.applied : nil) }
         let submission = ChangeSubmission(
             organization: "acme",
             portion: ChangeSetPortion(organization: "acme", id: id, offset: offset, parts: parts),

@@ -72,6 +72,28 @@ import Testing
         #expect(log.apply(run).refusal == .stale && log.store.nextDue == nil)
     }
 
+    @Test func aRestoreStopsTheSetsWhoseTimeHasPassed() {
+        var log = Log.withTwoFlags()
+        let missed = log.submit([self.openBoth[0]], inDays: 1).answer
+        let coming = log.submit([self.openBoth[1]], inDays: 3).answer
+        log.time += 2 * Log.day
+        let stamp = CommandStamp(
+            revision: Revision(log.store.applied.rawValue + 1),
+            time: Timestamp(milliseconds: log.time),
+            actor: "operator/ana",
+            authority: .platform
+        )
+        _ = log.store.resume(
+            asCluster: 7,
+            stopsOldNodes: false,
+            subject: "restore",
+            details: .document([:]),
+            stamp: stamp
+        )
+        #expect(log.pass(days: 1).flatMap(\.alerts).map(\.changeSet) == [missed])
+        #expect(log.flag("a")?.rollout != .all && log.set(coming)?.state == .applied)
+    }
+
     @Test func scheduledSetsBuildOnEachOther() {
         var log = Log.withTwoFlags()
         log.submit(self.openBoth, inDays: 1)

@@ -1,0 +1,78 @@
+package import Flags
+internal import HashTreeCollections
+
+/// A change that somebody is about to make, as far as the change sets that wait are concerned.
+package struct IntendedChange {
+    /// All its commands, also those that change nothing today.
+    let parts: [ChangePart]
+    let effects: [Effect]
+    /// The time for which it is scheduled.
+    package var at: Timestamp?
+    /// The author, if it is only proposed.
+    package var proposer: String?
+    /// As in `ChangeSet`.
+    package var source = ""
+
+    package init(_ parts: [ChangePart], effects: [Effect]) {
+        (self.parts, self.effects) = (parts, effects)
+    }
+}
+
+extension FlagStore {
+    /// Warnings about the waiting sets that a change stops, builds on, or leaves to overwrite it.
+    ///
+    /// - Parameter show: writes a time for people.
+    package func warnings(
+        about change: IntendedChange,
+        in organization: String,
+        show: (Timestamp) -> String
+    ) -> [Phrase] {
+        guard let waiting = self.changeSets.claims[organization] else { return [] }
+        let own = Claims(of: change.parts.lazy.filter(\.isAllowed))
+        let conflicts = Dictionary(
+            uniqueKeysWithValues: self.conflicts(in: organization, with: change.effects)
+        )
+        return waiting.sorted { $0.key < $1.key }.compactMap { id, claims -> Phrase? in
+            guard let stored = self.changeSets[organization, id] else { return nil }
+            let set = stored.set
+            let name: Phrase =
+                set.at.map { .scheduledSet(id, set.author, show($0)) }
+                ?? .proposedSet(id, set.author)
+            if let mine = change.at, let theirs = set.at {
+                guard let object = own.sharedObject(with: claims, among: FlagPatch.lists) else {
+                    return nil
+                }
+                let (later, source) = mine < theirs ? (claims, set.source) : (own, change.source)
+                let isMerged = source.isEmpty && later.objects[object]?.isEdit == true
+                return (isMerged ? Phrase.editsCombined : .laterReplaces)(name, object.phrase)
+            }
+            guard let conflict = conflicts[id] else {
+                guard change.at == nil, change.proposer == nil, set.at != nil else { return nil }
+                return own.sharedObject(with: claims).map { .stillRuns(name, $0.phrase, id) }
+            }
+            guard change.at != nil || change.proposer != nil else {
+                let message: Phrase = set.at == nil ? .outdatesProposal : .stopsSchedule
+                return message(name, conflict.object)
+            }
+            // A repeated proposal is the same one.
+            let isRepeated =
+                set.author == change.proposer
+                && Set(stored.parts.map(\.command)).isSubset(of: change.parts.map(\.command))
+            return isRepeated ? nil : .onlyOneIsApplied(name, conflict.object)
+        }
+    }
+
+    /// The same for one command, which is tried only if a set waits.
+    package func waitingWarnings(
+        about command: Command,
+        stamp: CommandStamp,
+        show: (Timestamp) -> String
+    ) -> [Phrase] {
+        guard self.changeSets.claims[command.organization] != nil, !stamp.isProposal,
+            command.place != nil || ChangePart(command).isAllowed
+        else { return [] }
+        let (trial, effects) = self.trial(of: command, stamp)
+        let change = IntendedChange([ChangePart(command)], effects: effects)
+        return trial.warnings(about: change, in: command.organization, show: show)
+    }
+}
