@@ -48,9 +48,7 @@ extension Replica {
             raise.map { [$0] } ?? self.store.due(now: time, limit: ReplicaLimits.dutiesMax)
         guard !commands.isEmpty else { return }
         var payloads: [[UInt8]] = []
-        // The log refuses too many entries at once, and would do so at every look. The rest stays due.
-        for command in commands
-        where payloads.count * RaftLimits.entryOverheadBytes < ReplicaLimits.proposalLotBytesMax {
+        for command in commands {
             let reserved = self.store.revisionsToReserve(for: command)
             payloads.append(self.dutyPayload(command, time: time), reserving: reserved)
         }

@@ -44,6 +44,9 @@ extension FlagStore {
             for action in definition.accessActions() {
                 try authority.demand(action, in: environment)
             }
+        case .tenancy(let tenancy):
+            guard case .changeOverrides = tenancy.kind else { return }
+            for single in command.singleChanges { try self.authorize(single, by: authority) }
         default:
             return
         }

@@ -166,9 +166,14 @@ extension FlagStore {
         case .restoreFlag(let environment, let key, let definition, let from):
             try self.restore(key, in: environment, to: definition, from: from, stamp)
         case .setOverride(let environment, let key, let override):
-            try self.set(override, of: key, in: environment, stamp)
+            try self.changeOverrides(of: key, in: environment, setting: [override], stamp)
         case .removeOverride(let environment, let key, let level, let subject):
-            try self.removeOverride(level, subject, of: key, in: environment, stamp)
+            try self.changeOverrides(
+                of: key,
+                in: environment,
+                removing: [Override(level: level, subject: subject, variation: "")],
+                stamp
+            )
         case .emergencyRollback(let environment, let key):
             try self.rollBack(key, in: environment, stamp)
         case .startRelease(let environment, let key, let plan):

@@ -1,63 +1,39 @@
 internal import BanderaReleases
-internal import Flags
+package import Flags
 internal import HashTreeCollections
 
 extension FlagStore {
-    /// Puts an override in the place of the one of the same level and subject.
-    mutating func set(
-        _ override: Override,
+    /// Removes overrides, and then puts others in the place of those of the same level and subject.
+    mutating func changeOverrides(
         of key: FlagKey,
         in environment: EnvironmentID,
+        removing removed: [Override] = [],
+        setting set: [Override] = [],
         _ stamp: CommandStamp
-    ) throws(Refusal) -> [Effect] {
-        try self.changeOverride(at: override, of: key, in: environment, stamp, .overrideSet) {
-            (overrides, _) in
-            overrides.append(override)
-            overrides.sort { $0.precedes($1) }
-        }
-    }
-
-    mutating func removeOverride(
-        _ level: OverrideLevel,
-        _ subject: String,
-        of key: FlagKey,
-        in environment: EnvironmentID,
-        _ stamp: CommandStamp
-    ) throws(Refusal) -> [Effect] {
-        let place = Override(level: level, subject: subject, variation: "")
-        return try self.changeOverride(at: place, of: key, in: environment, stamp, .overrideRemove)
-        {
-            (_, before) throws(Refusal) in
-            guard before == nil else { return }
-            throw Refusal(
-                code: .notFound,
-                message: subject.isEmpty
-                    ? .noOverride(key, level.phrase)
-                    : .noOverrideOfSubject(key, level.phrase, subject)
-            )
-        }
-    }
-
-    /// Takes away what is at the place of `place`, if the caller may, and lets `finish` do the rest
-    /// with the others and with what was there.
-    private mutating func changeOverride(
-        at place: Override,
-        of key: FlagKey,
-        in environment: EnvironmentID,
-        _ stamp: CommandStamp,
-        _ action: HistoryAction,
-        _ finish: (inout [Override], Override?) throws(Refusal) -> Void
     ) throws(Refusal) -> [Effect] {
         let time = self.time
         let tenants = self.tenants
         let equality = self.equality
+        let action: HistoryAction = set.isEmpty ? .overrideRemove : .overrideSet
         let row = try self.change(key, in: environment, stamp, reason: stamp.reason) {
             (previous) throws(Refusal) in
             var flag = previous
-            let before = previous.targeting.overrides.first { $0.hasPlace(of: place) }
-            if let before { try stamp.authority.demand(before.accessAction, in: environment) }
-            flag.targeting.overrides.removeAll { $0.hasPlace(of: place) }
-            try finish(&flag.targeting.overrides, before)
+            let (places, taken) = (
+                Set((removed + set).map(\.place)), Set(flag.targeting.overrides.map(\.place))
+            )
+            for override in flag.targeting.overrides where places.contains(override.place) {
+                try stamp.authority.demand(override.accessAction, in: environment)
+            }
+            if let missing = removed.first(where: { !taken.contains($0.place) }) {
+                throw Refusal(
+                    code: .notFound,
+                    message: missing.subject.isEmpty
+                        ? .noOverride(key, missing.level.phrase)
+                        : .noOverrideOfSubject(key, missing.level.phrase, missing.subject)
+                )
+            }
+            flag.targeting.overrides.removeAll { places.contains($0.place) }
+            flag.targeting.overrides = (flag.targeting.overrides + set).sorted { $0.precedes($1) }
             guard !equality.holds(flag, previous) else { return nil }
             try Refusal.checking { () throws(FlagsError) in
                 _ = try FlagDefinition(flag).validatedInAnyStatus()
@@ -73,6 +49,14 @@ extension FlagStore {
 }
 
 extension Override {
+    /// A level and a subject: a flag has one override for each.
+    struct Place: Hashable, Sendable {
+        let level: OverrideLevel
+        let subject: String
+    }
+
+    var place: Place { Place(level: self.level, subject: self.subject) }
+
     /// Whether both are of the same level and subject: a flag has one for each.
     func hasPlace(of other: Override) -> Bool {
         self.level == other.level && self.subject == other.subject
@@ -118,5 +102,16 @@ extension Flag {
                 )
             }
         }
+    }
+}
+
+extension Command {
+    /// The single changes that a change of several overrides stands for; otherwise the command itself.
+    package var singleChanges: [Command] {
+        guard case .tenancy(let command) = self,
+            case .changeOverrides(let environment, let key, let removed, let set) = command.kind
+        else { return [self] }
+        return removed.map { .removeOverride(environment, key, $0.level, subject: $0.subject) }
+            + set.map { .setOverride(environment, key, $0) }
     }
 }

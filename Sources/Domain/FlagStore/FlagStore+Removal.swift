@@ -28,6 +28,14 @@ extension FlagStore {
         case .putCodeScan(let scan): try self.put(scan, stamp)
         case .removeCodeScan(let environment, let repository):
             try self.removeCodeScan(of: repository, in: environment, stamp)
+        case .changeOverrides(let environment, let key, let removed, let set):
+            try self.changeOverrides(
+                of: key,
+                in: environment,
+                removing: removed,
+                setting: set,
+                stamp
+            )
         case .stageChanges(let portion): try self.stage(portion, stamp)
         case .submitChanges: preconditionFailure("a change set asks for its approvals itself")
         case .runChangeSet(let organization, let id):

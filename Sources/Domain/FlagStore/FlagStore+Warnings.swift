@@ -14,7 +14,12 @@ extension FlagStore {
 
     /// Effects of a change that its author may not expect.
     package func warnings(about command: Command) -> [Phrase] {
-        self.audienceWarnings(about: command) + self.measurementWarnings(about: command)
+        if case .tenancy(let tenancy) = command, case .changeOverrides = tenancy.kind {
+            var seen: Set<Phrase> = []
+            let all = command.singleChanges.flatMap(self.warnings(about:))
+            return Array(all.filter { seen.insert($0).inserted }.prefix(Self.warningsMax))
+        }
+        return self.audienceWarnings(about: command) + self.measurementWarnings(about: command)
             + self.gateWarnings(about: command) + self.typeWarnings(about: command)
             + self.inversionWarnings(about: command) + self.protectionWarnings(about: command)
             + self.pauseWarnings(about: command) + command.patternWarnings.prefix(Self.warningsMax)

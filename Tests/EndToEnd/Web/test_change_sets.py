@@ -5,7 +5,7 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
-from cluster import NODES, Client, Organization, kill_node, leader, start_dead_nodes, wait_until
+from cluster import NODES, Client, Organization, bandera, kill_node, leader, start_dead_nodes, wait_until
 
 NEXT_YEAR = datetime.now(timezone.utc).year + 1
 LATER = f"{NEXT_YEAR}-03-01 09:00"
@@ -186,6 +186,27 @@ def test_a_conflict_stops_a_schedule_and_raises_an_alert(team):
     (alert,) = wait_until(lambda: ok(team.operator.get(f"{team.path}/alerts"))["alerts"], 60)
     assert f"Change set {id}" in alert["message"] and "rollout_percentage" in alert["message"]
     assert team.show(id)["change_set"]["state"] == "failed"
+
+
+def test_many_overrides_of_a_flag_are_one_revision(team):
+    changes = [team.part("setOverride", flag="a", level="user", subject=f"u{n}", variation="on") for n in range(1000)]
+    refused = team.send([*changes, team.part("updateFlag", key="missing", enabled=True)])
+    assert "change 1001 of 1001" in refused.text
+    made = team.make(changes)
+    assert team.show(made["id"])["change_set"]["first_revision"] == made["revision"]
+    assert len(ok(team.operator.get(f"{team.flags}/a", params={"linearizable": True}))["flag"]["overrides"]) == 1000
+
+
+def test_scheduled_edits_of_a_list_are_all_kept(team):
+    def add(user, at):
+        return bandera("flag", "update", "a", "--add-target", f"on={user}", "--at", at, "-e", f"{team.name}/production")
+
+    add("u2", LATER)
+    add("u1", "2s")
+    wait_until(lambda: len(ok(team.operator.get(team.sets))["change_sets"]) == 1, 60)
+    (later,) = ok(team.operator.get(team.sets))["change_sets"]
+    (change,) = team.show(later["id"])["plan"]["changes"]
+    assert sorted(change["after"]["targets"][0]["values"]) == ["u1", "u2"]
 
 
 def test_a_restart_keeps_a_schedule(team):

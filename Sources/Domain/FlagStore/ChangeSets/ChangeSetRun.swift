@@ -5,8 +5,8 @@ package import Flags
 /// The state machine adopts the copy after the last part, and plans only look at it. Each part has a revision
 /// of its own, so that history, watches and releases treat it like a single write.
 package struct ChangeSetRun: Sendable {
-    /// Bounds the memory of a set: 4,000 changes of overrides on flags with 1,000 of them.
-    private static let overrideCopiesMax = 4_000_000
+    /// Bounds the cost of a set that changes the same flags again and again: 500 times with 1,000 overrides.
+    private static let overrideCopiesMax = 500_000
 
     /// The state after the parts so far.
     package private(set) var store: FlagStore
@@ -15,6 +15,7 @@ package struct ChangeSetRun: Sendable {
     private let before: FlagStore
     private var stamp: CommandStamp
     private let organization: String
+    private let first: Revision
     private let count: Int
     private var index = 0
     private var overrideCopies = 0
@@ -27,6 +28,7 @@ package struct ChangeSetRun: Sendable {
         self.store.time = max(store.time, stamp.time)
         self.stamp = stamp
         self.organization = organization
+        self.first = stamp.revision
         self.count = count
     }
 
@@ -45,6 +47,9 @@ package struct ChangeSetRun: Sendable {
         self.stamp.revision = Revision(self.stamp.revision.rawValue + 1)
         return effects
     }
+
+    /// Counts further changes that the last part stood for, so that refusals name the author's positions.
+    package mutating func skip(_ count: Int) { self.index += count }
 
     /// A refusal of the next part, with its position and its name.
     package func naming(_ part: ChangePart, in refusal: Refusal) -> Refusal {
@@ -72,9 +77,8 @@ package struct ChangeSetRun: Sendable {
         try self.store.authorize(part.command, by: stamp.authority)
         try self.store.rejectLostBase(stamp)
         var effects = try self.store.effects(of: part.command, stamp)
-        // The row of each changed override holds a copy of all overrides of its flag.
-        for case .flag(let row) in effects
-        where [.overrideSet, .overrideRemove].contains(row.action) {
+        // Each change checks, compiles and records all overrides of its flag.
+        for case .flag(let row) in effects where row.before?.revision ?? .zero >= self.first {
             self.overrideCopies += row.after.targeting.overrides.count
         }
         guard self.overrideCopies <= Self.overrideCopiesMax else {

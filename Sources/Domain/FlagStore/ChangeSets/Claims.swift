@@ -5,8 +5,7 @@ struct Claims: Sendable {
     /// The claim on one object; only flags have fields.
     struct Claim: Sendable {
         var fields: FieldSet<Flag.Field> = []
-        /// The places of overrides.
-        var overrides: Set<String> = []
+        var overrides: Set<Override.Place> = []
         /// Whether the author edited a revision of a flag or a segment, instead of stating its values.
         var isEdit = false
     }
@@ -22,7 +21,10 @@ struct Claims: Sendable {
     private(set) var segments: Set<ChangedObject> = []
 
     init(of parts: some Sequence<ChangePart>) {
-        for part in parts {
+        let singles = parts.lazy.flatMap { part in
+            part.command.singleChanges.map { ChangePart($0, basedOn: part.basedOn) }
+        }
+        for part in singles {
             var claim = self.objects.removeValue(forKey: part.object) ?? Claim()
             var keys: [String] = []
             switch part.command {
@@ -31,12 +33,10 @@ struct Claims: Sendable {
                 keys = patch.values.targeting.segmentKeys
             case .setOverride(_, _, let override):
                 claim.fields.insert(.archived)
-                claim.overrides.insert(override.claimName)
+                claim.overrides.insert(override.place)
             case .removeOverride(_, _, let level, let subject):
                 claim.fields.insert(.archived)
-                claim.overrides.insert(
-                    Override(level: level, subject: subject, variation: "").claimName
-                )
+                claim.overrides.insert(Override.Place(level: level, subject: subject))
             case .createFlag(_, let flag), .restoreFlag(_, _, let flag, _):
                 claim.fields = FieldSet(Flag.Field.inOrder)
                 keys = flag.targeting.segmentKeys
@@ -92,17 +92,13 @@ struct Claims: Sendable {
     }
 }
 
-extension Override {
-    fileprivate var claimName: String { "\(self.level.rawValue) \(self.subject)" }
-}
-
 extension Claims.Claim {
     fileprivate func overridesDiffer(in row: HistoryRow) -> Bool {
         let (removed, set) = Override.changes(
             from: row.before?.targeting.overrides ?? [],
             to: row.after.targeting.overrides
         )
-        return (removed + set).contains { self.overrides.contains($0.claimName) }
+        return (removed + set).contains { self.overrides.contains($0.place) }
     }
 }
 

@@ -7,7 +7,7 @@ extension FlagStore {
     /// The permissions that a part requires in this state.
     package func rights(for part: ChangePart) -> [AccessQuestion] {
         let command = part.command
-        var actions = [command.leastAction]
+        var actions = command.singleChanges.map(\.leastAction)
         switch command {
         case .createFlag(_, let flag): actions = flag.accessActions()
         case .updateFlag(let environment, let key, let patch):

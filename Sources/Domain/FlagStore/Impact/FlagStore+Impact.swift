@@ -164,7 +164,7 @@ extension Command {
             return true
         case .tenancy(let command):
             switch command.kind {
-            case .decideProposal, .startExperiment, .stopExperiment: return true
+            case .decideProposal, .startExperiment, .stopExperiment, .changeOverrides: return true
             default: return false
             }
         default: return false

@@ -114,8 +114,10 @@ extension Phrase {
     )
     static let inEnvironment = Phrase(en: "{0}: {1}", es: "{0}: {1}")
     static let tooManyOverrideChanges = Phrase(
-        en: "the change set changes too many overrides of flags that have many: split it",
-        es: "el conjunto cambia demasiados overrides de flags que tienen muchos: divídelo"
+        en:
+            "the change set changes flags with many overrides too often: list the changes of each flag together, or split it",
+        es:
+            "el conjunto cambia demasiadas veces flags con muchos overrides: agrupa los cambios de cada flag, o divídelo"
     )
     static let homeOfChangeSet = Phrase(
         en: "change set {0} waits in {1}, and also changes other things: cancel it first",

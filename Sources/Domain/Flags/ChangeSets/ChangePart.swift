@@ -41,7 +41,7 @@ package struct ChangePart: Hashable, Sendable {
             .flag
         case .tenancy(let command):
             switch command.kind {
-            case .deleteFlag, .startExperiment, .stopExperiment: .flag
+            case .deleteFlag, .changeOverrides, .startExperiment, .stopExperiment: .flag
             default: nil
             }
         default: nil

@@ -255,6 +255,8 @@ extension TenancyCommand {
         case runChangeSet(String, Revision)
         /// Cancel a change set that is scheduled or proposed.
         case cancelChangeSet(String, Revision)
+        /// Remove and set several overrides of a flag, as one revision.
+        case changeOverrides(EnvironmentID, FlagKey, removed: [Override], set: [Override])
         /// Comment on a proposal.
         case commentOnProposal(EnvironmentID, Revision, String)
     }
@@ -278,6 +280,7 @@ extension TenancyCommand {
         case .submitChanges: nil
         case .runChangeSet: nil
         case .cancelChangeSet: nil
+        case .changeOverrides(let environment, _, _, _): environment
         case .commentOnProposal(let environment, _, _): environment
         }
     }
@@ -301,6 +304,7 @@ extension TenancyCommand {
         case .submitChanges(let value): value.organization
         case .runChangeSet(let organization, _): organization
         case .cancelChangeSet(let organization, _): organization
+        case .changeOverrides(let environment, _, _, _): environment.organization
         case .commentOnProposal(let environment, _, _): environment.organization
         }
     }
@@ -327,6 +331,7 @@ extension TenancyCommand {
         case .submitChanges: .openSession
         case .runChangeSet: .manageCluster
         case .cancelChangeSet: .openSession
+        case .changeOverrides: .overrideBelow
         case .commentOnProposal: .prepare
         }
     }
@@ -351,6 +356,7 @@ extension TenancyCommand {
         case .submitChanges: ("submit", "change_set", "")
         case .runChangeSet(_, let id): ("run", "change_set", id.description)
         case .cancelChangeSet(_, let id): ("cancel", "change_set", id.description)
+        case .changeOverrides(_, let flag, _, _): ("change", "overrides", flag.rawValue)
         case .commentOnProposal(_, let id, _): ("comment", "proposal", id.description)
         }
     }
@@ -374,6 +380,7 @@ extension TenancyCommand {
         case .submitChanges: 3
         case .runChangeSet: 3
         case .cancelChangeSet: 3
+        case .changeOverrides: 3
         case .commentOnProposal: 3
         }
     }

@@ -520,6 +520,16 @@ extension TenancyCommand.Kind {
                 message.organization = arena.bytes(organization)
                 message.id = id.rawValue
             }
+        case .changeOverrides(let environment, let flag, let removed, let set):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_OVERRIDES
+            message.change_overrides = arena.message(bandera__v1__change_overrides__init) {
+                message in
+                message.flag = arena.flagID(environment, flag)
+                message.n_removed = removed.count
+                message.removed = arena.messages(removed)
+                message.n_set = set.count
+                message.set = arena.messages(set)
+            }
         case .commentOnProposal(let environment, let id, let body):
             message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL
             message.comment_on_proposal = arena.message(bandera__v1__comment_on_proposal__init) {
@@ -607,6 +617,19 @@ extension TenancyCommand.Kind {
             self = .cancelChangeSet(
                 try raw.organization.identifier("organization"),
                 Revision(raw.id)
+            )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_OVERRIDES:
+            let raw = try require(message.change_overrides, "change overrides").pointee
+            self = .changeOverrides(
+                try readPlace(of: raw.flag),
+                try readKey(of: raw.flag),
+                removed: try readMessages(
+                    raw.n_removed,
+                    raw.removed,
+                    max: ListMax.override,
+                    "removed"
+                ),
+                set: try readMessages(raw.n_set, raw.set, max: ListMax.override, "set")
             )
         case BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL:
             let raw = try require(message.comment_on_proposal, "comment on proposal").pointee

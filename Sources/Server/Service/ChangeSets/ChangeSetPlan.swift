@@ -44,7 +44,10 @@ package struct ChangeSetPlan: Sendable {
             .stamp(after: context.store, by: context.caller, at: context.now)
         var run = ChangeSetRun(draft.writes.count, of: organization, on: context.store, stamp)
         var effects: [Effect] = []
-        for write in draft.writes { effects += try self.add(write, to: &run, in: context) }
+        for (write, count) in draft.writes.combiningOverrides() {
+            effects += try self.add(write, to: &run, in: context)
+            run.skip(count - 1)
+        }
         (self.after, self.environmentToAsk) = (run.store, run.environmentToAsk)
         self.impact = run.store.impact(
             of: effects,

@@ -277,6 +277,51 @@ void   bandera__v1__change_set_id__free_unpacked
   assert(message->base.descriptor == &bandera__v1__change_set_id__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__change_overrides__init
+                     (Bandera__V1__ChangeOverrides         *message)
+{
+  static const Bandera__V1__ChangeOverrides init_value = BANDERA__V1__CHANGE_OVERRIDES__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__change_overrides__get_packed_size
+                     (const Bandera__V1__ChangeOverrides *message)
+{
+  assert(message->base.descriptor == &bandera__v1__change_overrides__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__change_overrides__pack
+                     (const Bandera__V1__ChangeOverrides *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__change_overrides__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__change_overrides__pack_to_buffer
+                     (const Bandera__V1__ChangeOverrides *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__change_overrides__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ChangeOverrides *
+       bandera__v1__change_overrides__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ChangeOverrides *)
+     protobuf_c_message_unpack (&bandera__v1__change_overrides__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__change_overrides__free_unpacked
+                     (Bandera__V1__ChangeOverrides *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__change_overrides__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__comment_on_proposal__init
                      (Bandera__V1__CommentOnProposal         *message)
 {
@@ -7467,7 +7512,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[17] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[18] =
 {
   {
     "delete_flag",
@@ -7650,6 +7695,18 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "change_overrides",
+    17,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, change_overrides),
+    &bandera__v1__change_overrides__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "prune_history",
     50,
     PROTOBUF_C_LABEL_NONE,
@@ -7676,12 +7733,13 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
 };
 static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   13,   /* field[13] = cancel_change_set */
+  15,   /* field[15] = change_overrides */
   14,   /* field[14] = comment_on_proposal */
   3,   /* field[3] = decide_proposal */
   0,   /* field[0] = delete_flag */
   4,   /* field[4] = erase_person */
-  15,   /* field[15] = prune_history */
-  16,   /* field[16] = prune_usage */
+  16,   /* field[16] = prune_history */
+  17,   /* field[17] = prune_usage */
   5,   /* field[5] = put_code_scan */
   6,   /* field[6] = remove_code_scan */
   1,   /* field[1] = remove_environment */
@@ -7693,11 +7751,12 @@ static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   8,   /* field[8] = stop_experiment */
   11,   /* field[11] = submit_changes */
 };
-static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[2 + 1] =
+static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 50, 15 },
-  { 0, 17 }
+  { 17, 15 },
+  { 50, 16 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -7707,10 +7766,10 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  17,
+  18,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
-  2,  bandera__v1__tenancy_command__number_ranges,
+  3,  bandera__v1__tenancy_command__number_ranges,
   (ProtobufCMessageInit) bandera__v1__tenancy_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -7994,6 +8053,70 @@ const ProtobufCMessageDescriptor bandera__v1__change_set_id__descriptor =
   bandera__v1__change_set_id__field_indices_by_name,
   1,  bandera__v1__change_set_id__number_ranges,
   (ProtobufCMessageInit) bandera__v1__change_set_id__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__change_overrides__field_descriptors[3] =
+{
+  {
+    "flag",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeOverrides, flag),
+    &bandera__flags__v1__flag_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "removed",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ChangeOverrides, n_removed),
+    offsetof(Bandera__V1__ChangeOverrides, removed),
+    &bandera__flags__v1__override__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "set",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ChangeOverrides, n_set),
+    offsetof(Bandera__V1__ChangeOverrides, set),
+    &bandera__flags__v1__override__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__change_overrides__field_indices_by_name[] = {
+  0,   /* field[0] = flag */
+  1,   /* field[1] = removed */
+  2,   /* field[2] = set */
+};
+static const ProtobufCIntRange bandera__v1__change_overrides__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__change_overrides__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ChangeOverrides",
+  "ChangeOverrides",
+  "Bandera__V1__ChangeOverrides",
+  "bandera.v1",
+  sizeof(Bandera__V1__ChangeOverrides),
+  3,
+  bandera__v1__change_overrides__field_descriptors,
+  bandera__v1__change_overrides__field_indices_by_name,
+  1,  bandera__v1__change_overrides__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__change_overrides__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__comment_on_proposal__field_descriptors[3] =

@@ -24,6 +24,7 @@ typedef struct Bandera__V1__ChangePart Bandera__V1__ChangePart;
 typedef struct Bandera__V1__ChangeSetPortion Bandera__V1__ChangeSetPortion;
 typedef struct Bandera__V1__ChangeSubmission Bandera__V1__ChangeSubmission;
 typedef struct Bandera__V1__ChangeSetId Bandera__V1__ChangeSetId;
+typedef struct Bandera__V1__ChangeOverrides Bandera__V1__ChangeOverrides;
 typedef struct Bandera__V1__CommentOnProposal Bandera__V1__CommentOnProposal;
 typedef struct Bandera__V1__StartExperiment Bandera__V1__StartExperiment;
 typedef struct Bandera__V1__StopExperiment Bandera__V1__StopExperiment;
@@ -488,6 +489,7 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_SUBMIT_CHANGES = 12,
   BANDERA__V1__TENANCY_COMMAND__KIND_RUN_CHANGE_SET = 13,
   BANDERA__V1__TENANCY_COMMAND__KIND_CANCEL_CHANGE_SET = 14,
+  BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_OVERRIDES = 17,
   BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL = 15
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__TENANCY_COMMAND__KIND__CASE)
 } Bandera__V1__TenancyCommand__KindCase;
@@ -555,6 +557,10 @@ struct  Bandera__V1__TenancyCommand
      * Cancel a change set that is scheduled or proposed.
      */
     Bandera__V1__ChangeSetId *cancel_change_set;
+    /*
+     * Remove and set several overrides of a flag, as one revision.
+     */
+    Bandera__V1__ChangeOverrides *change_overrides;
     /*
      * Comment on a proposal.
      */
@@ -666,6 +672,26 @@ struct  Bandera__V1__ChangeSetId
 #define BANDERA__V1__CHANGE_SET_ID__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_set_id__descriptor) \
     , {0,NULL}, 0 }
+
+
+struct  Bandera__V1__ChangeOverrides
+{
+  ProtobufCMessage base;
+  Bandera__Flags__V1__FlagId *flag;
+  /*
+   * The overrides to remove; only their level and subject count.
+   */
+  size_t n_removed;
+  Bandera__Flags__V1__Override **removed;
+  /*
+   * The overrides to set afterwards.
+   */
+  size_t n_set;
+  Bandera__Flags__V1__Override **set;
+};
+#define BANDERA__V1__CHANGE_OVERRIDES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_overrides__descriptor) \
+    , NULL, 0,NULL, 0,NULL }
 
 
 struct  Bandera__V1__CommentOnProposal
@@ -4376,6 +4402,25 @@ Bandera__V1__ChangeSetId *
 void   bandera__v1__change_set_id__free_unpacked
                      (Bandera__V1__ChangeSetId *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__ChangeOverrides methods */
+void   bandera__v1__change_overrides__init
+                     (Bandera__V1__ChangeOverrides         *message);
+size_t bandera__v1__change_overrides__get_packed_size
+                     (const Bandera__V1__ChangeOverrides   *message);
+size_t bandera__v1__change_overrides__pack
+                     (const Bandera__V1__ChangeOverrides   *message,
+                      uint8_t             *out);
+size_t bandera__v1__change_overrides__pack_to_buffer
+                     (const Bandera__V1__ChangeOverrides   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ChangeOverrides *
+       bandera__v1__change_overrides__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__change_overrides__free_unpacked
+                     (Bandera__V1__ChangeOverrides *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__CommentOnProposal methods */
 void   bandera__v1__comment_on_proposal__init
                      (Bandera__V1__CommentOnProposal         *message);
@@ -7189,6 +7234,9 @@ typedef void (*Bandera__V1__ChangeSubmission_Closure)
 typedef void (*Bandera__V1__ChangeSetId_Closure)
                  (const Bandera__V1__ChangeSetId *message,
                   void *closure_data);
+typedef void (*Bandera__V1__ChangeOverrides_Closure)
+                 (const Bandera__V1__ChangeOverrides *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__CommentOnProposal_Closure)
                  (const Bandera__V1__CommentOnProposal *message,
                   void *closure_data);
@@ -8064,6 +8112,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__change_part__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__change_set_portion__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__change_set_id__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__change_overrides__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__comment_on_proposal__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__start_experiment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__stop_experiment__descriptor;
