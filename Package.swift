@@ -89,11 +89,16 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
         ),
         library(
+            "Declarative",
+            "BanderaClientProtocol BanderaCrypto CYaml FlagStore Flags TimeZones",
+            safe: false
+        ),
+        library(
             "Service",
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire Experiments FlagStore Flags Ledger PeerProtocol Raft Replica
-            TimeZones
+            BanderaUsage BanderaWire Declarative Experiments FlagStore Flags Ledger PeerProtocol
+            Raft Replica TimeZones
             """
         ),
         library(
@@ -175,9 +180,9 @@ let layers: KeyValuePairs<String, [Target]> = [
             "CLI",
             """
             ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
-            BanderaReleases BanderaTLS BanderaUsage BanderaValues BanderaWire DrillRunner Drills
-            Experiments FlagStore Flags LocalCluster Logging MCP Markup Node Service
-            ServiceLifecycle Spreadsheets TimeZones UnixSignals Yams
+            BanderaReleases BanderaTLS BanderaUsage BanderaValues BanderaWire Declarative
+            DrillRunner Drills Experiments FlagStore Flags LocalCluster Logging MCP Markup Node
+            Service ServiceLifecycle Spreadsheets TimeZones UnixSignals
             """,
             embeds: "drills"
         ),
@@ -324,7 +329,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "CLITests",
             """
             ArgumentParser BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases
-            BanderaTLS BanderaValues BanderaWire CLI Drills FlagStore Flags LocalCluster
+            BanderaTLS BanderaValues BanderaWire CLI Declarative Drills FlagStore Flags LocalCluster
             PropertyTestKit RepositoryTestKit Service
             """
         ),
@@ -476,7 +481,7 @@ func isDependency() -> Bool {
 func dependencies(_ modules: String) -> [Target.Dependency] {
     let packages = [
         "GRDB.swift": "GRDB GRDBSQLite",
-        "Yams": "Yams",
+        "Yams": "CYaml",
         "hdrhistogram-swift": "Histogram",
         "hummingbird": "Hummingbird",
         "swift-argument-parser": "ArgumentParser",
@@ -494,7 +499,9 @@ func dependencies(_ modules: String) -> [Target.Dependency] {
         }
         let condition: TargetDependencyCondition? =
             module == "Hummingbird" ? .when(traits: ["Hummingbird"]) : nil
-        return .product(name: module, package: package, condition: condition)
+        // The parser libyaml is a part of the product Yams.
+        let product = module == "CYaml" ? "Yams" : module
+        return .product(name: product, package: package, condition: condition)
     }
 }
 

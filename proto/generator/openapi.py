@@ -437,8 +437,37 @@ CHANGE_SETS: Paths = {
         )
     },
 }
+SWITCH: Schema = {"type": "boolean"}
+YAML = {"application/yaml": {"schema": TEXT}}
+APPLY = written(
+    "applyFile",
+    "Make the cluster match a YAML or JSON file, entirely or not at all.",
+    [
+        *PLACE,
+        parameter("prune", "query", SWITCH, False, "Also archive flags and remove segments that are not in the file."),
+        parameter("compare", "query", SWITCH, False, "Only list the differences, which needs no right to make them."),
+        *SET_TERMS,
+    ],
+    OBJECT,
+)
+APPLY["requestBody"]["content"] |= YAML
+EXPORT = written(
+    "exportFile",
+    "The flags and segments of an environment as a file.",
+    [
+        *PLACE,
+        parameter("format", "query", {"type": "string", "enum": ["json", "yaml"]}, False, "The default is `json`."),
+        parameter("all", "query", SWITCH, False, "The whole organization: all environments, plans and companies."),
+        parameter("flags", "query", TEXT, False, "Only these flags, separated by commas, with all that they need."),
+        parameter("compiled", "query", SWITCH, False, "Add the compiled regular expressions."),
+        parameter("at_least", "query", WHOLE, False, "Answer once the node has applied this."),
+    ],
+)
+EXPORT["responses"]["200"]["content"] |= YAML
 BY_HAND: Paths = {
     **CHANGE_SETS,
+    f"{IN_PLACE}/apply": {"post": APPLY},
+    f"{IN_PLACE}/export": {"get": EXPORT},
     f"{IN_PLACE}/acknowledgements": {"post": ACKNOWLEDGE},
     f"{IN_PLACE}/reports": {
         "post": written(

@@ -81,7 +81,7 @@ def main() -> None:
     (sources / "MCP" / "Generated" / "Tools.swift").write_text(tools.write(contract, offered))
     described = openapi.write(contract, offered)
     (sources / "Gateway" / "Generated" / "APIDocuments.swift").write_text(apipage.documents(described))
-    (sources / "CLI" / "Generated" / "FileSchema.swift").write_text(fileschema.write(contract))
+    (sources / "Declarative" / "Generated" / "FileSchema.swift").write_text(fileschema.write(contract))
     for file in spoken:
         name = Path(file.path).stem.capitalize() + "+Messages.swift"
         (folder / name).write_text(wire.file(file, partial(declaration, contract)))

@@ -84,7 +84,8 @@ def written(verb: str, path: str, name: str, description: str, required: list[st
     hints = {"readOnlyHint": verb == "GET", "openWorldHint": False}
     if verb != "GET":
         at = TEXT | {"description": "Schedule it, such as 2027-03-01 09:00"}
-        more, required = {"organization": TEXT, **more, **TERMS, "at": at}, ["organization", *required, "reason"]
+        owner = {"organization": TEXT} if "{organization}" in path else {}
+        more, required = {**owner, **more, **TERMS, "at": at}, [*owner, *required, "reason"]
         hints["destructiveHint"] = True
     schema: Schema = {"type": "object", "properties": more, "required": required, "additionalProperties": False}
     listing = {"name": name, "description": description, "inputSchema": schema, "annotations": hints}
@@ -130,6 +131,22 @@ WRITTEN = [
             "flags": TEXTS,
             "include": TEXTS | {"description": "Also copy enabled, status, rollout_percentage or overrides"},
         },
+    ),
+    written(
+        "GET",
+        "/environments/{environment}/export",
+        "export_file",
+        "Get flags and segments as a file for apply_file.",
+        ["environment"],
+        {"environment": ENVIRONMENT, "flags": TEXT | {"description": "Keys, with commas"}},
+    ),
+    written(
+        "POST",
+        "/environments/{environment}/apply",
+        "apply_file",
+        "Make flags match a file, all or none. In production this only proposes it.",
+        ["environment", "file"],
+        {"environment": ENVIRONMENT, "file": TEXT | {"description": "YAML or JSON text"}, "prune": {"type": "boolean"}},
     ),
 ]
 

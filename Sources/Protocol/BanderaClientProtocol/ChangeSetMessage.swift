@@ -23,6 +23,24 @@ extension PromoteRequest: ChangeSetMessage {}
 extension CloneFlagRequest: ChangeSetMessage {}
 extension UndoRequest: ChangeSetMessage {}
 
+extension ApplyRequest: ChangeSetMessage {
+    /// Everybody who reads flags can compare them with a file.
+    package func question(own: Authority) -> AccessQuestion {
+        let organization = self.organization.or(own.organization)
+        guard !self.comparesOnly else {
+            return AccessQuestion(
+                .readFlags,
+                organization: organization,
+                environment: own.environment
+            )
+        }
+        return ChangeRequest(organization: organization, changes: [], terms: self.terms)
+            .question(own: own)
+    }
+
+    package var freshness: Freshness { Freshness(isLinearizable: !self.comparesOnly) }
+}
+
 extension ChangeSetsRequest {
     /// Without an environment it is about the caller's own.
     package func question(own: Authority) -> AccessQuestion {
@@ -53,6 +71,7 @@ extension ClientMethod {
     package var isTransferred: Bool {
         switch self {
         case .change, .promote, .cloneFlag, .undo, .compareEnvironments, .changeSets: true
+        case .apply, .exportFile: true
         default: false
         }
     }

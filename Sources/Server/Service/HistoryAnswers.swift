@@ -38,6 +38,21 @@ extension HistoryRequest: ServedRequest {
 
 extension AuditRequest: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<AuditResponse> {
+        let selection = self.selection(for: context.caller)
+        return .records(of: self.organization) { ledger, _ throws(Status) in
+            let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
+            return AuditResponse(
+                revision: page.revision,
+                rows: page.rows.map {
+                    AuditRow($0, changeSet: page.changeSets[$0.link.id] ?? .zero)
+                },
+                hasMore: page.hasMore,
+                prunedThrough: page.prunedThrough
+            )
+        }
+    }
+
+    func selection(for caller: Caller) -> AuditSelection {
         var selection = AuditSelection(
             organization: self.organization,
             environment: self.environment,
@@ -52,20 +67,10 @@ extension AuditRequest: ServedRequest {
         selection.isNewestFirst = self.newestFirst
         selection.before = self.before
         selection.search = self.search
-        if !context.caller.authority.permits(.readAccess, organization: self.organization) {
+        if !caller.authority.permits(.readAccess, organization: self.organization) {
             selection.hiddenKinds = [ObjectHistoryRow.Kind.member, .token].map(\.rawValue)
         }
-        return .records(of: self.organization) { [selection] ledger, _ throws(Status) in
-            let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
-            return AuditResponse(
-                revision: page.revision,
-                rows: page.rows.map {
-                    AuditRow($0, changeSet: page.changeSets[$0.link.id] ?? .zero)
-                },
-                hasMore: page.hasMore,
-                prunedThrough: page.prunedThrough
-            )
-        }
+        return selection
     }
 }
 
@@ -143,7 +148,7 @@ extension VerifyHistoryRequest: ServedRequest {
 }
 
 extension AuditRow {
-    fileprivate init(_ row: ChainedRow, changeSet: Revision) {
+    init(_ row: ChainedRow, changeSet: Revision) {
         let link = row.link
         self.init(
             id: link.id,

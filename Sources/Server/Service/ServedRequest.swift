@@ -47,6 +47,12 @@ package enum NodeWork: Sendable {
     case transfer(TransferRequest)
     /// Prepare further work for an organization on another thread.
     case prepare(for: String, @Sendable () throws(Status) -> NodeWork)
+    /// The same on the thread for files, which can take seconds.
+    case files(for: String, @Sendable () throws(Status) -> NodeWork)
+    /// The same with an organization's records.
+    case consult(for: String, @Sendable (Ledger) throws(Status) -> NodeWork)
+    /// Send an answer that earlier work has found.
+    case reply(any WireMessage & Sendable)
     /// Have the leader change the cluster.
     case administer(ClusterAction)
     /// Suffer a fault.

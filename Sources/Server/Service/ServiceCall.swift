@@ -67,6 +67,8 @@ package struct PackedAnswer: Sendable {
     package var tag = ""
     /// The parameter by which the next portion of a list is asked for; `nil` when there is none.
     package var next: (name: String, value: String)?
+    /// The media type of the body in HTTP.
+    package var type = "application/json"
 
     package init(body: [UInt8]) { self.body = body }
 }

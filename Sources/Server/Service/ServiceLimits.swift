@@ -28,6 +28,12 @@ package enum ServiceLimits {
     static let transferBytesInAllMax = 512 << 20
     /// The time for which a node keeps a transfer after its last piece.
     static let transferMilliseconds: Int64 = 30_000
+    /// The environments in the files of one request.
+    static let fileEnvironmentsMax = 100
+    /// The warnings about such files.
+    static let fileWarningsMax = 3_000
+    /// The rows of history that are searched for changes after their export.
+    static let fileHistoryRowsMax = 50_000
     /// The warnings of one plan.
     static let planWarningsMax = 200
     /// A node that has applied this many entries less than it should is reported as lagging: more

@@ -1,4 +1,5 @@
 internal import BanderaClient
+internal import Declarative
 
 /// The error of a command: what failed, on which object, and what to do next.
 struct CommandFailure: Error, Equatable, Sendable, CustomStringConvertible {

@@ -4,29 +4,15 @@ enum ProgramLimits {
     static let releaseWait = Duration.seconds(3_600)
     static let releaseWaitMax = Duration.seconds(30 * 86_400)
     static let releaseWaitInterval = Duration.milliseconds(500)
-    /// Bytes of the files that are applied or compared.
-    static let fileBytesMax = 64 << 20
-    /// Files that are applied or compared together.
-    static let filesMax = 20_000
     /// Bytes of differences in Markdown, and characters of a line: GitHub's comments have 65,536.
     static let markdownBytesMax = 55_000
     static let markdownLineMax = 1_000
     /// Bytes of history after which `history prune --archive` starts a new file.
     static let archiveBytes = 16 << 20
-    /// Values of such a file; each use of an alias counts.
-    static let fileNodesMax = 2_000_000
-    /// Levels of nesting in such a file.
-    static let fileDepthMax = 64
-    /// Errors of a file that are shown to people, and that are looked for in one of its items.
-    static let fileProblemsShownMax = 50
-    /// Rows of history in the error of a change that came too late.
-    static let staleRowsMax: UInt32 = 20
     /// Changes that 'apply' sends before the first of them is acknowledged.
     static let changesInFlightMax = 128
     /// Changes that 'apply' prints in full without --verbose.
     static let changesPrintedMax = 100
-    /// Objects whose histories are read one by one; for more, all rows are read once.
-    static let historiesReadMax = 32
     /// Objects that a question before archiving and removing lists.
     static let removalsListedMax = 50
     /// Attempts of a change that others are faster with.

@@ -1,3 +1,5 @@
+internal import Declarative
+
 /// Messages that more than one place in the program prints.
 ///
 /// Messages of a single place are written there.
@@ -5,10 +7,6 @@ enum Texts {
     /// The beginning of an error, such as `cannot create flag new_search`.
     static func cannot(_ action: String, _ object: String) -> String {
         "cannot \(action) \(object)"
-    }
-
-    static func cannotRead(_ path: String, _ reason: String) -> String {
-        "cannot read \(path): \(reason)"
     }
 
     static func cannotCombine(_ first: String, _ second: String) -> String {
@@ -59,7 +57,7 @@ extension Texts {
     static let noEndpoint = "no endpoint is set"
     static let nextNoEndpoint =
         "use --endpoints host:port, set BANDERA_ENDPOINTS, or create a profile (see 'bandera help')"
-    static let noEnvironment = "no environment is set"
+    static let noEnvironment = FileTexts.noEnvironment
     static let nextNoEnvironment =
         "use --environment organization/environment, such as acme/production, or set "
         + "BANDERA_ENVIRONMENT"
@@ -67,7 +65,7 @@ extension Texts {
     static let nextNoCredentials =
         "use --ca with --certificate and --key, or set BANDERA_CA with BANDERA_CERTIFICATE and "
         + "BANDERA_KEY, or with BANDERA_TOKEN"
-    static let noOrganization = "no organization is set"
+    static let noOrganization = FileTexts.noOrganization
     static let nextNoOrganization =
         "use --organization, or --environment with an environment of the organization"
 
@@ -81,35 +79,4 @@ extension Texts {
         "check the name, and --environment or --organization; to see what exists, use 'list', such "
         + "as 'bandera flag list'"
     static let nextNodeNotFound = "'bandera cluster status' lists the nodes and their IDs"
-}
-
-/// Files that cannot be read.
-extension Texts {
-    /// A message about a line of a file, such as `flags.yaml:3: expected a list`.
-    static func inFile(_ path: String, line: Int?, _ message: String) -> String {
-        line.map { "\(path):\($0): \(message)" } ?? "\(path): \(message)"
-    }
-
-    static func fileTooLarge(_ path: String, line: Int?) -> String {
-        Self.inFile(
-            path,
-            line: line,
-            "the file is too large, nested too deeply or has too many values: split it"
-        )
-    }
-
-    static let notUTF8 = "the text is neither UTF-8 nor UTF-16"
-    static let fileIsEmpty = "the file is empty"
-    static let expectedList = "expected a list"
-    static let expectedObject = "expected an object"
-
-    static func emptyMember(_ name: String) -> String {
-        "'\(name)' has no value: write one, or leave out the member"
-    }
-
-    static func memberTwice(_ name: String) -> String {
-        "the member '\(name)' is there twice in the same object: remove one of them"
-    }
-
-    static func expectedString(_ name: String) -> String { "'\(name)' must be a string" }
 }

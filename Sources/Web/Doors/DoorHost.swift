@@ -95,6 +95,7 @@ extension MethodCall {
         case .change(let request): !request.terms.isDryRun
         case .promote(let request): !request.terms.isDryRun
         case .cloneFlag(let request): !request.terms.isDryRun
+        case .apply(let request): !request.terms.isDryRun
         case .undo(let request): !request.terms.isDryRun
         default: false
         }

@@ -170,7 +170,9 @@ def test_an_export(sdks, organization, tmp_path, options):
     organization.create_flag(key, rollout_percentage=0, rules=[rule])
     environment = f"{organization.name}/production"
     path = tmp_path / "export.json"
-    path.write_text(json.dumps(bandera("export", *options, BANDERA_ENVIRONMENT=environment)))
+    exported = bandera("export", *options, BANDERA_ENVIRONMENT=environment)
+    flags = [each | {"ignore": ["tags"]} for each in exported["flags"]]
+    path.write_text(json.dumps(exported | {"$schema": "bandera.schema.json", "ignore": ["state"], "flags": flags}))
     sdks.connect(flag_file=str(path), environment=environment)
     for sdk in sdks:
         answers = [sdk.details(key, {"email": f"maximilianhernandez@{host}"}) for host in ("partner.com", "other.com")]

@@ -125,7 +125,11 @@ def test_an_export_has_not_seen_another_environment(shop):
     refusal = shop.apply(renamed(), status=1).stderr
     assert f"flag promote KEY --from {shop.name}/staging --to {shop.name}/production" in refusal
     released = renamed()
-    del released["exported"]["source"]
+    assert released["exported"].keys() == {"cluster", "revision"}
+    released["exported"]["cluster"] = released["exported"]["cluster"].partition("#")[0]
+    text = shop.operator.get(f"/api/v1/environments/{shop.name}/staging/export?format=yaml").text
+    assert yaml.safe_load(text)["exported"]["cluster"] == released["exported"]["cluster"]
+    assert "flag promote" in shop.run("apply", "-f", "-", text=text.replace("/staging", "/production"), status=1).stderr
     shop.apply(released)
 
 

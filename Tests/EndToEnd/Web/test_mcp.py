@@ -76,7 +76,7 @@ def test_the_tools_are_those_of_the_page_and_all_reads_work(team, transport, mod
         tools = assistant.tools()
         table = "".join(re.findall(r"^\| `.*", PAGE, re.M))
         assert {tool.name for tool in tools} == set(re.findall(r"`(\w+)`", table))
-        assert sum(len(tool.model_dump_json(exclude_none=True)) for tool in tools) < 21_100
+        assert sum(len(tool.model_dump_json(exclude_none=True)) for tool in tools) < 22_200
         for tool in tools:
             jsonschema.Draft202012Validator.check_schema(tool.input_schema)
             if tool.annotations.read_only_hint:
@@ -139,6 +139,23 @@ def test_sets_are_made_in_staging_and_proposed_in_production(team, assistant):
     assert assistant.data("change_flags", **terms, changes=mixed)["outcome"] == "proposed"
     assert "cannot" in assistant.error("change_flags", **terms, changes=[{"operation": "deleteFlag", **team.flag}])
     assert [flag["key"] for flag in assistant.data("list_flags", environment=team.staging)["flags"]] == ["a", "b"]
+
+
+def test_files_are_applied_in_staging_and_proposed_in_production(team, assistant):
+    staging = {"environment": team.staging, "reason": "r"}
+    assert assistant.data("apply_file", **staging, file="flags: [{key: a}]", dry_run=True)["outcome"] == "preview"
+    assert assistant.data("apply_file", **staging, file="flags: [{key: a}]")["outcome"] == "applied"
+    exported = assistant.data("export_file", environment=team.staging)
+    assert assistant.data("apply_file", **staging, file=json.dumps(exported))["outcome"] == "unchanged"
+    proposed = assistant.data("apply_file", environment=team.production, reason="r", file="flags: [{key: a}]")
+    assert proposed["outcome"] == "proposed"
+    assert "file:1:" in assistant.error("apply_file", **staging, file="flags: [{key: a, colour: red}]")
+    for refused in (
+        "segments: [{key: s}]",
+        "flags: [{key: a, overrides: [{level: user, subject: ana, variation: 'on'}]}]",
+        f"environment: {team.staging}\nflags: [{{key: b, environment: {team.production}}}]",
+    ):
+        assert "assistants cannot" in assistant.error("apply_file", **staging, file=refused)
 
 
 def test_a_set_can_be_larger_than_one_piece(team):

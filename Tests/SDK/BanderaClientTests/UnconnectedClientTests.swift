@@ -38,9 +38,11 @@ import Testing
     @Test func anExportIsEvaluatedWithItsRules() throws {
         let text = """
             {"environment": "acme/production", "exported": {"cluster": "x", "revision": 3},
+             "$schema": "bandera.schema.json", "ignore": ["state"],
              "segments": [{"key": "beta", "included": ["ana"]}],
              "flags": [
                {"key": "new_search", "enabled": true, "status": "active", "rollout_percentage": 0,
+                "ignore": ["tags"],
                 "rules": [{"id": "beta", "serve": {"variation": "on"},
                   "clauses": [{"operator": "segment", "values": ["beta"]}]}]},
                {"key": "other", "environment": "acme/staging", "enabled": true}

@@ -62,7 +62,8 @@ func TestABrokenFlagFileNamesTheCause(t *testing.T) {
 }
 
 func TestAnExportCanHaveSeveralEnvironments(t *testing.T) {
-	config := fileConfig(t, `{"exported": {}, "environment": "acme/production", "values": {"g": 1},
+	config := fileConfig(t, `{"exported": {}, "$schema": "s.json", "ignore": ["state"],
+		"environment": "acme/production", "values": {"g": 1},
 		"environments": [{"id": "acme/empty"}], "flags": [`+everybody+`,`+flag("f", `"environment": "acme/staging"`)+`]}`)
 	equal(t, start(t, config).IsEnabled("f", ana), true)
 	config.Environment = "acme/staging"

@@ -20,17 +20,19 @@ struct AccessTableTests {
             .watch, .codeScans, .codeReferences, .removalList,
             .releases, .proposals, .waitForRelease, .experiments,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
-            .compareEnvironments, .changeSets, .inbox,
+            .compareEnvironments, .changeSets, .inbox, .exportFile,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
-        let developer = viewer.union([.write, .scanKeys, .change, .promote, .cloneFlag, .undo])
+        let developer = viewer.union([
+            .write, .scanKeys, .change, .promote, .cloneFlag, .undo, .apply,
+        ])
         let administrator = developer.union([.callCounts])
         return [
             .clientSDK: everybody.union([.reportUsage]),
             .serverSDK: everybody.union(
                 [
                     .getFlag, .listFlags, .staleFlags, .segments, .rules, .watch, .reportUsage,
-                    .compareEnvironments,
+                    .compareEnvironments, .exportFile,
                 ]
             ),
             .viewer: viewer,
@@ -303,6 +305,9 @@ struct AccessTableTests {
         case .undo:
             UndoRequest(organization: organization, id: Revision(1), terms: ChangeTerms()).encode()
         case .compareEnvironments: CompareRequest(environment: environment, other: "other").encode()
+        case .apply:
+            ApplyRequest(organization: organization, files: [], terms: ChangeTerms()).encode()
+        case .exportFile: ExportRequest(environment: environment).encode()
         case .changeSets: ChangeSetsRequest(organization: organization).encode()
         case .inbox: InboxRequest(organization: organization).encode()
         case .transfer: TransferRequest().encode()

@@ -17,7 +17,7 @@ import Testing
     @Test func onlyReadsOfPeopleAreCounted() throws {
         let uncounted: Set<ClientMethod> = [
             .whoAmI, .topology, .evaluate, .evaluateAll, .watch, .write, .administer, .reportUsage,
-            .change, .promote, .cloneFlag, .undo, .transfer,
+            .change, .promote, .cloneFlag, .undo, .apply, .transfer,
         ]
         for method in ClientMethod.allCases {
             let call = try AccessTableTests.call(method, in: AccessTableTests.own)

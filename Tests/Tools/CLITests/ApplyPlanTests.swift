@@ -2,6 +2,7 @@ import Flags
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct ApplyPlanTests {
     private static let environment = DeclarativeFileTests.environment
@@ -47,7 +48,7 @@ import Testing
     }
 
     @Test func aCircleIsRefusedWithItsNames() {
-        #expect(throws: CommandFailure.self) {
+        #expect(throws: FileFailure.self) {
             try Self.steps(
                 """
                 flags:
@@ -197,11 +198,11 @@ import Testing
         flags[1].key = FlagKey("second")
         for index in flags.indices { flags[index].isArchived = true }
         let state = self.current(flags)
-        let failure = #expect(throws: CommandFailure.self) {
+        let failure = #expect(throws: FileFailure.self) {
             try Self.steps("flags: [{key: crm_advanced_features}, {key: second}]", from: state)
         }
-        #expect(failure?.description.contains("unarchive crm_advanced_features -e") == true)
-        #expect(failure?.description.contains("unarchive second -e") == true)
+        #expect(failure?.next.contains("unarchive crm_advanced_features -e") == true)
+        #expect(failure?.next.contains("unarchive second -e") == true)
     }
 
     @Test func aPausedFlagBeginsSwitchedOff() throws {
@@ -259,11 +260,11 @@ import Testing
         var archived = makeFlag()
         archived.isArchived = true
         let text = "flags: [{key: crm_advanced_features}]"
-        #expect(throws: CommandFailure.self) {
+        #expect(throws: FileFailure.self) {
             try Self.steps(text, from: self.current([archived]))
         }
         let salted = "flags: [{key: crm_advanced_features, salt: other}]"
-        #expect(throws: CommandFailure.self) {
+        #expect(throws: FileFailure.self) {
             try Self.steps(salted, from: self.current([makeFlag()]))
         }
     }

@@ -3,6 +3,7 @@ import Synchronization
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct ApplyRunTests {
     private static let place = DeclarativeFileTests.environment

@@ -2,6 +2,7 @@ import Flags
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct ApplyWarningsTests {
     private static func warnings(

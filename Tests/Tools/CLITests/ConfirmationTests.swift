@@ -1,6 +1,7 @@
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct ConfirmationTests {
     @Test(arguments: ["y", "Y", "yes", " yes ", "s", "sí", "Si", "SÍ", "si\u{301}", "y\r"])

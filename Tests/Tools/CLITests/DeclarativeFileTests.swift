@@ -2,6 +2,7 @@ import Flags
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct DeclarativeFileTests {
     static let environment = EnvironmentID(organization: "acme", environment: "production")
@@ -9,17 +10,17 @@ import Testing
     static func desired(
         _ text: String,
         path: String = "flags.yaml"
-    ) throws(CommandFailure) -> DesiredState {
+    ) throws(FileFailure) -> DesiredState {
         let file = try DeclarativeFile.parse(Array(text.utf8), path: path)
         return try DesiredState(file, in: nil)
     }
 
     private func refusal(_ text: String, path: String = "flags.yaml") -> String {
-        do throws(CommandFailure) {
+        do throws(FileFailure) {
             _ = try Self.desired(text, path: path)
             return "accepted"
         } catch {
-            #expect(error.status == .usage)
+            #expect(!error.isConflict)
             return error.what
         }
     }
@@ -114,20 +115,20 @@ import Testing
         "a: &a [*a]", "flags: [{key: x, environment: 3}]", "{", "\tflags: 3",
     ])
     func whatMakesNoSenseIsRefused(_ text: String) {
-        #expect(throws: CommandFailure.self) { try Self.desired(text) }
-        #expect(throws: CommandFailure.self) { try Self.desired(text, path: "flags.json") }
+        #expect(throws: FileFailure.self) { try Self.desired(text) }
+        #expect(throws: FileFailure.self) { try Self.desired(text, path: "flags.json") }
     }
 
     @Test func aFileThatNestsOrRepeatsWithoutEndIsRefused() {
         let deep = "flags: " + String(repeating: "[", count: 50_000)
-        #expect(throws: CommandFailure.self) { try Self.desired(deep) }
-        #expect(throws: CommandFailure.self) { try Self.desired(deep, path: "flags.json") }
+        #expect(throws: FileFailure.self) { try Self.desired(deep) }
+        #expect(throws: FileFailure.self) { try Self.desired(deep, path: "flags.json") }
         let laughs = (1...9).reduce("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n") { text, level in
             let alias = "*a\(level - 1)"
             let list = [String](repeating: alias, count: 10).joined(separator: ", ")
             return text + "a\(level): &a\(level) [\(list)]\n"
         }
-        #expect(throws: CommandFailure.self) { try Self.desired(laughs) }
+        #expect(throws: FileFailure.self) { try Self.desired(laughs) }
     }
 
     @Test func JSONIsReadTooWithItsEscapes() throws {
@@ -135,7 +136,7 @@ import Testing
         let desired = try Self.desired(text, path: "flags.json")
         #expect(desired.flags.first?.definition.name == "😀")
         let twice = #"{"flags":[],"flags":[]}"#
-        #expect(throws: CommandFailure.self) { try Self.desired(twice, path: "flags.json") }
+        #expect(throws: FileFailure.self) { try Self.desired(twice, path: "flags.json") }
     }
 
     @Test func whatIsWrittenAsYAMLReadsBackTheSame() throws {

@@ -2,6 +2,7 @@ import Flags
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct DesiredFilesTests {
     private func files(_ texts: String...) throws -> DesiredFiles {
@@ -28,7 +29,7 @@ import Testing
             same.merged.flags.count == 1
                 && same.warnings == ["flag acme/one/a is in both a.yaml and b.yaml"]
         )
-        let failure = #expect(throws: CommandFailure.self) {
+        let failure = #expect(throws: FileFailure.self) {
             try self.files(first, "environment: acme/one\nflags: [{key: a, enabled: true}]")
         }
         #expect(

@@ -1,4 +1,5 @@
 import BanderaValues
+import Declarative
 import Drills
 import FoundationEssentials
 import RepositoryTestKit

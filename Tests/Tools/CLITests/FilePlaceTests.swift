@@ -2,6 +2,7 @@ import Flags
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct FilePlaceTests {
     private static let staging = EnvironmentID(organization: "acme", environment: "staging")
@@ -24,13 +25,13 @@ import Testing
     )
     func contradictions(text: String, named: String) throws {
         let desired = try self.desired(text)
-        let failure = #expect(throws: CommandFailure.self) {
+        let failure = #expect(throws: FileFailure.self) {
             try desired.check(Self.staging, path: "flags.yaml")
         }
         #expect(
             failure?.what == "flags.yaml is about \(named), but --environment is acme/staging"
         )
-        #expect(failure?.status == .usage)
+        #expect(failure?.isConflict == false)
     }
 
     @Test(
@@ -49,7 +50,7 @@ import Testing
 
     @Test("The default environment of another organization is not used for a file")
     func defaultsOfAnotherOrganization() {
-        #expect(throws: CommandFailure.self) {
+        #expect(throws: FileFailure.self) {
             try self.desired("organization: globex\nflags: [{key: a}]")
         }
     }

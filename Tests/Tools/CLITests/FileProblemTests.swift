@@ -2,14 +2,15 @@ import Flags
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct FileProblemTests {
     private static func problems(_ text: String, path: String = "x.yaml") -> [FileProblem] {
-        do throws(CommandFailure) {
+        do throws(FileFailure) {
             _ = try DeclarativeFileTests.desired(text, path: path)
             return []
         } catch {
-            #expect(error.status == .usage)
+            #expect(!error.isConflict)
             return error.problems
         }
     }
@@ -80,7 +81,7 @@ import Testing
     }
 
     @Test func aProgramGetsThemAsJSON() throws {
-        let failure = CommandFailure.file(
+        let failure = FileFailure.file(
             "x.yaml",
             line: 3,
             member: "flags[0]",
@@ -89,7 +90,7 @@ import Testing
         let expected = """
             {"errors":[{"file":"x.yaml","line":3,"member":"flags[0]","message":"expected an object"}]}
             """
-        #expect(failure.document?.json == expected)
+        #expect(CommandFailure(failure).document?.json == expected)
         #expect(CommandFailure.usage("x").document == nil)
     }
 
@@ -108,7 +109,7 @@ import Testing
     @Test func aPlanWithAnEmptyHoldIsRefused() throws {
         let text = "steps:\n  - rollout_percentage: 5\n    hold:\n  - rollout_percentage: 100\n"
         let file = try DeclarativeFile.parse(Array(text.utf8), path: "plan.yaml")
-        #expect(throws: CommandFailure.self) { try file.plan() }
+        #expect(throws: FileFailure.self) { try file.plan() }
         let list = try DeclarativeFile.parse(Array("- {hold: 1h}\n".utf8), path: "plan.yaml")
         #expect(try list.plan().steps.map(\.holdMilliseconds) == [3_600_000])
     }

@@ -3,6 +3,7 @@ import Flags
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct LaterChangesTests {
     private func row(_ before: String, _ after: String) -> AuditRow {
@@ -73,12 +74,20 @@ import Testing
             name: "flag acme/production/a",
             rows: [self.row(#"{"name":"C"}"#, #"{"name":"A"}"#)]
         )
-        let failure = LaterChanges(items: [item]).failure("flags.yaml", origin)
+        let failure = LaterChanges(items: [item]).failure(
+            "flags.yaml",
+            origin,
+            line: AuditRendering.line
+        )
         #expect(failure?.what.contains("\nflag acme/production/a\n  revision 57, ") == true)
         #expect(failure?.next.hasSuffix("in the file to 57") == true)
-        #expect(LaterChanges(items: []).failure("flags.yaml", origin) == nil)
+        #expect(
+            LaterChanges(items: []).failure("flags.yaml", origin, line: AuditRendering.line) == nil
+        )
         let many = [LaterChanges.Item](repeating: item, count: 25)
-        let text = LaterChanges(items: many).failure("flags.yaml", origin)?.what ?? ""
+        let text =
+            LaterChanges(items: many).failure("flags.yaml", origin, line: AuditRendering.line)?.what
+            ?? ""
         #expect(text.contains("25 objects") && text.hasSuffix("\nand 5 more"))
     }
 }

@@ -2,6 +2,7 @@ import Flags
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 /// `é` is one character, or `e` and an accent: Swift takes both for equal, evaluation does not.
 @Suite struct SpellingTests {

@@ -3,6 +3,7 @@ import PropertyTestKit
 import Testing
 
 @testable import CLI
+@testable import Declarative
 
 @Suite struct YAMLTests {
     private static func value(_ text: String) throws -> Value {
@@ -10,12 +11,12 @@ import Testing
     }
 
     private static func refusal(_ text: String, path: String = "x.yaml") -> String {
-        do throws(CommandFailure) {
+        do throws(FileFailure) {
             let file = try DeclarativeFile.parse(Array(text.utf8), path: path)
             guard let fault = file.root.faults().first else { return "accepted" }
             return file.failure(at: fault.line, fault.reason).what
         } catch {
-            #expect(error.status == .usage)
+            #expect(!error.isConflict)
             return error.what
         }
     }

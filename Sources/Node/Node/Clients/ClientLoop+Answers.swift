@@ -22,6 +22,11 @@ extension ClientLoop {
         }
     }
 
+    /// Packs an answer on another thread, and sends it.
+    func reply(_ answer: some WireMessage & Sendable, to call: any ServiceCall) {
+        self.compute(call, for: "") { answer }
+    }
+
     /// Hands `proceed`, on this loop, what another thread has computed; ends the call when that fails.
     ///
     /// - Parameter isPlan: whether it can take seconds, so that other organizations' answers must not wait for it.

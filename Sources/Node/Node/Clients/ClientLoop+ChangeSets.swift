@@ -64,7 +64,7 @@ extension ClientLoop {
             guard answer.changes.count > ServiceLimits.listedChanges else {
                 return call.answer(answer)
             }
-            return self.compute(call, for: "") { answer }
+            return self.reply(answer, to: call)
         }
         let pending = PendingCall.changeSet(call) { result in
             var prepared = prepared

@@ -181,13 +181,19 @@ extension ClientLoop {
         case .changeSet(let job): self.plan(job, for: call, caller)
         case .transfer(let piece): try self.transfer(piece, for: call, caller)
         case .prepare(let organization, let prepare):
-            self.compute(call, for: organization, prepare) { work in
-                do throws(Status) {
-                    try self.perform(work, for: call, caller)
-                } catch {
-                    call.refuse(error)
-                }
+            self.compute(call, for: organization, prepare) { self.resume($0, for: call, caller) }
+        case .files(let organization, let prepare):
+            self.compute(call, for: organization, isPlan: true, prepare) {
+                self.resume($0, for: call, caller)
             }
+        case .consult(let organization, let prepare):
+            self.readRecords(
+                call,
+                of: organization,
+                { ledger, _ throws(Status) in try prepare(ledger) },
+                then: { self.resume($0, for: call, caller) }
+            )
+        case .reply(let answer): self.reply(answer, to: call)
         case .administer(let action):
             self.ask(.administer(call)) { .administer($0, action) }
         case .count(let report): try self.count(report, for: call, caller)
@@ -203,6 +209,15 @@ extension ClientLoop {
         case .readBackup(let request): self.readBackup(request, for: call)
         case .holdRecords: try self.holdRecords(call)
         case .digestRecords(let revision): self.digestRecords(call, at: revision)
+        }
+    }
+
+    /// Goes on with the work that another thread has prepared.
+    private func resume(_ work: NodeWork, for call: any ServiceCall, _ caller: Caller) {
+        do throws(Status) {
+            try self.perform(work, for: call, caller)
+        } catch {
+            call.refuse(error)
         }
     }
 

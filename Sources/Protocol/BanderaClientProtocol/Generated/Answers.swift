@@ -349,6 +349,14 @@ extension RequiredRight: JSONAnswer {
     }
 }
 
+extension ExportResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        if self.warnings != [] { json.member("warnings", self.warnings) }
+        json.endObject()
+    }
+}
+
 extension CompareResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

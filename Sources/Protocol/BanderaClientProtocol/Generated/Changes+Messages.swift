@@ -242,6 +242,273 @@ extension UndoRequest: WireMessage {
     }
 }
 
+/// Files to apply.
+package struct ApplyRequest: Hashable, Sendable {
+    /// The organization that all objects belong to.
+    ///
+    /// Empty = the one that the files name.
+    package var organization: String
+    /// The files, which are merged.
+    package var files: [FileText]
+    /// The environment of objects that name none, such as `acme/production`.
+    ///
+    /// Empty = there is no default.
+    package var environment: String
+    /// Refuse files that are about another environment.
+    package var checksEnvironment: Bool
+    /// Also archive the flags and remove the segments that are not in the files.
+    package var prune: Bool
+    /// Only list the differences.
+    ///
+    /// Unlike a dry run, this needs no right to make the changes, and does not check them.
+    package var comparesOnly: Bool
+    /// The options.
+    package var terms: ChangeTerms
+
+    package init(
+        organization: String = "",
+        files: [FileText],
+        environment: String = "",
+        checksEnvironment: Bool = false,
+        prune: Bool = false,
+        comparesOnly: Bool = false,
+        terms: ChangeTerms
+    ) {
+        self.organization = organization
+        self.files = files
+        self.environment = environment
+        self.checksEnvironment = checksEnvironment
+        self.prune = prune
+        self.comparesOnly = comparesOnly
+        self.terms = terms
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.files == rhs.files
+            && lhs.environment.isSame(as: rhs.environment)
+            && lhs.checksEnvironment == rhs.checksEnvironment && lhs.prune == rhs.prune
+            && lhs.comparesOnly == rhs.comparesOnly && lhs.terms == rhs.terms
+    }
+}
+
+extension ApplyRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ApplyRequest>?) {
+        bandera__v1__apply_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ApplyRequest, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.n_files = self.files.count
+        message.files = arena.messages(self.files)
+        message.environment = arena.bytes(self.environment)
+        message.checks_environment = self.checksEnvironment ? 1 : 0
+        message.prune = self.prune ? 1 : 0
+        message.compares_only = self.comparesOnly ? 1 : 0
+        message.terms = self.terms.build(in: arena)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ApplyRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            files: try readMessages(raw.n_files, raw.files, max: ListMax.fileText, "files"),
+            environment: try raw.environment.identifier("environment"),
+            checksEnvironment: raw.checks_environment != 0,
+            prune: raw.prune != 0,
+            comparesOnly: raw.compares_only != 0,
+            terms: try readMessage(raw.terms, "terms")
+        )
+    }
+}
+
+extension ApplyRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ApplyRequest {
+        try arena.unpack(bytes, with: bandera__v1__apply_request__unpack) {
+            (message) throws(WireError) -> ApplyRequest in try ApplyRequest(message)
+        }
+    }
+}
+
+/// A YAML or JSON file.
+package struct FileText: Hashable, Sendable {
+    /// The name in error messages.
+    ///
+    /// Its extension decides the format; without one, the content does.
+    package var name: String
+    /// The text, in UTF-8 or UTF-16.
+    package var content: [UInt8]
+
+    package init(name: String, content: [UInt8] = []) {
+        self.name = name
+        self.content = content
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.name.isSame(as: rhs.name) && lhs.content == rhs.content
+    }
+}
+
+extension FileText: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__FileText>?) {
+        bandera__v1__file_text__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__FileText, in arena: Arena) {
+        message.name = arena.bytes(self.name)
+        message.content = arena.bytes(self.content)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__FileText>) throws(WireError) {
+        let raw = message.pointee
+        self.init(name: try raw.name.text("name"), content: raw.content.array())
+    }
+}
+
+/// An environment to export.
+package struct ExportRequest: Hashable, Sendable {
+    /// The environment.
+    package var environment: EnvironmentID
+    /// Export the whole organization: all environments, plans and companies.
+    package var all: Bool
+    /// Only these flags, with the prerequisites and segments that they need.
+    ///
+    /// Empty = all.
+    package var flags: [String]
+    /// Add the compiled regular expressions.
+    package var compiled: Bool
+    /// Write YAML instead of JSON.
+    package var yaml: Bool
+    /// Answer once the node has applied this.
+    package var atLeast: Revision
+
+    package init(
+        environment: EnvironmentID,
+        all: Bool = false,
+        flags: [String] = [],
+        compiled: Bool = false,
+        yaml: Bool = false,
+        atLeast: Revision = .zero
+    ) {
+        self.environment = environment
+        self.all = all
+        self.flags = flags
+        self.compiled = compiled
+        self.yaml = yaml
+        self.atLeast = atLeast
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.all == rhs.all && lhs.flags.isSame(as: rhs.flags)
+            && lhs.compiled == rhs.compiled && lhs.yaml == rhs.yaml && lhs.atLeast == rhs.atLeast
+    }
+}
+
+extension ExportRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ExportRequest>?) {
+        bandera__v1__export_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ExportRequest, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.all = self.all ? 1 : 0
+        message.n_flags = self.flags.count
+        message.flags = arena.strings(self.flags)
+        message.compiled = self.compiled ? 1 : 0
+        message.yaml = self.yaml ? 1 : 0
+        message.at_least = self.atLeast.rawValue
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ExportRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            all: raw.all != 0,
+            flags: try readIdentifiers(raw.n_flags, raw.flags, max: 20000, "flags"),
+            compiled: raw.compiled != 0,
+            yaml: raw.yaml != 0,
+            atLeast: Revision(raw.at_least)
+        )
+    }
+}
+
+extension ExportRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ExportRequest {
+        try arena.unpack(bytes, with: bandera__v1__export_request__unpack) {
+            (message) throws(WireError) -> ExportRequest in try ExportRequest(message)
+        }
+    }
+}
+
+/// An exported file.
+package struct ExportResponse: Hashable, Sendable {
+    /// The text, in UTF-8.
+    package var content: [UInt8]
+    /// Notes about flags with a running experiment.
+    package var warnings: [String]
+
+    package init(content: [UInt8], warnings: [String] = []) {
+        self.content = content
+        self.warnings = warnings
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.content == rhs.content && lhs.warnings.isSame(as: rhs.warnings)
+    }
+}
+
+extension ExportResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ExportResponse>?) {
+        bandera__v1__export_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ExportResponse, in arena: Arena) {
+        message.content = arena.bytes(self.content)
+        message.n_warnings = self.warnings.count
+        message.warnings = arena.strings(self.warnings)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ExportResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            content: raw.content.array(),
+            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 125000, "warnings")
+        )
+    }
+}
+
+extension ExportResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ExportResponse {
+        try arena.unpack(bytes, with: bandera__v1__export_response__unpack) {
+            (message) throws(WireError) -> ExportResponse in try ExportResponse(message)
+        }
+    }
+}
+
 /// Two environments to compare.
 package struct CompareRequest: Hashable, Sendable {
     /// The first environment.
@@ -979,6 +1246,8 @@ package struct ChangeResponse: Hashable, Sendable {
     package var approvals: UInt32
     /// Identifies the changes: see `ChangeTerms`.
     package var digest: String
+    /// For `Apply`: the environments in the files, or their organization.
+    package var subject: String
 
     package init(
         revision: Revision,
@@ -992,7 +1261,8 @@ package struct ChangeResponse: Hashable, Sendable {
         effects: [UserEffect] = [],
         rights: [RequiredRight] = [],
         approvals: UInt32 = 0,
-        digest: String = ""
+        digest: String = "",
+        subject: String = ""
     ) {
         self.revision = revision
         self.state = state
@@ -1006,6 +1276,7 @@ package struct ChangeResponse: Hashable, Sendable {
         self.rights = rights
         self.approvals = approvals
         self.digest = digest
+        self.subject = subject
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1015,6 +1286,7 @@ package struct ChangeResponse: Hashable, Sendable {
             && lhs.changes == rhs.changes && lhs.warnings.isSame(as: rhs.warnings)
             && lhs.effects == rhs.effects && lhs.rights == rhs.rights
             && lhs.approvals == rhs.approvals && lhs.digest.isSame(as: rhs.digest)
+            && lhs.subject.isSame(as: rhs.subject)
     }
 }
 
@@ -1044,6 +1316,7 @@ extension ChangeResponse: WireStruct {
         message.rights = arena.messages(self.rights)
         message.approvals = self.approvals
         message.digest = arena.bytes(self.digest)
+        message.subject = arena.bytes(self.subject)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ChangeResponse>) throws(WireError) {
@@ -1063,12 +1336,7 @@ extension ChangeResponse: WireStruct {
                 "changes"
             ),
             warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 4096, "warnings"),
-            effects: try readMessages(
-                raw.n_effects,
-                raw.effects,
-                max: ListMax.userEffect,
-                "effects"
-            ),
+            effects: try readMessages(raw.n_effects, raw.effects, max: 125000, "effects"),
             rights: try readMessages(
                 raw.n_rights,
                 raw.rights,
@@ -1076,7 +1344,8 @@ extension ChangeResponse: WireStruct {
                 "rights"
             ),
             approvals: raw.approvals,
-            digest: try raw.digest.identifier("digest")
+            digest: try raw.digest.identifier("digest"),
+            subject: try raw.subject.text("subject")
         )
     }
 }

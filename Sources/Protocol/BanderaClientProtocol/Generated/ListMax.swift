@@ -73,6 +73,7 @@ enum ListMax {
     static let unitEvent = 1_000
     static let changeSet = 16_384
     static let changeTally = 64
+    static let fileText = 1_000
     static let objectChange = 125_000
     static let requiredRight = 1_024
 }

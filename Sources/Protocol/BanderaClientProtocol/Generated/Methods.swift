@@ -191,6 +191,15 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``UndoRequest`` → ``ChangeResponse``.
     case undo = "bandera.v1.Changes/Undo"
+    /// Makes the cluster match YAML or JSON files.
+    ///
+    /// ``ApplyRequest`` → ``ChangeResponse``.
+    case apply = "bandera.v1.Changes/Apply"
+    /// The flags and segments of an environment, or a whole organization, as a file for
+    /// `Apply`.
+    ///
+    /// ``ExportRequest`` → ``ExportResponse``.
+    case exportFile = "bandera.v1.Changes/Export"
     /// The flags and segments that differ between two environments, sorted by kind and key.
     ///
     /// ``CompareRequest`` → ``CompareResponse``.
@@ -273,6 +282,8 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .promote: PromoteRequest.self
         case .cloneFlag: CloneFlagRequest.self
         case .undo: UndoRequest.self
+        case .apply: ApplyRequest.self
+        case .exportFile: ExportRequest.self
         case .compareEnvironments: CompareRequest.self
         case .changeSets: ChangeSetsRequest.self
         case .inbox: InboxRequest.self
@@ -287,7 +298,8 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     /// Whether it changes something: it is not simply asked again.
     package var isWrite: Bool {
         switch self {
-        case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .testNotification:
+        case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .apply,
+            .testNotification:
             true
         default: false
         }
@@ -338,6 +350,8 @@ package enum MethodCall: Hashable, Sendable {
     case promote(PromoteRequest)
     case cloneFlag(CloneFlagRequest)
     case undo(UndoRequest)
+    case apply(ApplyRequest)
+    case exportFile(ExportRequest)
     case compareEnvironments(CompareRequest)
     case changeSets(ChangeSetsRequest)
     case inbox(InboxRequest)
@@ -392,6 +406,8 @@ package enum MethodCall: Hashable, Sendable {
         case .promote: self = .promote(try PromoteRequest.decode(body))
         case .cloneFlag: self = .cloneFlag(try CloneFlagRequest.decode(body))
         case .undo: self = .undo(try UndoRequest.decode(body))
+        case .apply: self = .apply(try ApplyRequest.decode(body))
+        case .exportFile: self = .exportFile(try ExportRequest.decode(body))
         case .compareEnvironments: self = .compareEnvironments(try CompareRequest.decode(body))
         case .changeSets: self = .changeSets(try ChangeSetsRequest.decode(body))
         case .inbox: self = .inbox(try InboxRequest.decode(body))
@@ -448,6 +464,8 @@ package enum MethodCall: Hashable, Sendable {
         case .promote(let request): request
         case .cloneFlag(let request): request
         case .undo(let request): request
+        case .apply(let request): request
+        case .exportFile(let request): request
         case .compareEnvironments(let request): request
         case .changeSets(let request): request
         case .inbox(let request): request
@@ -504,6 +522,8 @@ package enum MethodCall: Hashable, Sendable {
         case .promote(let request): request.question(own: own)
         case .cloneFlag(let request): request.question(own: own)
         case .undo(let request): request.question(own: own)
+        case .apply(let request): request.question(own: own)
+        case .exportFile(let request): request.question(own: own)
         case .compareEnvironments(let request): request.question(own: own)
         case .changeSets(let request): request.question(own: own)
         case .inbox(let request): request.question(own: own)
@@ -1167,6 +1187,26 @@ extension UndoRequest: MethodRequest {
 }
 
 extension UndoRequest: JSONRequest {}
+
+extension ApplyRequest: MethodRequest {
+    package typealias Answer = ChangeResponse
+    package static let method = ClientMethod.apply
+}
+
+extension ApplyRequest: JSONRequest {}
+
+extension ExportRequest: MethodRequest {
+    package typealias Answer = ExportResponse
+    package static let method = ClientMethod.exportFile
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readFlags, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension ExportRequest: JSONRequest {}
 
 extension CompareRequest: MethodRequest {
     package typealias Answer = CompareResponse

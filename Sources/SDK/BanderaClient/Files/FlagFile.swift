@@ -85,7 +85,7 @@ package enum FlagFile {
 
     private static let names = [
         "exported", "organization", "environment", "organizations", "environments", "plans",
-        "companies", "segments", "flags", "values",
+        "companies", "segments", "flags", "values", "ignore", "$schema",
     ]
 
     /// Reads the objects of a list that belong to `environment`: an export of an organization names that of
@@ -106,6 +106,8 @@ package enum FlagFile {
                 place = try EnvironmentID(parsing: text)
                 fields.removeAll { $0.name == "environment" }
             }
+            // Only `apply` has other values to keep.
+            if name == "flags" { fields.removeAll { $0.name == "ignore" } }
             guard place == nil || place == environment else { continue }
             let key = fields.value(named: "key")?.description ?? ""
             try reader.within("\(name)[\(index)] '\(key)'") { () throws(FlagsError) in

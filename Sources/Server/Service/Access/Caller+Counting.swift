@@ -38,6 +38,7 @@ extension Caller {
         switch call {
         case .write, .administer, .reportUsage: return nil
         case .change, .promote, .cloneFlag, .undo, .transfer: return nil
+        case .apply(let request) where !request.comparesOnly: return nil
         // Programs call these all the time, and they show nothing that is stored.
         case .whoAmI, .topology, .evaluate, .evaluateAll, .watch: return nil
         default: break

@@ -23,16 +23,7 @@ extension ChangeSetRequest {
         guard self.terms.isDryRun || context.store.cluster.format >= FormatLevel.events else {
             throw .formatTooLow
         }
-        // The first attempt may have changed the state, so that a second plan would be refused.
-        if let session = context.store.session(self.terms.session),
-            session.actor == context.caller.actor, session.lastSequence == self.terms.sequence,
-            case .done(let id)? = session.lastOutcome,
-            let set = context.store.changeSet(id, of: self.organization)?.set
-        {
-            var answer = ChangeResponse(revision: .zero, state: "", counts: set.counts)
-            answer.complete(with: set)
-            return .state(answer)
-        }
+        if let answer = self.earlierAnswer(in: context) { return .state(answer) }
         let planning = PlanningContext(context)
         var job = PlanningJob(organization: self.organization, readsRecords: self.readsRecords) {
             ledger throws(Status) in
@@ -44,6 +35,25 @@ extension ChangeSetRequest {
         }
         (job.method, job.isDryRun) = (Self.method, self.terms.isDryRun)
         return .node(.changeSet(job))
+    }
+}
+
+extension ChangeSetMessage {
+    /// The result of an earlier attempt, which may have changed the state so that a second plan would be refused.
+    func earlierAnswer(in context: ServiceContext) -> ChangeResponse? {
+        let store = context.store
+        guard let session = store.session(self.terms.session),
+            session.actor == context.caller.actor, session.lastSequence == self.terms.sequence,
+            case .done(let id)? = session.lastOutcome
+        else { return nil }
+        let owners =
+            context.caller.scope(self.organization).map { [$0] } ?? store.organizations.map(\.id)
+        guard let set = owners.compactMap({ store.changeSet(id, of: $0) }).first?.set else {
+            return nil
+        }
+        var answer = ChangeResponse(revision: .zero, state: "", counts: set.counts)
+        answer.complete(with: set)
+        return answer
     }
 }
 

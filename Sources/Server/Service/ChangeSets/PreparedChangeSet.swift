@@ -15,7 +15,7 @@ package struct PreparedChangeSet: Sendable {
     /// The portions that are not written yet, the next one last.
     private var portions: [ChangeSetPortion] = []
     /// For each listed object, the position of the part with its last change.
-    private let listedParts: [Int]
+    private var listedParts: [Int]
 
     /// Prepares a plan; refuses it if the state machine is sure to.
     package init(_ plan: ChangeSetPlan, _ terms: ChangeTerms) throws(Status) {
@@ -51,6 +51,11 @@ package struct PreparedChangeSet: Sendable {
             }
         }
         if terms.isDryRun { self.portions = [] }
+    }
+
+    /// Lists other changes than those of the plan, each with the position of its last part.
+    mutating func list(_ changes: [ObjectChange], endingAt parts: [Int]) {
+        (self.answer.changes, self.listedParts) = (changes, parts)
     }
 
     /// Cuts parts into portions, and returns all of them packed.

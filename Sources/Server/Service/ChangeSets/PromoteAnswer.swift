@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaWire
+internal import Declarative
 internal import FlagStore
 internal import Flags
 

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// The steps of `apply`.

@@ -15,6 +15,8 @@ struct ApplyOutcome: Sendable {
     private(set) var times: [(id: Revision, at: Timestamp?)] = []
     /// Whether the same changes were already proposed or scheduled.
     private(set) var isRepeated = false
+    /// The number of changes that the answer to a repeated request only counts.
+    private(set) var unlisted = 0
 
     /// The result of a dry run.
     init() {}
@@ -24,6 +26,21 @@ struct ApplyOutcome: Sendable {
         self.state = ChangeResponse.unchanged
         self.revisions = Array(repeating: nil, count: count)
         self.sets = self.revisions
+    }
+
+    /// The result of `count` steps that a node has planned and made.
+    init(_ response: ChangeResponse, count: Int) {
+        self.init(count: count)
+        guard response.state != ChangeResponse.unchanged else { return }
+        (self.state, self.isRepeated) = (response.state, response.isRepeated)
+        self.times = [(response.id, response.at)]
+        self.sets = Array(repeating: response.id, count: count)
+        if count == 0 { self.unlisted = response.counts.reduce(0) { $0 + Int($1.count) } }
+        guard response.state == Self.applied else { return }
+        let isListed = response.changes.count == count
+        self.revisions = (0..<count).map {
+            isListed ? response.changes[$0].revision : response.revision
+        }
     }
 
     var isDryRun: Bool { self.state == ChangeResponse.planned }

@@ -1,6 +1,8 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
+internal import Service
 
 /// Makes the steps of a plan as one change set for each organization.
 struct ApplyRun: Sendable {
@@ -80,13 +82,7 @@ struct ApplyRun: Sendable {
                 shown.formUnion(try await self.singleWrites(set).judge(in: session))
                 continue
             }
-            guard plan.approvals > 0, !self.terms.isProposal else { continue }
-            let approvals = plan.approvals == 1 ? "1 approval" : "\(plan.approvals) approvals"
-            throw CommandFailure(
-                .failed,
-                "\(set.failure): the changes need \(approvals)",
-                next: "add --propose, so that others can approve them"
-            )
+            if !self.terms.isProposal { try set.checkApprovals(of: plan) }
         }
     }
 

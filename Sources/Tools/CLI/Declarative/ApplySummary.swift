@@ -1,3 +1,4 @@
+internal import Declarative
 internal import Flags
 
 /// What the steps of a plan do, in a few words.

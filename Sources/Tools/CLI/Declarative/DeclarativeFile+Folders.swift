@@ -1,28 +1,40 @@
+internal import BanderaClientProtocol
+internal import Declarative
 internal import FoundationEssentials
 
 extension DeclarativeFile {
-    /// Reads files, the files in folders and their subfolders, and standard input for `-`; each once.
-    static func readAll(_ arguments: [String]) throws(CommandFailure) -> [DeclarativeFile] {
+    /// Reads a file: JSON if its name ends in .json, otherwise YAML.
+    static func read(_ path: String) throws(CommandFailure) -> DeclarativeFile {
+        try CommandFailure.catching { try self.parse(try self.bytes(path), path: path) }
+    }
+
+    /// The bytes of a file that must exist, within the bound.
+    static func bytes(_ path: String) throws(CommandFailure) -> [UInt8] {
+        guard let bytes = try Files.read(path) else {
+            throw .usage(FileTexts.cannotRead(path, "the file does not exist"))
+        }
+        guard bytes.count <= FileLimits.local.bytes else {
+            throw .usage(FileTexts.fileTooLarge(path, line: nil))
+        }
+        return bytes
+    }
+
+    /// The texts of files, of the files in folders and their subfolders, and of standard input for `-`; each once.
+    static func texts(_ arguments: [String]) throws(CommandFailure) -> [FileText] {
         var seen: Set<String> = []
         let paths = try arguments.map(Self.paths).joined().filter { seen.insert($0).inserted }
-        guard paths.count <= ProgramLimits.filesMax else {
-            throw .usage("there are \(paths.count) files; the limit is \(ProgramLimits.filesMax)")
+        let limits = FileLimits.local
+        guard paths.count <= limits.files else {
+            throw .usage("there are \(paths.count) files; the limit is \(limits.files)")
         }
-        var room = ProgramLimits.fileBytesMax
+        var room = limits.bytes
         return try paths.map { path throws(CommandFailure) in
             let bytes = path == "-" ? try Files.readInput(bytesMax: room) : try Self.bytes(path)
             room -= bytes.count
             guard room >= 0 else {
-                throw .usage(
-                    "the files have more than \(ProgramLimits.fileBytesMax >> 20) MiB in all"
-                )
+                throw .usage("the files have more than \(limits.bytes >> 20) MiB in all")
             }
-            guard path == "-" else { return try Self.parse(bytes, path: path) }
-            // YAML does not have all escapes of JSON.
-            if let json = try? Self.parse(bytes, path: "input.json") {
-                return DeclarativeFile(path: Files.inputName, root: json.root)
-            }
-            return try Self.parse(bytes, path: Files.inputName)
+            return FileText(name: path == "-" ? Files.inputName : path, content: bytes)
         }
     }
 
@@ -30,7 +42,7 @@ extension DeclarativeFile {
     private static func paths(_ path: String) throws(CommandFailure) -> [String] {
         guard path != "-", Files.exist("\(path)/.") else { return [path] }
         guard let names = try? FileManager.default.subpathsOfDirectory(atPath: path) else {
-            throw .usage(Texts.cannotRead(path, "check the permissions of the folder"))
+            throw .usage(FileTexts.cannotRead(path, "check the permissions of the folder"))
         }
         let files = names.filter { name in
             let name = name.lowercased()
@@ -39,7 +51,7 @@ extension DeclarativeFile {
                 && !name.split(separator: "/").contains { $0.hasPrefix(".") }
         }
         guard !files.isEmpty else {
-            throw .usage(Texts.cannotRead(path, "the folder has no .yaml, .yml or .json file"))
+            throw .usage(FileTexts.cannotRead(path, "the folder has no .yaml, .yml or .json file"))
         }
         return files.sorted().map { path.hasSuffix("/") ? path + $0 : "\(path)/\($0)" }
     }

@@ -1,5 +1,6 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// Makes the steps of a plan write by write, many at a time, in a cluster that has no change sets yet.

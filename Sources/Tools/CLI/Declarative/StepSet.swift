@@ -1,5 +1,6 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// The steps of one organization, which become one change set.
@@ -23,19 +24,21 @@ struct StepSet: Sendable {
         self.steps.count == 1 ? self.steps[0].name : Texts.cannot("change", self.organization)
     }
 
+    /// Refuses a plan that needs approvals.
+    func checkApprovals(of plan: ChangeResponse) throws(CommandFailure) {
+        guard plan.approvals > 0 else { return }
+        let approvals = plan.approvals == 1 ? "1 approval" : "\(plan.approvals) approvals"
+        throw CommandFailure(
+            .failed,
+            "\(self.failure): the changes need \(approvals)",
+            next: "add --propose, so that others can approve them"
+        )
+    }
+
     func request(_ source: String, on terms: WriteTerms) -> ChangeRequest {
-        let changes = self.steps.flatMap { step in
-            step.commands.map { command in
-                WriteRequest(
-                    command: command,
-                    basedOn: step.basis,
-                    choosesClientSide: step.choosesClientSide
-                )
-            }
-        }
-        return ChangeRequest(
+        ChangeRequest(
             organization: self.organization,
-            changes: changes,
+            changes: self.steps.flatMap(\.writes),
             terms: ChangeTerms(
                 reason: terms.reason,
                 isDryRun: terms.isDryRun,

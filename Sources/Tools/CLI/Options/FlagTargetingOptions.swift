@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Declarative
 internal import Flags
 internal import TimeZones
 
@@ -143,7 +144,7 @@ extension FlagTargetingOptions {
         guard self.rules.isEmpty else {
             throw .usage(Texts.cannotCombine("--rule", "--rules-file"))
         }
-        return try DeclarativeFile.read(rulesFile).rules()
+        return try CommandFailure.catching { try DeclarativeFile.read(rulesFile).rules() }
     }
 
     /// `nil` when the option was not given; empty when it was given as ''.

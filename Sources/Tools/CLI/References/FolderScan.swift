@@ -1,3 +1,4 @@
+internal import Declarative
 internal import Flags
 internal import Glibc
 
@@ -62,7 +63,7 @@ struct FolderScan {
     private static func unreadable(_ name: String) -> CommandFailure {
         CommandFailure(
             .failed,
-            Texts.cannotRead(name, Files.reason()),
+            FileTexts.cannotRead(name, Files.reason()),
             next: "make the file readable, or skip it with --exclude"
         )
     }

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// Prints the result of `apply`.
@@ -107,7 +108,8 @@ enum ApplyRendering {
         }
         lines += effects.map(\.line) + self.sets(outcome)
         if !outcome.isWaiting {
-            let count = outcome.state == ChangeResponse.unchanged ? 0 : steps.count
+            let count =
+                outcome.state == ChangeResponse.unchanged ? 0 : steps.count + outcome.unlisted
             lines.append(self.summary(count, in: subject, isDryRun: outcome.isDryRun))
         }
         let answer = ApplyAnswer(steps: steps, outcome: outcome, effects: effects)

@@ -1,3 +1,5 @@
+internal import Declarative
+
 /// Rows under headings, as wide as their widest cell.
 struct Table: Equatable, Sendable {
     /// One column.
@@ -51,15 +53,6 @@ struct Table: Equatable, Sendable {
     ///
     /// Characters that reorder a line or hide a text in it are replaced, too.
     static func printable(_ cell: String) -> String {
-        var text = ""
-        for scalar in cell.unicodeScalars {
-            let isControl =
-                switch scalar.value {
-                case 0x2028...0x202E, 0x2066...0x2069, 0xE0000...0xE007F: true
-                default: scalar.properties.generalCategory == .control
-                }
-            text.unicodeScalars.append(isControl ? "\u{fffd}" : scalar)
-        }
-        return text
+        FileTexts.printable(cell)
     }
 }

@@ -1,3 +1,4 @@
+internal import Declarative
 internal import Flags
 
 /// Prints the targeting of a flag.

@@ -1,5 +1,6 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// The settings, the client and the output format of a command that connects to a cluster.
@@ -46,6 +47,10 @@ struct ClusterSession: Sendable {
             }
             await SecretWarnings.announceExpiry(in: session)
         } catch let failure as CommandFailure {
+            failure.printProblems(settings)
+            throw failure
+        } catch let error as FileFailure {
+            let failure = CommandFailure(error)
             failure.printProblems(settings)
             throw failure
         } catch let error as BanderaError {

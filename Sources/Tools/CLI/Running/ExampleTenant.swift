@@ -1,6 +1,7 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaCrypto
+internal import Declarative
 internal import Flags
 
 /// The example organization of `demo` and `example load`.

@@ -1,4 +1,5 @@
 internal import BanderaChecksum
+internal import Declarative
 internal import Flags
 
 /// The file format of `history export`: one row per line, oldest first.
@@ -10,10 +11,10 @@ enum HistoryExport {
         var rows: [ChainedRow] = []
         var number = 0
         guard let bytes = SavedText.utf8(bytes) else {
-            throw .usage(Texts.cannotRead(path, Texts.notUTF8))
+            throw .usage(FileTexts.cannotRead(path, FileTexts.notUTF8))
         }
         guard bytes.contains(where: { $0 > 0x20 }) else {
-            throw .usage(Texts.cannotRead(path, Texts.fileIsEmpty))
+            throw .usage(FileTexts.cannotRead(path, FileTexts.fileIsEmpty))
         }
         for line in bytes.split(separator: UInt8(ascii: "\n")) {
             number += 1
@@ -21,7 +22,7 @@ enum HistoryExport {
                 rows.append(try self.row(line))
             } catch {
                 throw .usage(
-                    Texts.inFile(
+                    FileTexts.inFile(
                         path,
                         line: number,
                         "this line is not a row of a history export: \(error.message)"

@@ -1,4 +1,5 @@
 internal import BanderaClient
+internal import Declarative
 internal import Flags
 
 extension Mutation {
@@ -20,21 +21,6 @@ extension Mutation {
         let place = "\(self.kind) \(self.name)"
         let others = self.command.applied(to: state, in: environment).names(in: environment)
         for warning in others.warnings(about: typed, at: place) { StandardStreams.warn(warning) }
-    }
-}
-
-extension CurrentState {
-    /// The names in an environment.
-    func names(in environment: EnvironmentID) -> SpellingIndex {
-        var index = SpellingIndex()
-        for segment in (self.segments[environment] ?? [:]).values.sorted(by: { $0.key < $1.key }) {
-            index.add(segment.definition.document, at: "segment \(segment.key)")
-        }
-        for flag in (self.flags[environment] ?? [:]).values.sorted(by: { $0.key < $1.key })
-        where !flag.isArchived {
-            index.add(FlagDefinition(flag).document, at: "flag \(flag.key)")
-        }
-        return index
     }
 }
 

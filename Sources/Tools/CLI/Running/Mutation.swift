@@ -1,5 +1,6 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// A change of one object, with or without --dry-run.
@@ -165,7 +166,7 @@ struct Mutation: Sendable {
             kind: isDecision ? "" : self.recordedKind,
             subject: isDecision ? "" : self.recordedName ?? self.name,
             after: AuditRow.lastID(of: basis),
-            limit: ProgramLimits.staleRowsMax
+            limit: FileLimits.staleRowsMax
         )
     }
 
@@ -185,13 +186,5 @@ struct Mutation: Sendable {
         try await ClusterSession.run(options, doing: what) { session in
             try await make(session).run(in: session, on: terms)
         }
-    }
-}
-
-extension AuditRow {
-    /// The id after which rows are later than `revision`.
-    static func lastID(of revision: Revision) -> UInt64 {
-        let (id, isOver) = revision.rawValue.multipliedReportingOverflow(by: 8)
-        return isOver ? .max : id | 7
     }
 }

@@ -1,6 +1,7 @@
 internal import BanderaChecksum
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// Archives and deletes the old rows of one organization.

@@ -125,7 +125,7 @@ package struct APIDoor: WebDoor {
                 set.changes[index].command = set.changes[index].command.replacing(in: store)
             }
             request = set
-        case .promote, .cloneFlag, .undo: request = found.asked.request
+        case .promote, .cloneFlag, .undo, .apply: request = found.asked.request
         default: return (found.asked, [])
         }
         // Read back as it goes into the log: whatever a node could not read there is refused here.

@@ -167,7 +167,8 @@ struct APIParameters {
 
     private static func value(of parameter: WebAddress.Parameter) throws(FlagsError) -> Value {
         let isSwitch = APIRoute.switches.contains(parameter.name)
-        guard isSwitch || ["dry_run", "proposal"].contains(parameter.name) else {
+        let others = ["dry_run", "proposal", "prune", "compare", "all", "compiled"]
+        guard isSwitch || others.contains(parameter.name) else {
             return .string(parameter.value)
         }
         return .bool(try parameter.isOn())

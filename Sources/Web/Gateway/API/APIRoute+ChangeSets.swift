@@ -9,7 +9,7 @@ extension APIRoute {
         .makeChanges, .getChangeSet, .undo, .promoteFlags, .cloneFlag, .compareEnvironments,
     ]
 
-    private static let terms = ["reason", "dry_run", "proposal", "at", "digest", "listed"]
+    static let terms = ["reason", "dry_run", "proposal", "at", "digest", "listed"]
     private static let sets: [Segment] = [
         .word("organizations"), .name("organization"), .word("change-sets"),
     ]
@@ -120,7 +120,7 @@ extension APIRoute {
 }
 
 extension ChangeTerms {
-    fileprivate init(reading reader: DocumentReader) throws(FlagsError) {
+    init(reading reader: DocumentReader) throws(FlagsError) {
         self.init(
             reason: try reader.text("reason", default: ""),
             isDryRun: try reader.bool("dry_run", default: false),

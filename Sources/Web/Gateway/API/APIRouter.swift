@@ -8,7 +8,8 @@ package enum APIRouter {
     /// Where all addresses of the API begin.
     package static let root = ["api", "v1"]
 
-    private static let routes = APIRoute.declared + APIRoute.written + APIRoute.ofChangeSets
+    private static let routes =
+        APIRoute.declared + APIRoute.written + APIRoute.ofChangeSets + APIRoute.ofFiles
 
     /// What is called, and how it is answered.
     package struct Found {
@@ -77,6 +78,9 @@ package enum APIRouter {
         case .read(.change(var set)):
             set.markFloats(at: ChangeRequest.floatParts(in: request.body))
             return Found(packer: call.packer, asked: .change(set))
+        case .read(.apply(var set)):
+            set.files = [FileText(name: "body", content: request.body)]
+            return Found(packer: call.packer, asked: .apply(set))
         case .read(let asked):
             return Found(packer: call.packer, asked: asked)
         case .administer(let action):

@@ -21,7 +21,7 @@ package struct ProblemDialect: WebDialect {
         if isRead, !tag.isEmpty, request.hasTag(tag) {
             return WebResponse(status: 304, headers: headers)
         }
-        headers.append(("content-type", "application/json"))
+        headers.append(("content-type", answer.type))
         return WebResponse(status: 200, headers: headers, body: answer.body)
     }
 

@@ -1425,6 +1425,164 @@ enum APIDocuments {
         }
         }
         },
+        "/environments/{organization}/{environment}/apply": {
+        "post": {
+        "operationId": "applyFile",
+        "summary": "Make the cluster match a YAML or JSON file, entirely or not at all",
+        "description": "Make the cluster match a YAML or JSON file, entirely or not at all.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "prune",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Also archive flags and remove segments that are not in the file."
+        },
+        {
+        "name": "compare",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Only list the differences, which needs no right to make them."
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Say what would change, and change nothing."
+        },
+        {
+        "name": "proposal",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Make the change when others have approved it."
+        },
+        {
+        "name": "at",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Schedule it, such as `2027-03-01 09:00` in the organization's time zone."
+        },
+        {
+        "name": "digest",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The `digest` of a dry run. Other changes than those are refused."
+        },
+        {
+        "name": "listed",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The number of changed objects to list. 0 = 100."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        },
+        "application/yaml": {
+        "schema": {
+        "type": "string"
+        }
+        }
+        }
+        }
+        }
+        },
         "/environments/{organization}/{environment}/code-references": {
         "get": {
         "operationId": "codeReferences",
@@ -2407,6 +2565,131 @@ enum APIDocuments {
         },
         "304": {
         "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/environments/{organization}/{environment}/export": {
+        "get": {
+        "operationId": "exportFile",
+        "summary": "The flags and segments of an environment as a file",
+        "description": "The flags and segments of an environment as a file.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "format",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string",
+        "enum": [
+        "json",
+        "yaml"
+        ]
+        },
+        "description": "The default is `json`."
+        },
+        {
+        "name": "all",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "The whole organization: all environments, plans and companies."
+        },
+        {
+        "name": "flags",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only these flags, separated by commas, with all that they need."
+        },
+        {
+        "name": "compiled",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Add the compiled regular expressions."
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        },
+        "application/yaml": {
+        "schema": {
+        "type": "string"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
         }
         }
         }
@@ -13105,6 +13388,7 @@ enum APIDocuments {
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Create or change an environment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>approvals</code></td><td>body</td><td></td></tr><tr><td><code>web_origins</code></td><td>body</td><td></td></tr><tr><td><code>hide_new_flags</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>An environment with everything in it. Its history stays.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/acknowledgements</code></summary><p>Tell the node of an SDK&#x27;s stream that evaluations include a revision. See the SDK specification.</p><table><tr><td><code>stream</code></td><td>body, required</td><td></td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr><tr><td><code>delay_ms</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/apply</code></summary><p>Make the cluster match a YAML or JSON file, entirely or not at all.</p><table><tr><td><code>prune</code></td><td>query</td><td>Also archive flags and remove segments that are not in the file.</td></tr><tr><td><code>compare</code></td><td>query</td><td>Only list the differences, which needs no right to make them.</td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-references</code></summary><p>List the files and lines that contain flag keys.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only this flag. Empty = all flags, including archived ones.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-scans</code></summary><p>List the scanned repositories with their latest commit.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Upload the code references of a repository. This replaces its earlier scan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>environment</code></td><td>body</td><td></td></tr><tr><td><code>repository</code></td><td>body</td><td>A name such as `shop` or `acme/shop`.</td></tr><tr><td><code>commit</code></td><td>body, required</td><td>The commit that was scanned.</td></tr><tr><td><code>keys_revision</code></td><td>body</td><td>The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload.</td></tr><tr><td><code>flags</code></td><td>body</td><td>The keys that were found.</td></tr><tr><td><code>uploaded_at</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the upload; the cluster sets it.</td></tr></table></details>
@@ -13114,6 +13398,7 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>from</code></td><td>query</td><td>The revision or event that the client has everything up to.</td></tr><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>Bandera-Level</code></td><td>header</td><td>The evaluation level of an SDK, which acknowledges changes.</td></tr><tr><td><code>Bandera-SDK</code></td><td>header</td><td>Its name and version, such as `python/0.3.0`.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>from</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>Experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Includes those that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Experiments older than this one. 0 = from the newest on.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/export</code></summary><p>The flags and segments of an environment as a file.</p><table><tr><td><code>format</code></td><td>query</td><td>The default is `json`.</td></tr><tr><td><code>all</code></td><td>query</td><td>The whole organization: all environments, plans and companies.</td></tr><tr><td><code>flags</code></td><td>query</td><td>Only these flags, separated by commas, with all that they need.</td></tr><tr><td><code>compiled</code></td><td>query</td><td>Add the compiled regular expressions.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>The flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>What the team expects, for people.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td></td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td></td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr><tr><td><code>window_seconds</code></td><td>body</td><td>The conversion window: the goal counts for so long after a unit&#x27;s first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails.</td></tr></table></details>

@@ -162,5 +162,21 @@ extension Tool {
             listing:
                 #"{"name":"promote_flags","description":"Copy definitions and rules to another environment, with what they need. In production this only proposes it.","inputSchema":{"type":"object","properties":{"organization":{"type":"string"},"from":{"type":"string","description":"An environment, without the organization"},"to":{"type":"string","description":"An environment, without the organization"},"flags":{"type":"array","items":{"type":"string"}},"include":{"type":"array","items":{"type":"string"},"description":"Also copy enabled, status, rollout_percentage or overrides"},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"at":{"type":"string","description":"Schedule it, such as 2027-03-01 09:00"}},"required":["organization","from","to","flags","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
         ),
+        Tool(
+            verb: "GET",
+            path: "/environments/{environment}/export",
+            switches: [],
+            place: "",
+            listing:
+                #"{"name":"export_file","description":"Get flags and segments as a file for apply_file.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flags":{"type":"string","description":"Keys, with commas"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+        ),
+        Tool(
+            verb: "POST",
+            path: "/environments/{environment}/apply",
+            switches: [],
+            place: "",
+            listing:
+                #"{"name":"apply_file","description":"Make flags match a file, all or none. In production this only proposes it.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"file":{"type":"string","description":"YAML or JSON text"},"prune":{"type":"boolean"},"reason":{"type":"string","description":"Why, for reviewers and the history"},"dry_run":{"type":"boolean","description":"Only return the difference"},"at":{"type":"string","description":"Schedule it, such as 2027-03-01 09:00"}},"required":["environment","file","reason"],"additionalProperties":false},"annotations":{"readOnlyHint":false,"openWorldHint":false,"destructiveHint":true}}"#
+        ),
     ]
 }

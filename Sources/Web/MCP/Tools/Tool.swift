@@ -46,7 +46,10 @@ struct Tool: Sendable {
             rest = rest.keeping { $0 != name }
         }
         var target = "/" + parts.map { WebAddress.encode($0) }.joined(separator: "/")
-        let hasBody = self.verb != "GET"
+        // A file is the whole body.
+        let file = try reader.textIfAny("file")
+        rest = rest.keeping { $0 != "file" }
+        let hasBody = self.verb != "GET" && file == nil
         let given = rest.objectFields.filter { $0.value != .null }
         if !hasBody, !given.isEmpty {
             target += "?" + WebAddress.encode(query: given.map { ($0.name, $0.value.description) })
@@ -57,7 +60,7 @@ struct Tool: Sendable {
         return WebRequest(
             verb: self.verb,
             address: address,
-            body: hasBody ? Array(rest.json.utf8) : []
+            body: Array((hasBody ? rest.json : file ?? "").utf8)
         )
     }
 

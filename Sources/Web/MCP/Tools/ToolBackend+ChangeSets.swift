@@ -13,6 +13,10 @@ extension ToolBackend {
         set.terms.isDryRun = true
         set.terms.isProposal = places.contains(where: WritePolicy.isProduction)
         let plan = try await self.call(set)
+        if request is ApplyRequest {
+            for change in plan.changes { try change.checkHasTool(in: places) }
+        }
+        set.terms.listed = 1
         set.terms.isProposal = set.terms.isProposal || plan.approvals > 0
         (set.terms.isDryRun, set.terms.digest) = (false, plan.digest)
         var outcome: Value = ["outcome": "unchanged"]
@@ -28,7 +32,9 @@ extension ToolBackend {
         let details = Value.document([
             "at": plan.at.map { .moment($0) } ?? .null,
             "counts": .documents(plan.counts),
-            "changes": ToolResult.fitting(.array(plan.changes.map(\.summary))),
+            "changes": ToolResult.fitting(
+                .array(plan.changes.prefix(AssistantLimits.pageItemsMax).map(\.summary))
+            ),
             "warnings": ToolResult.fitting(.texts(plan.warnings)),
             "effects": ToolResult.fitting(plan.effects.document),
         ])
@@ -41,6 +47,13 @@ extension ChangeSetMessage {
     fileprivate func places() throws(ToolFailure) -> [EnvironmentID] {
         if let promotion = self as? PromoteRequest {
             return [EnvironmentID(organization: self.organization, environment: promotion.to)]
+        }
+        if let file = self as? ApplyRequest {
+            return [
+                try ToolFailure.parsing { () throws(FlagsError) in
+                    try EnvironmentID(parsing: file.environment)
+                }
+            ]
         }
         var places: Set<EnvironmentID> = []
         for write in (self as? ChangeRequest)?.changes ?? [] {
@@ -58,6 +71,18 @@ extension ChangeSetMessage {
 }
 
 extension ObjectChange {
+    /// Rejects a change in a file that the other tools could not make in these environments.
+    fileprivate func checkHasTool(in places: [EnvironmentID]) throws(ToolFailure) {
+        guard self.kind == "flag", places.contains(where: { $0.description == self.environment }),
+            self.after == .null || self.before["overrides"] == self.after["overrides"]
+        else {
+            throw ToolFailure(
+                "assistants cannot make the change of \(self.kind) \(self.subject): they can only change the flags "
+                    + "of the given environment, without their overrides"
+            )
+        }
+    }
+
     /// The change without the whole object before and after.
     var summary: Value {
         .document([

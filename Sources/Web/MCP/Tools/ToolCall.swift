@@ -90,6 +90,12 @@ package struct ToolCall {
         case .promote(var set):
             (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
             return set
+        case .apply(var set):
+            (set.terms.reason, set.terms.isDryRun) = (reason, isDryRun)
+            set.files = [FileText(name: "file", content: Array(try reader.text("file").utf8))]
+            // The policy checks each change.
+            set.terms.listed = .max
+            return set
         default: throw FlagsError(.invalidDocument, "assistants cannot make this change")
         }
     }

@@ -152,6 +152,17 @@ enum EveryMethod {
             )
         case .compareEnvironments:
             _ = try await client.call(CompareRequest(environment: place, other: "other"))
+        case .apply:
+            let file = FileText(name: "flags.yaml", content: Array("flags: []".utf8))
+            _ = try await client.call(
+                ApplyRequest(
+                    organization: owner,
+                    files: [file],
+                    environment: place.description,
+                    terms: ChangeTerms()
+                )
+            )
+        case .exportFile: _ = try await client.call(ExportRequest(environment: place))
         case .changeSets: _ = try await client.call(ChangeSetsRequest(organization: owner))
         case .inbox: _ = try await client.call(InboxRequest(organization: owner))
         case .transfer: _ = try await client.call(TransferRequest())

@@ -20,7 +20,9 @@ type flagFile struct {
 	Values       map[string]any    `json:"values"`
 	Environments []map[string]any  `json:"environments"`
 
-	Exported, Organization, Organizations, Plans, Companies json.RawMessage
+	Schema json.RawMessage `json:"$schema"`
+
+	Exported, Organization, Organizations, Plans, Companies, Ignore json.RawMessage
 }
 
 // ParseFlags returns the snapshot in a file of flags. Of an export with several environments, it

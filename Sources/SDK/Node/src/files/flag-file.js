@@ -10,7 +10,7 @@ const { readText } = require("./read");
 const INTERVAL = 1000;
 const MEMBERS = [
   "values", "flags", "segments", "exported", "organization", "environment", "organizations", "environments", "plans",
-  "companies",
+  "companies", "ignore", "$schema",
 ];
 
 /**

@@ -1,4 +1,5 @@
 internal import BanderaClient
+internal import Declarative
 internal import Drills
 internal import Flags
 internal import FoundationEssentials
@@ -69,7 +70,9 @@ enum DrillArchive {
             )
         }
         guard let report = DrillFolder.decode(bytes)
-        else { throw .usage(Texts.cannotRead(path, "it is not a drill report of this version")) }
+        else {
+            throw .usage(FileTexts.cannotRead(path, "it is not a drill report of this version"))
+        }
         return report
     }
 

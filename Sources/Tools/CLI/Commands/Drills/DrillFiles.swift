@@ -1,3 +1,4 @@
+internal import Declarative
 internal import Drills
 internal import Flags
 
@@ -35,7 +36,10 @@ enum DrillFiles {
     ) throws(CommandFailure) -> [DrillPlan] {
         var plans: [DrillPlan] = []
         for bytes in Self.builtIn {
-            plans.append(try self.plan(.parse(bytes, path: "a drill of the program"), objectives))
+            let file = try CommandFailure.catching {
+                try DeclarativeFile.parse(bytes, path: "a drill of the program")
+            }
+            plans.append(try self.plan(file, objectives))
         }
         return plans
     }
@@ -76,7 +80,7 @@ enum DrillFiles {
         let objectives = reading.read { (document) throws(FlagsError) in
             try DrillObjectives(changing: .standard, by: document)
         }
-        guard let objectives else { throw .file(reading.problems) }
+        guard let objectives else { throw CommandFailure(.file(reading.problems)) }
         return objectives
     }
 
@@ -88,7 +92,7 @@ enum DrillFiles {
         let plan = reading.read { (document) throws(FlagsError) in
             try DrillPlan(document: document, standard: objectives)
         }
-        guard let plan else { throw .file(reading.problems) }
+        guard let plan else { throw CommandFailure(.file(reading.problems)) }
         return plan
     }
 }

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Declarative
 internal import Flags
 
 /// The plan of an experiment: in options, in a file, or both.
@@ -101,7 +102,9 @@ struct ExperimentOptions: ParsableArguments {
     /// The plan, not yet checked against its flag.
     func checked() throws(CommandFailure) -> ExperimentPlan {
         var plan = ExperimentPlan()
-        if let file = self.file { plan = try DeclarativeFile.read(file).experimentPlan() }
+        if let file = self.file {
+            plan = try CommandFailure.catching { try DeclarativeFile.read(file).experimentPlan() }
+        }
         if let goal = self.goal { plan.goal = try MetricText.goal(goal) }
         guard plan.goal != nil else {
             throw .usage(

@@ -1,3 +1,4 @@
+internal import Declarative
 internal import Flags
 
 /// Warnings about the flag of an experiment.

@@ -1,7 +1,9 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
+internal import Service
 
 /// The command `bandera apply`.
 struct ApplyCommand: AsyncParsableCommand {
@@ -25,8 +27,8 @@ struct ApplyCommand: AsyncParsableCommand {
             The command does not overwrite changes that somebody else makes at the same time or \
             made after the file was exported, or fields that a running release controls.
 
-            With table output, the command prints the changes before it makes them, or their counts \
-            if there are many. With --dry-run, the cluster also checks permissions, quotas, \
+            With table output, the command prints the changes, or their counts if there are many. \
+            With --dry-run, the cluster also checks permissions, quotas, \
             status transitions and required approvals.
 
             With --prune, an empty list of flags archives all flags of the environment, and an empty \
@@ -60,8 +62,12 @@ struct ApplyCommand: AsyncParsableCommand {
         (terms.isProposal, terms.at) = (self.waiting.isProposal, self.waiting.at ?? "")
         let doing = Texts.cannot("apply", self.source.names)
         try await ClusterSession.run(self.connection, doing: doing, limiting: .bulk) { session in
-            let plan = try await self.source.plan(session, self.connection)
-            let subject = plan.desired.subject
+            var request = try self.source.request(session, self.connection)
+            (request.terms.reason, request.terms.at) = (terms.reason, terms.at)
+            (request.terms.isDryRun, request.terms.isProposal) = (terms.isDryRun, terms.isProposal)
+            if try await self.applyOnNode(request, in: session) { return }
+            let plan = try await session.plan(request)
+            let subject = plan.files.merged.subject
             var run = ApplyRun(
                 steps: plan.steps,
                 source: "apply",
@@ -75,32 +81,71 @@ struct ApplyCommand: AsyncParsableCommand {
                 in: session,
                 on: subject,
                 isVerbose: self.verbose,
-                check: { try await self.check(plan, in: session) },
-                confirm: { try self.confirm(run, in: subject) }
+                check: { try await session.check(plan) },
+                confirm: { try self.confirm(plan.steps, run.effects, in: subject) }
             )
         }
     }
 
-    /// Refuses to undo a rollback, or the changes that others made after a file was exported.
-    private func check(_ plan: FileOption.Plan, in session: ClusterSession) async throws {
-        try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
-        for file in plan.files {
-            try await LaterChanges.check(file, plan.steps, from: plan.current, in: session)
+    /// Has a node apply the files, and prints the result; `false` if it declines.
+    ///
+    /// A person who can be asked sees a plan first, and only the changes of that plan are made.
+    private func applyOnNode(
+        _ request: ApplyRequest,
+        in session: ClusterSession
+    ) async throws -> Bool {
+        var request = request
+        let isDryRun = request.terms.isDryRun
+        request.terms.isDryRun = isDryRun || (!self.yes && Confirmation.isPossible)
+        guard let plan = try await session.served(request) else { return false }
+        let (steps, subject) = (plan.steps, plan.subject.isEmpty ? self.source.names : plan.subject)
+        session.announce(plan.warnings, about: subject)
+        func answer(_ outcome: ApplyOutcome) {
+            session.answer(
+                ApplyRendering.document(
+                    steps,
+                    outcome,
+                    in: subject,
+                    effects: plan.effects,
+                    isVerbose: self.verbose
+                )
+            )
         }
+        if isDryRun {
+            answer(ApplyOutcome())
+        } else if session.format == .table, !steps.isEmpty {
+            session.answer(ApplyRendering.changes(steps, isVerbose: self.verbose))
+        }
+        if request.terms.isDryRun, !request.terms.isProposal, plan.approvals > 0 {
+            try StepSet.all(of: steps).first?.checkApprovals(of: plan)
+        }
+        guard !isDryRun else { return true }
+        try self.confirm(steps, plan.effects, in: subject)
+        var made = plan
+        if request.terms.isDryRun, !steps.isEmpty {
+            (request.terms.isDryRun, request.terms.digest) = (false, plan.digest)
+            made = try await session.client.call(request)
+        }
+        answer(ApplyOutcome(made, count: steps.count))
+        return true
     }
 
     /// Asks before users lose a feature or --prune removes objects; warns if nobody can answer.
-    private func confirm(_ run: ApplyRun, in subject: String) throws(CommandFailure) {
+    private func confirm(
+        _ steps: [ApplyStep],
+        _ effects: [UserEffect],
+        in subject: String
+    ) throws(CommandFailure) {
         guard !self.yes else { return }
-        let removals = run.steps.filter(\.isRemoval)
+        let removals = steps.filter(\.isRemoval)
         let summary = ApplySummary(steps: removals)
         guard Confirmation.isPossible else {
-            run.effects.losses.forEach(StandardStreams.warn)
+            effects.losses.forEach(StandardStreams.warn)
             if !removals.isEmpty { StandardStreams.warn("--prune in \(subject): \(summary.text)") }
             return
         }
-        guard !removals.isEmpty else { return try Confirmation.confirm(run.effects) }
-        Confirmation.showLosses(run.effects)
+        guard !removals.isEmpty else { return try Confirmation.confirm(effects) }
+        Confirmation.showLosses(effects)
         let names = summary.names(countMax: ProgramLimits.removalsListedMax)
         Confirmation.show("not in the file:\n\(names)\n")
         guard Confirmation.ask("\(subject): \(summary.text)?") else {

@@ -1,5 +1,8 @@
 internal import ArgumentParser
 internal import BanderaClient
+internal import BanderaClientProtocol
+internal import Declarative
+internal import Service
 
 /// The command `bandera diff`.
 struct DiffCommand: AsyncParsableCommand {
@@ -25,15 +28,36 @@ struct DiffCommand: AsyncParsableCommand {
         let doing = Texts.cannot("compare", self.source.names)
         try await Comparison.run(self.connection, doing: doing, in: self.markdown ? .table : nil) {
             session in
-            let plan = try await self.source.plan(session, self.connection)
-            let (steps, subject) = (plan.steps, plan.desired.subject)
-            guard self.markdown else {
-                return (ApplyRendering.comparison(steps, with: subject), !steps.isEmpty)
+            var request = try self.source.request(session, self.connection)
+            (request.comparesOnly, request.terms.isDryRun) = (true, true)
+            if let answer = try await session.served(request) {
+                session.announce(answer.warnings, about: answer.subject)
+                return self.result(
+                    answer.steps,
+                    in: answer.subject,
+                    notes: answer.warnings + answer.effects.losses
+                )
             }
-            let effects = plan.current.effects(of: steps, now: SystemClock.now)
-            let notes = plan.warnings + effects.losses
-            let text = ApplyRendering.markdown(steps, with: subject, notes: notes)
-            return (Document(text: text, jsonText: "null"), !steps.isEmpty)
+            let plan = try await session.plan(request)
+            let effects =
+                self.markdown ? plan.current.effects(of: plan.steps, now: SystemClock.now) : []
+            return self.result(
+                plan.steps,
+                in: plan.files.merged.subject,
+                notes: plan.warnings + effects.losses
+            )
         }
+    }
+
+    private func result(
+        _ steps: [ApplyStep],
+        in subject: String,
+        notes: [String]
+    ) -> (document: Document, isDifferent: Bool) {
+        guard self.markdown else {
+            return (ApplyRendering.comparison(steps, with: subject), !steps.isEmpty)
+        }
+        let text = ApplyRendering.markdown(steps, with: subject, notes: notes)
+        return (Document(text: text, jsonText: "null"), !steps.isEmpty)
     }
 }

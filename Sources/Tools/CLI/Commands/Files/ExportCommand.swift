@@ -49,61 +49,22 @@ struct ExportCommand: AsyncParsableCommand {
             limiting: .bulk
         ) {
             session in
-            let environment = try session.settings.requiredEnvironment()
-            var state = CurrentState()
-            if self.all {
-                let owner = environment.organization
-                let tenancy = try await session.client.tenancy(organization: owner)
-                state.read(at: tenancy.revision)
-                for item in tenancy.organizations { state.organizations[item.id] = item }
-                for item in tenancy.environments {
-                    state.environments[item.id] = item
-                    try await state.load(item.id, from: session.client)
-                }
-                for item in tenancy.plans { state.plans[item.id] = item }
-                for item in try await session.client.companies(of: owner) {
-                    state.companies[item.id] = item
-                }
-            } else {
-                try await state.load(environment, from: session.client)
-            }
-            if !self.flags.isEmpty {
-                try state.keep(self.flags.map { FlagKey($0) }, in: environment)
-            }
-            try await state.loadExperiments(from: session.client)
-            state.exportWarnings.forEach(StandardStreams.warn)
-            let origin = try await self.origin(
-                of: environment,
-                at: state.revision ?? .zero,
-                in: session
-            )
-            var document = ExportDocument.value(state, environment: environment, from: origin)
-            if self.compiled { document = ExportDocument.withPrograms(document) }
             // YAML is the default also when the output is not a terminal: people edit the file.
-            let isJSON = session.settings.output == .json || self.compiled
+            let request = ExportRequest(
+                environment: try session.settings.requiredEnvironment(),
+                all: self.all,
+                flags: self.flags,
+                compiled: self.compiled,
+                yaml: session.settings.output != .json && !self.compiled
+            )
+            let served = try await session.served(request)
+            let file = if let served { served } else { try await session.export(request) }
+            file.warnings.forEach(StandardStreams.warn)
+            let text = String(decoding: file.content, as: UTF8.self)
             // Without the member `stale`, which `apply` would refuse.
             StandardStreams.output(
-                ExportDocument.document(document).rendered(isJSON ? .json : .table)
+                request.yaml ? text : Document(text: "", jsonText: text).rendered(.json)
             )
         }
-    }
-
-    /// The origin of the export; `nil` for an SDK's credentials, which cannot read the history.
-    private func origin(
-        of environment: EnvironmentID,
-        at revision: Revision,
-        in session: ClusterSession
-    ) async throws -> ExportOrigin? {
-        let cluster = try? await session.client.status().cluster
-        if cluster == nil {
-            let authority = try await session.client.whoAmI().authority
-            guard authority.permits(.readHistory, in: environment) else { return nil }
-        }
-        let name = self.all ? environment.organization : environment.description
-        return ExportOrigin(
-            cluster: cluster ?? "",
-            revision: revision,
-            source: ExportOrigin.fingerprint(name)
-        )
     }
 }

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Declarative
 internal import Flags
 internal import TimeZones
 
@@ -44,7 +45,7 @@ struct ValidateCommand: ParsableCommand {
         }
         let format = try self.output.format()
         do throws(CommandFailure) {
-            StandardStreams.output(try self.validated().rendered(format))
+            StandardStreams.output(try CommandFailure.catching(self.validated).rendered(format))
         } catch {
             if format == .json, let errors = error.document {
                 StandardStreams.output(errors.rendered(.json))
@@ -53,8 +54,12 @@ struct ValidateCommand: ParsableCommand {
         }
     }
 
-    private func validated() throws(CommandFailure) -> Document {
-        let files = try DesiredFiles(try DeclarativeFile.readAll(self.file), read: Self.read)
+    private func validated() throws -> Document {
+        let texts = try DeclarativeFile.texts(self.file)
+        let files = try DesiredFiles(
+            try DeclarativeFile.parse(texts, within: .local),
+            read: Self.read
+        )
         let (desired, empty) = (files.merged, CurrentState())
         let steps = try ApplyPlan.steps(from: empty, to: desired, isPruning: false)
         let warnings =
@@ -76,7 +81,7 @@ struct ValidateCommand: ParsableCommand {
     }
 
     /// Reads a file with stand-ins for the default environment and the time zones.
-    private static func read(_ file: DeclarativeFile) throws(CommandFailure) -> DesiredState {
+    private static func read(_ file: DeclarativeFile) throws(FileFailure) -> DesiredState {
         var place = EnvironmentID(organization: "default", environment: "default")
         if case .string(let name)? = file.root.member("organization")?.value {
             place = EnvironmentID(organization: name, environment: place.environment)

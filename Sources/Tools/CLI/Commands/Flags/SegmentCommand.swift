@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// The command `bandera segment`.
@@ -75,7 +76,9 @@ struct SegmentCommand: AsyncParsableCommand {
             guard changes == SegmentChanges() else {
                 throw .usage(Texts.cannotCombine("--file", "options for the fields of the segment"))
             }
-            return try DeclarativeFile.read(file).segment(self.segment.key)
+            return try CommandFailure.catching {
+                try DeclarativeFile.read(file).segment(self.segment.key)
+            }
         }
 
         /// The current segment, or a new one, with the changes; and the revision that it had.

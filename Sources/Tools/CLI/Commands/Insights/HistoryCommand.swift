@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 
 /// The command `bandera history`.

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 internal import Spreadsheets
 
@@ -112,7 +113,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
             return sign
         }
         guard let bytes = try Files.read(self.file) else {
-            throw .usage(Texts.cannotRead(self.file, "the file does not exist"))
+            throw .usage(FileTexts.cannotRead(self.file, "the file does not exist"))
         }
         do throws(SheetProblem) {
             return try CompanySheet(
@@ -123,7 +124,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
                 decimalSign: decimalSign
             )
         } catch {
-            throw .usage(Texts.cannotRead(self.file, error.description))
+            throw .usage(FileTexts.cannotRead(self.file, error.description))
         }
     }
 

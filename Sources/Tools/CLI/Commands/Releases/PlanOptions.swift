@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BanderaClient
+internal import Declarative
 internal import Flags
 
 /// The plan of a release: on the command line, or in a file.
@@ -30,7 +31,7 @@ struct PlanOptions: ParsableArguments {
         switch (self.steps, self.file) {
         case (let steps?, nil): plan = try PlanText.plan(steps)
         case (nil, let file?):
-            plan = try DeclarativeFile.read(file).plan()
+            plan = try CommandFailure.catching { try DeclarativeFile.read(file).plan() }
         case (nil, nil):
             throw .usage(
                 "no release plan is set",

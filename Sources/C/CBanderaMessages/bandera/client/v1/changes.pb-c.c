@@ -142,6 +142,186 @@ void   bandera__v1__undo_request__free_unpacked
   assert(message->base.descriptor == &bandera__v1__undo_request__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__apply_request__init
+                     (Bandera__V1__ApplyRequest         *message)
+{
+  static const Bandera__V1__ApplyRequest init_value = BANDERA__V1__APPLY_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__apply_request__get_packed_size
+                     (const Bandera__V1__ApplyRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__apply_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__apply_request__pack
+                     (const Bandera__V1__ApplyRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__apply_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__apply_request__pack_to_buffer
+                     (const Bandera__V1__ApplyRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__apply_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ApplyRequest *
+       bandera__v1__apply_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ApplyRequest *)
+     protobuf_c_message_unpack (&bandera__v1__apply_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__apply_request__free_unpacked
+                     (Bandera__V1__ApplyRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__apply_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__file_text__init
+                     (Bandera__V1__FileText         *message)
+{
+  static const Bandera__V1__FileText init_value = BANDERA__V1__FILE_TEXT__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__file_text__get_packed_size
+                     (const Bandera__V1__FileText *message)
+{
+  assert(message->base.descriptor == &bandera__v1__file_text__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__file_text__pack
+                     (const Bandera__V1__FileText *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__file_text__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__file_text__pack_to_buffer
+                     (const Bandera__V1__FileText *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__file_text__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__FileText *
+       bandera__v1__file_text__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__FileText *)
+     protobuf_c_message_unpack (&bandera__v1__file_text__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__file_text__free_unpacked
+                     (Bandera__V1__FileText *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__file_text__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__export_request__init
+                     (Bandera__V1__ExportRequest         *message)
+{
+  static const Bandera__V1__ExportRequest init_value = BANDERA__V1__EXPORT_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__export_request__get_packed_size
+                     (const Bandera__V1__ExportRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__export_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__export_request__pack
+                     (const Bandera__V1__ExportRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__export_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__export_request__pack_to_buffer
+                     (const Bandera__V1__ExportRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__export_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ExportRequest *
+       bandera__v1__export_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ExportRequest *)
+     protobuf_c_message_unpack (&bandera__v1__export_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__export_request__free_unpacked
+                     (Bandera__V1__ExportRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__export_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__export_response__init
+                     (Bandera__V1__ExportResponse         *message)
+{
+  static const Bandera__V1__ExportResponse init_value = BANDERA__V1__EXPORT_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__export_response__get_packed_size
+                     (const Bandera__V1__ExportResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__export_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__export_response__pack
+                     (const Bandera__V1__ExportResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__export_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__export_response__pack_to_buffer
+                     (const Bandera__V1__ExportResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__export_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ExportResponse *
+       bandera__v1__export_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ExportResponse *)
+     protobuf_c_message_unpack (&bandera__v1__export_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__export_response__free_unpacked
+                     (Bandera__V1__ExportResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__export_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__compare_request__init
                      (Bandera__V1__CompareRequest         *message)
 {
@@ -1023,6 +1203,327 @@ const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__undo_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor bandera__v1__apply_request__field_descriptors[7] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "files",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ApplyRequest, n_files),
+    offsetof(Bandera__V1__ApplyRequest, files),
+    &bandera__v1__file_text__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, environment),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "checks_environment",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, checks_environment),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "prune",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, prune),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "compares_only",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, compares_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "terms",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ApplyRequest, terms),
+    &bandera__v1__change_terms__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__apply_request__field_indices_by_name[] = {
+  3,   /* field[3] = checks_environment */
+  5,   /* field[5] = compares_only */
+  2,   /* field[2] = environment */
+  1,   /* field[1] = files */
+  0,   /* field[0] = organization */
+  4,   /* field[4] = prune */
+  6,   /* field[6] = terms */
+};
+static const ProtobufCIntRange bandera__v1__apply_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor bandera__v1__apply_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ApplyRequest",
+  "ApplyRequest",
+  "Bandera__V1__ApplyRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__ApplyRequest),
+  7,
+  bandera__v1__apply_request__field_descriptors,
+  bandera__v1__apply_request__field_indices_by_name,
+  1,  bandera__v1__apply_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__apply_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__file_text__field_descriptors[2] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FileText, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "content",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__FileText, content),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__file_text__field_indices_by_name[] = {
+  1,   /* field[1] = content */
+  0,   /* field[0] = name */
+};
+static const ProtobufCIntRange bandera__v1__file_text__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__file_text__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.FileText",
+  "FileText",
+  "Bandera__V1__FileText",
+  "bandera.v1",
+  sizeof(Bandera__V1__FileText),
+  2,
+  bandera__v1__file_text__field_descriptors,
+  bandera__v1__file_text__field_indices_by_name,
+  1,  bandera__v1__file_text__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__file_text__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__export_request__field_descriptors[6] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExportRequest, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "all",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExportRequest, all),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flags",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__ExportRequest, n_flags),
+    offsetof(Bandera__V1__ExportRequest, flags),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "compiled",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExportRequest, compiled),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "yaml",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExportRequest, yaml),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_least",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExportRequest, at_least),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__export_request__field_indices_by_name[] = {
+  1,   /* field[1] = all */
+  5,   /* field[5] = at_least */
+  3,   /* field[3] = compiled */
+  0,   /* field[0] = environment */
+  2,   /* field[2] = flags */
+  4,   /* field[4] = yaml */
+};
+static const ProtobufCIntRange bandera__v1__export_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor bandera__v1__export_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ExportRequest",
+  "ExportRequest",
+  "Bandera__V1__ExportRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__ExportRequest),
+  6,
+  bandera__v1__export_request__field_descriptors,
+  bandera__v1__export_request__field_indices_by_name,
+  1,  bandera__v1__export_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__export_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__export_response__field_descriptors[2] =
+{
+  {
+    "content",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExportResponse, content),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__ExportResponse, n_warnings),
+    offsetof(Bandera__V1__ExportResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__export_response__field_indices_by_name[] = {
+  0,   /* field[0] = content */
+  1,   /* field[1] = warnings */
+};
+static const ProtobufCIntRange bandera__v1__export_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__export_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ExportResponse",
+  "ExportResponse",
+  "Bandera__V1__ExportResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__ExportResponse),
+  2,
+  bandera__v1__export_response__field_descriptors,
+  bandera__v1__export_response__field_indices_by_name,
+  1,  bandera__v1__export_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__export_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor bandera__v1__compare_request__field_descriptors[5] =
 {
   {
@@ -1871,7 +2372,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descriptors[12] =
+static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descriptors[13] =
 {
   {
     "revision",
@@ -2017,6 +2518,18 @@ static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "subject",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeResponse, subject),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__change_response__field_indices_by_name[] = {
   10,   /* field[10] = approvals */
@@ -2030,12 +2543,13 @@ static const unsigned bandera__v1__change_response__field_indices_by_name[] = {
   0,   /* field[0] = revision */
   9,   /* field[9] = rights */
   1,   /* field[1] = state */
+  12,   /* field[12] = subject */
   7,   /* field[7] = warnings */
 };
 static const ProtobufCIntRange bandera__v1__change_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor bandera__v1__change_response__descriptor =
 {
@@ -2045,7 +2559,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_response__descriptor =
   "Bandera__V1__ChangeResponse",
   "bandera.v1",
   sizeof(Bandera__V1__ChangeResponse),
-  12,
+  13,
   bandera__v1__change_response__field_descriptors,
   bandera__v1__change_response__field_indices_by_name,
   1,  bandera__v1__change_response__number_ranges,
@@ -2232,25 +2746,29 @@ const ProtobufCMessageDescriptor bandera__v1__required_right__descriptor =
   (ProtobufCMessageInit) bandera__v1__required_right__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[8] =
+static const ProtobufCMethodDescriptor bandera__v1__changes__method_descriptors[10] =
 {
   { "Change", &bandera__v1__change_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Promote", &bandera__v1__promote_request__descriptor, &bandera__v1__change_response__descriptor },
   { "CloneFlag", &bandera__v1__clone_flag_request__descriptor, &bandera__v1__change_response__descriptor },
   { "Undo", &bandera__v1__undo_request__descriptor, &bandera__v1__change_response__descriptor },
+  { "Apply", &bandera__v1__apply_request__descriptor, &bandera__v1__change_response__descriptor },
+  { "Export", &bandera__v1__export_request__descriptor, &bandera__v1__export_response__descriptor },
   { "Compare", &bandera__v1__compare_request__descriptor, &bandera__v1__compare_response__descriptor },
   { "List", &bandera__v1__change_sets_request__descriptor, &bandera__v1__change_sets_response__descriptor },
   { "Inbox", &bandera__v1__inbox_request__descriptor, &bandera__v1__inbox_response__descriptor },
   { "Transfer", &bandera__v1__transfer_request__descriptor, &bandera__v1__transfer_response__descriptor },
 };
 const unsigned bandera__v1__changes__method_indices_by_name[] = {
+  4,        /* Apply */
   0,        /* Change */
   2,        /* CloneFlag */
-  4,        /* Compare */
-  6,        /* Inbox */
-  5,        /* List */
+  6,        /* Compare */
+  5,        /* Export */
+  8,        /* Inbox */
+  7,        /* List */
   1,        /* Promote */
-  7,        /* Transfer */
+  9,        /* Transfer */
   3         /* Undo */
 };
 const ProtobufCServiceDescriptor bandera__v1__changes__descriptor =
@@ -2260,7 +2778,7 @@ const ProtobufCServiceDescriptor bandera__v1__changes__descriptor =
   "Changes",
   "Bandera__V1__Changes",
   "bandera.v1",
-  8,
+  10,
   bandera__v1__changes__method_descriptors,
   bandera__v1__changes__method_indices_by_name
 };
@@ -2296,13 +2814,29 @@ void bandera__v1__changes__undo(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__changes__descriptor);
   service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__changes__apply(ProtobufCService *service,
+                                 const Bandera__V1__ApplyRequest *input,
+                                 Bandera__V1__ChangeResponse_Closure closure,
+                                 void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__changes__descriptor);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void bandera__v1__changes__export(ProtobufCService *service,
+                                  const Bandera__V1__ExportRequest *input,
+                                  Bandera__V1__ExportResponse_Closure closure,
+                                  void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__changes__descriptor);
+  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__changes__compare(ProtobufCService *service,
                                    const Bandera__V1__CompareRequest *input,
                                    Bandera__V1__CompareResponse_Closure closure,
                                    void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__list(ProtobufCService *service,
                                 const Bandera__V1__ChangeSetsRequest *input,
@@ -2310,7 +2844,7 @@ void bandera__v1__changes__list(ProtobufCService *service,
                                 void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__inbox(ProtobufCService *service,
                                  const Bandera__V1__InboxRequest *input,
@@ -2318,7 +2852,7 @@ void bandera__v1__changes__inbox(ProtobufCService *service,
                                  void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 8, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__transfer(ProtobufCService *service,
                                     const Bandera__V1__TransferRequest *input,
@@ -2326,7 +2860,7 @@ void bandera__v1__changes__transfer(ProtobufCService *service,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__changes__descriptor);
-  service->invoke(service, 7, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 9, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__changes__init (Bandera__V1__Changes_Service *service,
                                  Bandera__V1__Changes_ServiceDestroy destroy)

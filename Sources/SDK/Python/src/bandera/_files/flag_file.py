@@ -17,7 +17,7 @@ _BYTES_MAX = 256 << 20
 _NESTING_MAX = 64
 _STATUSES = ("draft", "active", "paused", "completed", "rolled_back")
 _MEMBERS = {"flags", "segments", "values", "environment"}
-_EXPORTED_MEMBERS = {"exported", "organization", "organizations", "environments", "plans", "companies"}
+_EXPORTED_MEMBERS = {"exported", "organization", "organizations", "environments", "plans", "companies", "ignore", "$schema"}
 
 _D = TypeVar("_D", FlagDefinition, SegmentDefinition)
 

@@ -21,6 +21,10 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Bandera__V1__PromoteRequest Bandera__V1__PromoteRequest;
 typedef struct Bandera__V1__CloneFlagRequest Bandera__V1__CloneFlagRequest;
 typedef struct Bandera__V1__UndoRequest Bandera__V1__UndoRequest;
+typedef struct Bandera__V1__ApplyRequest Bandera__V1__ApplyRequest;
+typedef struct Bandera__V1__FileText Bandera__V1__FileText;
+typedef struct Bandera__V1__ExportRequest Bandera__V1__ExportRequest;
+typedef struct Bandera__V1__ExportResponse Bandera__V1__ExportResponse;
 typedef struct Bandera__V1__CompareRequest Bandera__V1__CompareRequest;
 typedef struct Bandera__V1__CompareResponse Bandera__V1__CompareResponse;
 typedef struct Bandera__V1__ChangeSetsRequest Bandera__V1__ChangeSetsRequest;
@@ -146,6 +150,125 @@ struct  Bandera__V1__UndoRequest
 #define BANDERA__V1__UNDO_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__undo_request__descriptor) \
     , {0,NULL}, 0, NULL }
+
+
+/*
+ * Files to apply.
+ */
+struct  Bandera__V1__ApplyRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The organization that all objects belong to. Empty = the one that the files name.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * The files, which are merged.
+   */
+  size_t n_files;
+  Bandera__V1__FileText **files;
+  /*
+   * The environment of objects that name none, such as `acme/production`. Empty = there is no default.
+   */
+  ProtobufCBinaryData environment;
+  /*
+   * Refuse files that are about another environment.
+   */
+  protobuf_c_boolean checks_environment;
+  /*
+   * Also archive the flags and remove the segments that are not in the files.
+   */
+  protobuf_c_boolean prune;
+  /*
+   * Only list the differences. Unlike a dry run, this needs no right to make the changes, and does not check them.
+   */
+  protobuf_c_boolean compares_only;
+  /*
+   * The options.
+   */
+  Bandera__V1__ChangeTerms *terms;
+};
+#define BANDERA__V1__APPLY_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__apply_request__descriptor) \
+    , {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, NULL }
+
+
+/*
+ * A YAML or JSON file.
+ */
+struct  Bandera__V1__FileText
+{
+  ProtobufCMessage base;
+  /*
+   * The name in error messages. Its extension decides the format; without one, the content does.
+   */
+  ProtobufCBinaryData name;
+  /*
+   * The text, in UTF-8 or UTF-16.
+   */
+  ProtobufCBinaryData content;
+};
+#define BANDERA__V1__FILE_TEXT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__file_text__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+/*
+ * An environment to export.
+ */
+struct  Bandera__V1__ExportRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The environment.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * Export the whole organization: all environments, plans and companies.
+   */
+  protobuf_c_boolean all;
+  /*
+   * Only these flags, with the prerequisites and segments that they need. Empty = all.
+   */
+  size_t n_flags;
+  ProtobufCBinaryData *flags;
+  /*
+   * Add the compiled regular expressions.
+   */
+  protobuf_c_boolean compiled;
+  /*
+   * Write YAML instead of JSON.
+   */
+  protobuf_c_boolean yaml;
+  /*
+   * Answer once the node has applied this.
+   */
+  uint64_t at_least;
+};
+#define BANDERA__V1__EXPORT_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__export_request__descriptor) \
+    , NULL, 0, 0,NULL, 0, 0, 0 }
+
+
+/*
+ * An exported file.
+ */
+struct  Bandera__V1__ExportResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The text, in UTF-8.
+   */
+  ProtobufCBinaryData content;
+  /*
+   * Notes about flags with a running experiment.
+   */
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define BANDERA__V1__EXPORT_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__export_response__descriptor) \
+    , {0,NULL}, 0,NULL }
 
 
 /*
@@ -519,6 +642,10 @@ struct  Bandera__V1__ChangeResponse
    * Identifies the changes: see `ChangeTerms`.
    */
   ProtobufCBinaryData digest;
+  /*
+   * For `Apply`: the environments in the files, or their organization.
+   */
+  ProtobufCBinaryData subject;
   Bandera__V1__ChangeResponse__ScheduledCase scheduled_case;
   union {
     int64_t at_ms;
@@ -526,7 +653,7 @@ struct  Bandera__V1__ChangeResponse
 };
 #define BANDERA__V1__CHANGE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_response__descriptor) \
-    , 0, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, {0,NULL}, BANDERA__V1__CHANGE_RESPONSE__SCHEDULED__NOT_SET, {0} }
+    , 0, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, BANDERA__V1__CHANGE_RESPONSE__SCHEDULED__NOT_SET, {0} }
 
 
 /*
@@ -649,6 +776,82 @@ Bandera__V1__UndoRequest *
                       const uint8_t       *data);
 void   bandera__v1__undo_request__free_unpacked
                      (Bandera__V1__UndoRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ApplyRequest methods */
+void   bandera__v1__apply_request__init
+                     (Bandera__V1__ApplyRequest         *message);
+size_t bandera__v1__apply_request__get_packed_size
+                     (const Bandera__V1__ApplyRequest   *message);
+size_t bandera__v1__apply_request__pack
+                     (const Bandera__V1__ApplyRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__apply_request__pack_to_buffer
+                     (const Bandera__V1__ApplyRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ApplyRequest *
+       bandera__v1__apply_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__apply_request__free_unpacked
+                     (Bandera__V1__ApplyRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__FileText methods */
+void   bandera__v1__file_text__init
+                     (Bandera__V1__FileText         *message);
+size_t bandera__v1__file_text__get_packed_size
+                     (const Bandera__V1__FileText   *message);
+size_t bandera__v1__file_text__pack
+                     (const Bandera__V1__FileText   *message,
+                      uint8_t             *out);
+size_t bandera__v1__file_text__pack_to_buffer
+                     (const Bandera__V1__FileText   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__FileText *
+       bandera__v1__file_text__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__file_text__free_unpacked
+                     (Bandera__V1__FileText *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ExportRequest methods */
+void   bandera__v1__export_request__init
+                     (Bandera__V1__ExportRequest         *message);
+size_t bandera__v1__export_request__get_packed_size
+                     (const Bandera__V1__ExportRequest   *message);
+size_t bandera__v1__export_request__pack
+                     (const Bandera__V1__ExportRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__export_request__pack_to_buffer
+                     (const Bandera__V1__ExportRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ExportRequest *
+       bandera__v1__export_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__export_request__free_unpacked
+                     (Bandera__V1__ExportRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ExportResponse methods */
+void   bandera__v1__export_response__init
+                     (Bandera__V1__ExportResponse         *message);
+size_t bandera__v1__export_response__get_packed_size
+                     (const Bandera__V1__ExportResponse   *message);
+size_t bandera__v1__export_response__pack
+                     (const Bandera__V1__ExportResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__export_response__pack_to_buffer
+                     (const Bandera__V1__ExportResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ExportResponse *
+       bandera__v1__export_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__export_response__free_unpacked
+                     (Bandera__V1__ExportResponse *message,
                       ProtobufCAllocator *allocator);
 /* Bandera__V1__CompareRequest methods */
 void   bandera__v1__compare_request__init
@@ -908,6 +1111,18 @@ typedef void (*Bandera__V1__CloneFlagRequest_Closure)
 typedef void (*Bandera__V1__UndoRequest_Closure)
                  (const Bandera__V1__UndoRequest *message,
                   void *closure_data);
+typedef void (*Bandera__V1__ApplyRequest_Closure)
+                 (const Bandera__V1__ApplyRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__FileText_Closure)
+                 (const Bandera__V1__FileText *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ExportRequest_Closure)
+                 (const Bandera__V1__ExportRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ExportResponse_Closure)
+                 (const Bandera__V1__ExportResponse *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__CompareRequest_Closure)
                  (const Bandera__V1__CompareRequest *message,
                   void *closure_data);
@@ -970,6 +1185,14 @@ struct Bandera__V1__Changes_Service
                const Bandera__V1__UndoRequest *input,
                Bandera__V1__ChangeResponse_Closure closure,
                void *closure_data);
+  void (*apply)(Bandera__V1__Changes_Service *service,
+                const Bandera__V1__ApplyRequest *input,
+                Bandera__V1__ChangeResponse_Closure closure,
+                void *closure_data);
+  void (*export)(Bandera__V1__Changes_Service *service,
+                 const Bandera__V1__ExportRequest *input,
+                 Bandera__V1__ExportResponse_Closure closure,
+                 void *closure_data);
   void (*compare)(Bandera__V1__Changes_Service *service,
                   const Bandera__V1__CompareRequest *input,
                   Bandera__V1__CompareResponse_Closure closure,
@@ -998,6 +1221,8 @@ void bandera__v1__changes__init (Bandera__V1__Changes_Service *service,
       function_prefix__ ## promote,\
       function_prefix__ ## clone_flag,\
       function_prefix__ ## undo,\
+      function_prefix__ ## apply,\
+      function_prefix__ ## export,\
       function_prefix__ ## compare,\
       function_prefix__ ## list,\
       function_prefix__ ## inbox,\
@@ -1018,6 +1243,14 @@ void bandera__v1__changes__undo(ProtobufCService *service,
                                 const Bandera__V1__UndoRequest *input,
                                 Bandera__V1__ChangeResponse_Closure closure,
                                 void *closure_data);
+void bandera__v1__changes__apply(ProtobufCService *service,
+                                 const Bandera__V1__ApplyRequest *input,
+                                 Bandera__V1__ChangeResponse_Closure closure,
+                                 void *closure_data);
+void bandera__v1__changes__export(ProtobufCService *service,
+                                  const Bandera__V1__ExportRequest *input,
+                                  Bandera__V1__ExportResponse_Closure closure,
+                                  void *closure_data);
 void bandera__v1__changes__compare(ProtobufCService *service,
                                    const Bandera__V1__CompareRequest *input,
                                    Bandera__V1__CompareResponse_Closure closure,
@@ -1040,6 +1273,10 @@ void bandera__v1__changes__transfer(ProtobufCService *service,
 extern const ProtobufCMessageDescriptor bandera__v1__promote_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__clone_flag_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__undo_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__apply_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__file_text__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__export_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__export_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__compare_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__compare_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__change_sets_request__descriptor;

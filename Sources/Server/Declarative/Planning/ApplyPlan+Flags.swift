@@ -1,0 +1,107 @@
+internal import Flags
+
+extension ApplyPlan {
+    /// The steps that apply a flag; empty if the flag matches.
+    static func flag(
+        _ item: DesiredState.PlacedFlag,
+        _ known: Flag?
+    ) throws(FileFailure) -> [ApplyStep] {
+        let place = item.environment
+        guard let known else {
+            let wanted = try self.completed(item.definition)
+            let difference = Difference(
+                kind: "flag",
+                subject: wanted.key.rawValue,
+                before: .null,
+                after: wanted.document
+            )
+            var step = ApplyStep(
+                .create,
+                difference,
+                of: place.organization,
+                in: place,
+                basis: .zero,
+                wanted.creation(in: place),
+                needs: self.needs(of: wanted, in: place)
+            )
+            step.definition = wanted
+            return [step]
+        }
+        let present = FlagDefinition(known)
+        var wanted = item.definition
+        // Fields that cannot be changed keep their values if the file does not have them.
+        if wanted.salt.isEmpty { wanted.salt = present.salt }
+        if wanted.bucketBy.isEmpty { wanted.bucketBy = present.bucketBy }
+        wanted.keepUnsaid(of: present, said: item.said)
+        for field in item.ignored.inOrder { wanted.take(field, from: present) }
+        wanted.keepControlled(of: known)
+        wanted = try self.completed(wanted)
+        let difference = Difference(
+            kind: "flag",
+            subject: wanted.key.rawValue,
+            before: present.document,
+            after: wanted.document
+        )
+        guard !difference.isEmpty else { return [] }
+        let commands: [Command]
+        do throws(FlagsError) {
+            commands = try wanted.update(from: present, in: place)
+        } catch {
+            throw .invalid(error.message)
+        }
+        var step = ApplyStep(
+            .update,
+            difference,
+            of: place.organization,
+            in: place,
+            basis: known.revision,
+            commands,
+            judgedAlone: self.independent(commands, of: present),
+            needs: self.needs(of: wanted, in: place)
+        )
+        step.referred = self.needs(of: present, in: place)
+        step.definition = wanted
+        return [step]
+    }
+
+    /// The objects that must exist before a flag can be created.
+    static func needs(of flag: FlagDefinition, in place: EnvironmentID) -> [String] {
+        flag.targeting.prerequisites.map { "flag \(place)/\($0.flag)" }
+            + flag.targeting.rules.flatMap(\.clauses).segments.map { "segment \(place)/\($0)" }
+            + self.needs(in: place)
+    }
+
+    /// The objects that must exist before anything in an environment.
+    static func needs(in place: EnvironmentID) -> [String] {
+        ["environment \(place)", "organization \(place.organization)"]
+    }
+
+    private static func completed(
+        _ definition: FlagDefinition
+    ) throws(FileFailure) -> FlagDefinition {
+        do throws(FlagsError) {
+            return try definition.validatedInAnyStatus()
+        } catch {
+            throw .invalid(error.message)
+        }
+    }
+
+    /// The commands that the cluster can check on the current flag.
+    private static func independent(
+        _ commands: [Command],
+        of present: FlagDefinition
+    ) -> [Command] {
+        let names = present.variations.map(\.name)
+        return commands.filter { command in
+            switch command {
+            case .updateFlag(_, _, let patch):
+                let lasting = patch.variations?.map(\.name) ?? names
+                return present.targeting.overrides.allSatisfy { lasting.contains($0.variation) }
+            case .setOverride(_, _, let override):
+                return names.contains(override.variation)
+            default:
+                return true
+            }
+        }
+    }
+}

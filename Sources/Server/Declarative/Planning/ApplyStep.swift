@@ -1,0 +1,89 @@
+package import BanderaClientProtocol
+package import Flags
+
+/// The changes that apply a file to one object, in one or more writes.
+package struct ApplyStep: Sendable {
+    package enum Action: String, Sendable {
+        case create
+        case update
+        case archive
+        case remove
+    }
+
+    package let action: Action
+    /// What it is and how it differs.
+    package let difference: Difference
+    /// The organization.
+    package let organization: String
+    /// The environment; `nil` for objects of the whole organization.
+    package let environment: EnvironmentID?
+    /// The revision of the object when it was compared; zero if it does not exist.
+    package let basis: Revision
+    package let commands: [Command]
+    /// The commands that the cluster can check without making the earlier ones.
+    package let judgedAlone: [Command]
+    /// The full names of the objects that must exist before.
+    let needs: [String]
+    /// The full names of the objects that it refers to before the change.
+    var referred: [String] = []
+    /// Names that only one object can have, such as the host of an organization.
+    package var claims: [String] = []
+    /// The flag after a step that creates or updates one.
+    package var definition: FlagDefinition?
+    /// Whether a new flag's `clientSide` holds, and not the default of its environment.
+    package var choosesClientSide = true
+
+    package init(
+        _ action: Action,
+        _ difference: Difference,
+        of organization: String,
+        in environment: EnvironmentID? = nil,
+        basis: Revision,
+        _ commands: [Command],
+        judgedAlone: [Command]? = nil,
+        needs: [String]
+    ) {
+        self.action = action
+        self.difference = difference
+        self.organization = organization
+        self.environment = environment
+        self.basis = basis
+        self.commands = commands
+        self.judgedAlone = judgedAlone ?? Array(commands.prefix(1))
+        self.needs = needs
+    }
+
+    /// The full name, such as `flag acme/production/new_search`.
+    package var fullName: String {
+        let (kind, subject) = (self.difference.kind, self.difference.subject)
+        if let environment { return "\(kind) \(environment)/\(subject)" }
+        let isPlace = kind == "organization" || kind == "environment"
+        return isPlace ? "\(kind) \(subject)" : "\(kind) \(self.organization)/\(subject)"
+    }
+
+    /// Whether it takes the object from its users.
+    package var isRemoval: Bool { self.action == .archive || self.action == .remove }
+
+    /// The step in an answer.
+    package var change: ObjectChange {
+        ObjectChange(
+            action: self.action.rawValue,
+            kind: self.difference.kind,
+            environment: self.environment?.description ?? "",
+            subject: self.difference.subject,
+            before: self.difference.before,
+            after: self.difference.after
+        )
+    }
+
+    /// The step in a change set.
+    package var writes: [WriteRequest] {
+        self.commands.map {
+            WriteRequest(
+                command: $0,
+                basedOn: self.basis,
+                choosesClientSide: self.choosesClientSide
+            )
+        }
+    }
+}

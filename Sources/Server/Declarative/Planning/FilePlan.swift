@@ -1,0 +1,60 @@
+internal import Flags
+
+/// The steps from the current state to the one that files describe.
+package struct FilePlan: Sendable {
+    package let files: DesiredFiles
+    package let current: CurrentState
+    package let steps: [ApplyStep]
+    package let warnings: [String]
+
+    package init(
+        _ files: DesiredFiles,
+        from current: CurrentState,
+        isPruning: Bool
+    ) throws(FileFailure) {
+        let desired = files.merged
+        let steps = try ApplyPlan.steps(from: current, to: desired, isPruning: isPruning)
+        (self.files, self.current, self.steps) = (files, current, steps)
+        self.warnings =
+            files.warnings + ApplyWarnings.missing(in: steps, from: current)
+            + ApplyWarnings.ignored(desired, current) + ApplyWarnings.lostFloats(desired, current)
+            + ApplyWarnings.all(about: steps, from: current)
+    }
+
+    /// Whether any of the files is an export.
+    package var hasExports: Bool { self.files.parts.contains { $0.state.exported != nil } }
+
+    /// The searches for changes of others that the steps would undo, and that an export does not have.
+    ///
+    /// `cluster` is the name of the cluster, or `nil` if the caller cannot read it.
+    package func searches(by caller: String, in cluster: String?) -> [HistorySearch] {
+        var searches: [HistorySearch] = []
+        for file in self.files.parts {
+            guard let origin = file.state.exported else { continue }
+            var own = self.steps.filter(file.causes)
+            for place in file.state.places where !origin.covers(place) {
+                let source = self.current.environments.keys.first {
+                    ExportOrigin.fingerprint($0.description) == origin.source
+                }
+                // The export has none of this environment's changes; a new object undoes none.
+                let steps = own.filter { $0.environment == place && $0.action != .create }
+                searches.append(
+                    HistorySearch(steps, since: .zero, by: caller) {
+                        $0.failure(file.path, from: source, to: place, line: $1)
+                    }
+                )
+                own.removeAll { $0.environment == place }
+            }
+            // A file from another cluster has no revision of this one.
+            guard origin.cluster.isEmpty || cluster?.isSame(as: origin.cluster) != false else {
+                continue
+            }
+            searches.append(
+                HistorySearch(own, since: origin.revision, by: caller) {
+                    $0.failure(file.path, origin, line: $1)
+                }
+            )
+        }
+        return searches.filter { $0.next != nil }
+    }
+}

@@ -1,0 +1,189 @@
+package import BanderaClientProtocol
+package import BanderaWire
+internal import Declarative
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import TimeZones
+
+/// Compares files with the state, searches the history if they are exports, and then plans a change set.
+extension ApplyRequest: ServedRequest {
+    package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<ChangeResponse> {
+        guard self.comparesOnly || context.store.cluster.format >= FormatLevel.events else {
+            throw .formatTooLow
+        }
+        if let answer = self.earlierAnswer(in: context) { return .state(answer) }
+        let planning = PlanningContext(context)
+        return .node(
+            .files(for: context.caller.scope(self.organization) ?? "") { () throws(Status) in
+                try self.work(in: planning)
+            }
+        )
+    }
+
+    private func work(in context: PlanningContext) throws(Status) -> NodeWork {
+        let (plan, owner) = try self.plan(in: context)
+        let found = self.comparison(plan, in: context)
+        guard !self.comparesOnly, !plan.steps.isEmpty else { return .reply(found) }
+        try Status.declaring { () throws(FileFailure) in
+            try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
+        }
+        let job = self.job(plan.steps, of: owner, found, in: context)
+        let searches = plan.searches(by: context.caller.actor, in: context.readableCluster)
+        guard !searches.isEmpty else { return .changeSet(job) }
+        return .consult(for: owner) { ledger throws(Status) in
+            try Self.run(searches, on: ledger, in: context)
+            return .changeSet(job)
+        }
+    }
+
+    /// The plan of the files, and the organization that they are about.
+    private func plan(in context: PlanningContext) throws(Status) -> (FilePlan, String) {
+        let files = try Status.declaring { () throws(FileFailure) in
+            try DeclarativeFile.parse(self.files, within: .node)
+        }
+        var desired = try Status.declaring { () throws(FileFailure) in
+            try DesiredFiles(files, for: self)
+        }
+        let owner = try Status.declaring { () throws(FileFailure) in
+            try self.owner(of: desired.merged)
+        }
+        let current =
+            owner.isEmpty
+            ? CurrentState() : try CurrentState(for: desired.merged, of: owner, in: context)
+        if !desired.merged.zoned.isEmpty {
+            let zones = [owner: try Self.zone(of: owner, desired.merged, in: context)]
+            desired = try Status.declaring { () throws(FileFailure) in
+                try DesiredFiles(files, for: self, zones: zones)
+            }
+        }
+        let plan = try Status.declaring { () throws(FileFailure) in
+            try FilePlan(desired, from: current, isPruning: self.prune)
+        }
+        return (plan, owner)
+    }
+
+    /// The only organization of the files; empty if neither they nor the request name one.
+    private func owner(of desired: DesiredState) throws(FileFailure) -> String {
+        let owners = Set(desired.owners + [self.organization]).subtracting([""]).sorted()
+        guard owners.count <= 1 else {
+            throw .invalid(
+                "a change set has one organization, but this is about \(owners.joined(separator: ", "))",
+                next: "send the files of each organization separately"
+            )
+        }
+        guard desired.places.count <= ServiceLimits.fileEnvironmentsMax else {
+            throw .invalid(
+                "the files have more than \(ServiceLimits.fileEnvironmentsMax) environments"
+            )
+        }
+        return owners.first ?? ""
+    }
+
+    private static func zone(
+        of owner: String,
+        _ desired: DesiredState,
+        in context: PlanningContext
+    ) throws(Status) -> TimeZoneRules {
+        guard context.caller.authority.permits(.readTenancy, organization: owner) else {
+            let message = "\(FileTexts.zoneHidden(owner))\nnext: \(FileTexts.nextZoneHidden)"
+            throw Status(code: .permissionDenied, message: message)
+        }
+        guard let name = desired.organizations.first?.timeZone, !name.isEmpty else {
+            return try context.zone(of: owner)
+        }
+        guard let zone = context.timeZone(name) else {
+            throw Status(code: .failedPrecondition, message: .timeZoneMissing(name))
+        }
+        return zone
+    }
+
+    /// The answer that follows from the files alone.
+    private func comparison(_ plan: FilePlan, in context: PlanningContext) -> ChangeResponse {
+        let listed = self.terms.listed == 0 ? ServiceLimits.listedChanges : Int(self.terms.listed)
+        let shown = plan.warnings.prefix(ServiceLimits.fileWarningsMax)
+        let rest = plan.warnings.count - shown.count
+        var answer = ChangeResponse(
+            revision: context.store.applied,
+            state: plan.steps.isEmpty ? ChangeResponse.unchanged : ChangeResponse.planned
+        )
+        answer.counts = Dictionary(grouping: plan.steps) {
+            [$0.action.rawValue, $0.difference.kind]
+        }
+        .sorted { $0.key.lexicographicallyPrecedes($1.key) }
+        .map { ChangeTally(action: $0.key[0], kind: $0.key[1], count: .init($0.value.count)) }
+        answer.changes = plan.steps.prefix(listed).map(\.change)
+        answer.warnings = Array(shown) + (rest > 0 ? ["there are \(rest) more warnings"] : [])
+        answer.effects = plan.current.effects(of: plan.steps, now: context.now)
+        answer.subject = plan.files.merged.subject
+        return answer
+    }
+
+    private func job(
+        _ steps: [ApplyStep],
+        of owner: String,
+        _ found: ChangeResponse,
+        in context: PlanningContext
+    ) -> PlanningJob {
+        let (draft, asked) = (ChangeDraft(steps.flatMap(\.writes), source: "apply"), self.terms)
+        var job = PlanningJob(organization: owner, readsRecords: false) { _ throws(Status) in
+            var terms = asked
+            terms.listed = 1
+            let plan = try ChangeSetPlan(draft, of: owner, terms, in: context)
+            var prepared = try PreparedChangeSet(plan, terms)
+            // If the plan has left out parts that change nothing, all steps get its last revision.
+            let isWhole = plan.parts.count == draft.writes.count
+            var end = -1
+            let parts = steps.prefix(found.changes.count).map { step in
+                end += step.commands.count
+                return isWhole ? end : plan.parts.count - 1
+            }
+            prepared.list(found.changes, endingAt: parts)
+            prepared.answer.warnings = found.warnings + prepared.answer.warnings
+            (prepared.answer.effects, prepared.answer.subject) = (found.effects, found.subject)
+            return prepared
+        }
+        (job.method, job.isDryRun) = (Self.method, self.terms.isDryRun)
+        return job
+    }
+
+    /// Refuses to undo the changes that others made after an export.
+    private static func run(
+        _ searches: [HistorySearch],
+        on ledger: Ledger,
+        in context: PlanningContext
+    ) throws(Status) {
+        var room = ServiceLimits.fileHistoryRowsMax
+        for var search in searches {
+            while let request = search.next {
+                let place = EnvironmentID(
+                    organization: request.organization,
+                    environment: request.environment
+                )
+                try context.demand(.readHistory, in: place)
+                let selection = request.selection(for: context.caller)
+                let page = try Status.reading { () throws(LedgerError) in
+                    try ledger.audit(selection)
+                }
+                search.take(page.rows.map { AuditRow($0, changeSet: .zero) })
+                room -= max(1, page.rows.count)
+                guard room < 0 else { continue }
+                throw Status(
+                    code: .failedPrecondition,
+                    message: "the history after the export is too long to check: export again"
+                )
+            }
+            try Status.declaring { () throws(FileFailure) in try search.check(line: \.line) }
+        }
+    }
+}
+
+extension AuditRow {
+    /// The row as a line of an error message.
+    fileprivate var line: String {
+        let fields = (try? Difference(self))?.entries.map(\.path).filter { !$0.isEmpty } ?? []
+        return
+            "  revision \(self.revision), \(self.time.rfc3339), \(RecordedActor(self.actor).words), \(self.action)"
+            + (fields.isEmpty ? "" : ": " + FileTexts.printable(fields.joined(separator: ", ")))
+    }
+}
