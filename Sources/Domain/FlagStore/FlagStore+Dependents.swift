@@ -50,6 +50,19 @@ extension FlagStore {
     /// Whether a flag that is no draft asks for a segment, directly or through other segments: then
     /// the segment decides what users get.
     func isServed(segment key: String, in environment: EnvironmentID) -> Bool {
+        self.hasUser(ofSegment: key, in: environment) { _, status in
+            status != nil && status != .draft
+        }
+    }
+
+    /// Tests the flags and segments that use a segment, directly or through other segments, until one passes.
+    ///
+    /// - Parameter test: gets a user's key, and its status if it is a flag.
+    func hasUser(
+        ofSegment key: String,
+        in environment: EnvironmentID,
+        where test: (String, FlagStatus?) -> Bool
+    ) -> Bool {
         guard let state = self.states[environment] else { return false }
         var reached: Set<String> = [key]
         var open = [key]
@@ -59,9 +72,11 @@ extension FlagStore {
                 switch user {
                 case .flag(let key):
                     guard let flag = state.flags[FlagKey(key)]?.flag else { continue }
-                    if flag.status != .draft { return true }
+                    if test(key, flag.status) { return true }
                 case .segment(let key):
-                    if reached.insert(key).inserted { open.append(key) }
+                    guard reached.insert(key).inserted else { continue }
+                    if test(key, nil) { return true }
+                    open.append(key)
                 }
             }
         }

@@ -1,5 +1,4 @@
 package import BanderaWire
-internal import Replica
 
 /// As much of a list as one answer holds: at least one element, and no more bytes than the caller
 /// takes.
@@ -20,7 +19,7 @@ package struct AnswerPage<Element> {
         countMax: Int = .max,
         measuredAs message: (Element) -> some WireMessage
     ) {
-        self.init(Array(all), countMax: countMax, bytesMax: context.pageBytesMax) {
+        self.init(all, countMax: countMax, bytesMax: context.pageBytesMax) {
             message($0).encode().count
         }
     }
@@ -33,22 +32,29 @@ package struct AnswerPage<Element> {
         bytesMax: Int,
         measuredAs message: (Element) -> some WireMessage
     ) {
-        self.init(Array(all), countMax: .max, bytesMax: bytesMax) { message($0).encode().count }
+        self.init(all, countMax: .max, bytesMax: bytesMax) { message($0).encode().count }
     }
 
+    /// Reads at most one element beyond the page.
+    ///
     /// - Parameters:
     ///   - countMax: how many elements there may be.
     ///   - bytesMax: how many bytes they may have together.
     ///   - size: how many bytes an element has at most.
     init(
-        _ all: [Element],
+        _ all: some Sequence<Element>,
         countMax: Int,
         bytesMax: Int = ServiceLimits.pageBytesMax,
         size: (Element) -> Int
     ) {
-        let count = FrameBudget.part(of: all, max: countMax, bytesMax: bytesMax, size: size).count
-        self.elements = Array(all.prefix(count))
-        self.hasMore = count < all.count
+        var (elements, bytes, hasMore) = ([Element](), 0, false)
+        for element in all {
+            bytes += size(element)
+            hasMore = elements.count >= countMax || !elements.isEmpty && bytes > bytesMax
+            if hasMore { break }
+            elements.append(element)
+        }
+        (self.elements, self.hasMore) = (elements, hasMore)
     }
 }
 

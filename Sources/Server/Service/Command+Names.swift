@@ -19,6 +19,6 @@ extension Command {
             default: nil
             }
         guard let name, name == "." || name == ".." else { return }
-        throw Status(Refusal(code: .invalid, message: .nameMeansFolder(name)))
+        throw .invalid(.nameMeansFolder(name))
     }
 }

@@ -38,7 +38,7 @@ extension SignalSource {
         for ((number, guardrail), reading) in zip(queries, readings) {
             switch reading {
             case .invalid(let problem):
-                throw Status(Refusal(code: .invalid, message: .queryRejected(number, problem)))
+                throw Status.invalid(.queryRejected(number, problem))
             case .problem(let problem): warnings.append(.queryUnanswered(number, problem))
             case .value(let value), .partial(let value):
                 if value > guardrail.threshold ?? 0 {
@@ -72,16 +72,6 @@ extension FlagStore {
             signals.usage = ErrorUsage(of: experiment, in: self).since(start)
         }
         return signals
-    }
-}
-
-extension ServiceContext {
-    /// The warnings of the state, and those that need the node's signals.
-    func warnings(about command: Command) -> [Phrase] {
-        self.store.warnings(about: command) + (self.queryWarnings ?? [])
-            + self.store.startDateWarnings(about: command, now: self.now)
-            + self.store.skipWarnings(about: command, source: self.signals, now: self.now)
-            + (self.clientLevels?.warnings(about: command, in: self.store) ?? [])
     }
 }
 

@@ -15,9 +15,6 @@ extension WriteRequest: ServedRequest {
         {
             return try self.answer(revoking: certificates, terms, in: context)
         }
-        if let command = self.commandHidingNewFlag(in: context.store) {
-            return try self.answer(with: command, in: context)
-        }
         guard case .restoreFlag(let environment, let key, _, let past) = self.command else {
             return try self.checkedAnswer(in: context)
         }
@@ -30,54 +27,42 @@ extension WriteRequest: ServedRequest {
         )
     }
 
-    /// The creation of a flag that its environment hides from browsers; `nil` for all other writes.
-    func commandHidingNewFlag(in store: FlagStore) -> Command? {
-        guard case .createFlag(let environment, var flag) = self.command, !self.choosesClientSide,
-            store.environment(environment)?.hidesNewFlags == true
-        else { return nil }
-        flag.clientSide = false
-        return .createFlag(environment, flag)
-    }
-
     /// Answers the restoring of a flag, once it is known what the flag was.
     package func answer(
         restoring flag: Flag,
         in context: ServiceContext
     ) throws(Status) -> AnswerSource<WriteResponse> {
-        guard case .restoreFlag(let environment, let key, _, let past) = self.command else {
-            return try self.checkedAnswer(in: context)
-        }
-        let command = Command.restoreFlag(environment, key, FlagDefinition(flag), from: past)
-        return try self.answer(with: command, in: context)
-    }
-
-    /// Answers the write with the command that the node has completed.
-    private func answer(
-        with command: Command,
-        in context: ServiceContext
-    ) throws(Status) -> AnswerSource<WriteResponse> {
-        var completed = self
-        completed.command = command
-        var context = context
-        context.packed = completed.encode()
-        return try completed.checkedAnswer(in: context)
+        try self.checkedAnswer(in: context, restoring: flag)
     }
 
     func checkedAnswer(
+        in context: ServiceContext,
+        restoring flag: Flag? = nil
+    ) throws(Status) -> AnswerSource<WriteResponse> {
+        guard let completed = try self.completed(on: context.store, restoring: flag) else {
+            return try self.completedAnswer(in: context)
+        }
+        var context = context
+        context.packed = completed.encode()
+        return try completed.completedAnswer(in: context)
+    }
+
+    private func completedAnswer(
         in context: ServiceContext
     ) throws(Status) -> AnswerSource<WriteResponse> {
-        if let command = self.commandDeclaringFloats(in: context.store) {
-            return try self.answer(with: command, in: context)
-        }
-        try self.checkPatterns()
         if !self.command.queries.isEmpty, context.signals != nil, context.queryWarnings == nil {
             return .node(.checkQueries(self, packed: context.packed))
         }
         let (store, caller, now) = (context.store, context.caller, context.now)
         let zone = context.timeZone
         let warnings =
-            context.warnings(about: self.command) + self.floatWarnings(in: store)
-            + self.repetitionWarnings(in: context)
+            self.warnings(
+                in: store,
+                at: now,
+                clients: context.clientLevels,
+                signals: context.signals
+            )
+            + (context.queryWarnings ?? []) + self.repetitionWarnings(in: context)
         // Trying a change set can take long.
         let set = store.changeSet(approvedBy: self.command)
         guard !self.isDryRun else {
@@ -207,15 +192,6 @@ extension WriteRequest {
         try self.command.checkOrigin()
         try self.command.checkNames()
         try self.checkFormat(format)
-    }
-
-    /// Refuses regular expressions that do not compile.
-    func checkPatterns() throws(Status) {
-        do throws(FlagsError) {
-            try self.command.checkPatterns()
-        } catch {
-            throw Status(Refusal(code: .invalid, message: error.phrase))
-        }
     }
 
     /// The stamp that the write would get as the next entry of the log.

@@ -6,30 +6,22 @@ package import Flags
 /// The effects that a write would have.
 package struct WriteRehearsal {
     package let previews: [WritePreview]
-    package var warnings: [Phrase]
+    package let warnings: [Phrase]
     /// Whether its environment takes it only as a proposal.
     package let needsApproval: Bool
 }
 
 extension WriteRequest {
-    /// Applies the write to a copy of the state, on which further writes can follow.
+    /// Applies a completed write to a copy of the state, on which further writes can follow.
     ///
     /// Unlike a dry run of the API, it waits for neither approvals nor the write quota.
     func rehearse(
         on store: inout FlagStore,
         by caller: Caller,
-        at now: Timestamp
+        at now: Timestamp,
+        clients: ClientLevels?
     ) throws(Status) -> WriteRehearsal {
-        if let command = self.commandDeclaringFloats(in: store) {
-            var completed = self
-            completed.command = command
-            return try completed.rehearse(on: &store, by: caller, at: now)
-        }
-        try self.checkCommand(at: store.cluster.format)
-        try self.checkPatterns()
-        let warnings =
-            store.warnings(about: self.command) + self.floatWarnings(in: store)
-            + store.skipWarnings(about: self.command, source: nil, now: now)
+        let warnings = self.warnings(in: store, at: now, clients: clients)
         let canConflict =
             store.cluster.format >= FormatLevel.events && ChangePart(self.command).isAllowed
         let before = canConflict ? store : nil

@@ -155,12 +155,22 @@ def test_the_audit_log_is_live_undoes_and_verifies(tenant, reader):
     ana.main.get_by_text("Export").click()
     export = download(ana, "JSON")
     subprocess.run(["bandera", "history", "verify", "--file", export], check=True)
-    for text, found in [(f"r{revision}", "cannot be undone"), ("EARLY", "too early")]:
+    for text, found in [("EARLY", "too early"), (f"r{revision}", "changed the percentage")]:
         ana.main.locator("[name=q]").fill(text)
-        expect(entries).to_have_count(1)
-        expect(entries).to_contain_text(found)
+        expect(entries.first).to_contain_text(found)
+    expect(entries).to_have_count(1)
     ana.press("Verify")
     expect(ana.review).to_contain_text(json.loads(export.read_text().splitlines()[-1])["hash"])
+
+
+def test_an_entry_that_was_changed_again_is_not_undone(tenant, reader):
+    tenant.create_flag("search", rollout_percentage=10)
+    revision = tenant.change_flag("search", rollout_percentage=25)
+    tenant.change_flag("search", rollout_percentage=50)
+    ana = reader(tenant.name).open(f"audit?q=r{revision}")
+    ana.main.locator(".entries summary").click()
+    ana.press("Undo")
+    expect(ana.review).to_contain_text("changed again since")
 
 
 def test_readers_see_only_their_own(tenant, reader):

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 from playwright.sync_api import expect
 
-from cluster import new_name
+from cluster import Client, new_name
 from panel import AWKWARD
 
 NEXT_YEAR = date.today().year + 1
@@ -52,6 +52,45 @@ def test_a_bulk_archive_names_the_active_flags_and_is_undone_as_one(tenant, read
     ana.confirm()
     expect(ana.main.locator(".what a")).to_have_count(3)
     assert [tenant.flag(key)["status"] for key in "abc"] == ["active", "active", "draft"]
+
+
+def test_archived_flags_return_together_with_their_prerequisites(tenant, reader):
+    tenant.create_flag("pay")
+    tenant.create_flag("cart", prerequisites=[{"flag": "pay", "variations": ["on"]}])
+    changes = [{"operation": "archiveFlag", "environment": f"{tenant.name}/production", "key": key} for key in ("cart", "pay")]
+    tenant.operator.change("POST", f"{tenant.path}/change-sets", {"changes": changes})
+    ana = reader(tenant.name).open("flags?state=archived")
+    for key in ("cart", "pay"):
+        ana.main.get_by_label(f"Select {key}", exact=True).check()
+    ana.press("Unarchive")
+    expect(ana.review.locator("h2")).to_have_text("Unarchive 2 flags")
+    ana.confirm()
+    expect(ana.open("flags").main.locator(".what a")).to_have_count(2)
+    assert not tenant.flag("pay")["enabled"]
+
+
+def test_a_reviewer_reaches_every_part_and_an_approved_set_still_waits(tenant, reader):
+    tenant.operator.change("PUT", tenant.environment, {"approvals": 1})
+    part = {"operation": "createFlag", "environment": f"{tenant.name}/production", "status": "active"}
+    changes = [part | {"key": f"f{number}"} for number in range(1, 211)]
+    terms = {"proposal": True, "at": f"{NEXT_YEAR}-03-01 09:00"}
+    ana = Client(tenant.member("ana", "release_manager"))
+    answer = ana.post(f"{tenant.path}/change-sets", json={"changes": changes}, params=terms, timeout=60)
+    assert answer.status_code == 200, answer.text
+    luis = reader(tenant.name, tenant.member("luis", "release_manager")).open("releases")
+    luis.main.get_by_role("link", name="Show all changes").click()
+    for first in (1, 51, 101, 151):
+        expect(luis.main.locator("#parts code").first).to_have_text(f"f{first}")
+        luis.main.get_by_role("link", name="Next").click()
+    expect(luis.main.locator("#parts code")).to_have_text([f"f{number}" for number in range(201, 211)])
+    luis.check("change-set")
+
+    luis.open("releases").press("Approve")
+    luis.confirm()
+    expect(luis.main.locator("#decided")).to_contain_text(f"It is scheduled for Mar 1, {NEXT_YEAR}")
+    luis.press("Cancel…")
+    luis.confirm()
+    expect(luis.main.locator("#decided")).to_contain_text("It was cancelled later")
 
 
 def test_turning_on_and_starting_a_release_is_one_proposal(tenant, reader):
@@ -149,11 +188,12 @@ def test_a_scheduled_change_that_cannot_run_raises_an_alert(tenant, reader):
 def test_a_start_date_is_no_scheduled_change(tenant, reader):
     tenant.create_flag("draft", status="draft", enabled=False)
     tenant.create_flag("live")
-    for key, warning in [("live", "will be off for everybody until"), ("draft", "until you turn it on")]:
+    for key, warning in [("live", f"turns it off until Mar 1, {NEXT_YEAR}"), ("draft", "until you turn it on")]:
         ana = reader(tenant.name).open(f"flags/{key}/edit?step=1")
         ana.main.get_by_label("Available from").fill(f"{NEXT_YEAR}-03-01T09:00")
         ana.press("Review and save")
-        expect(ana.review).to_contain_text(warning)
+        expect(ana.review.locator(".notice")).to_have_count(1)
+        expect(ana.review.locator(".notice")).to_contain_text(warning)
     ana.confirm()
     expect(ana.main.locator("#notices")).to_contain_text("until you turn it on")
 

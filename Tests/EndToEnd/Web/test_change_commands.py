@@ -210,6 +210,19 @@ def test_turning_on_and_starting_a_release_is_one_proposal(shop):
     assert "abort it first" in shop.refusal("undo", proposal)
 
 
+def test_an_approved_set_is_not_applied_before_its_time(shop):
+    shop.create_flag("pay")
+    proposal = shop.do("flag", "rollout", "pay", "50", "--propose", "--at", LATER, **shop.member("ana"))["id"]
+    shop.do("proposal", "approve", proposal, "--yes", **shop.member("eva"))
+    for state in "scheduled", "cancelled":
+        assert [found["state"] for found in shop.do("proposal", "list", "--finished")["proposals"]] == [state]
+        assert shop.do("proposal", "show", proposal)["proposal"]["state"] == state
+        for command in ("list", "--finished"), ("show", proposal):
+            text = shop.run("proposal", *command, output="table").stdout
+            assert state in text and "applied" not in text
+        shop.do("schedule", "cancel", proposal)
+
+
 def test_a_repeated_proposal_says_so(shop):
     shop.create_flag("pay")
     proposal = shop.do("flag", "rollout", "pay", "50", "--propose")["proposal"]

@@ -1,5 +1,6 @@
 import BanderaClientProtocol
 import BanderaCrypto
+import BanderaReleases
 import BanderaWire
 import FlagStore
 import Flags
@@ -17,11 +18,13 @@ struct CallerViewTests {
     private static let foreign = EnvironmentID(organization: "globex", environment: "production")
     private static let missing = EnvironmentID(organization: "nobody", environment: "production")
     private static let key = FlagKey("checkout")
+    private static let live = FlagKey("search")
     private static let now = Timestamp(milliseconds: 1_000_000)
 
     private let access: AccessPolicy
     private var store = FlagStore()
     private var alerts: [EnvironmentID: Revision] = [:]
+    private var sets: [EnvironmentID: Revision] = [:]
 
     init() throws {
         self.access = try AccessPolicy(cluster: "dev", tokens: [])
@@ -65,6 +68,10 @@ struct CallerViewTests {
             )
             self.apply(.emergencyRollback(id, Self.key))
             self.alerts[id] = self.store.applied
+            var flag = FlagDefinition(key: Self.live, enabled: true, status: .active)
+            flag.rollout = .all
+            self.apply(.createFlag(id, flag))
+            self.propose(in: id)
         }
     }
 
@@ -83,6 +90,28 @@ struct CallerViewTests {
             ("releases", .readReleases, { !$0.releases(in: $1).isEmpty }),
             ("alerts", .readReleases, { !$0.alerts(in: $1, includeAcknowledged: true).isEmpty }),
             ("alert", .readReleases, { $0.alert(self.alerts[$1] ?? .zero) != nil }),
+            ("change sets", .readReleases, { !$0.changeSets(in: $1).isEmpty }),
+            (
+                "sets of a flag", .readReleases,
+                { !$0.changeSets(changing: Self.live, in: $1).isEmpty }
+            ),
+            ("change set", .readReleases, { $0.changeSet(self.sets[$1] ?? .zero, in: $1) != nil }),
+            (
+                "preview", .readReleases,
+                { !$0.preview(of: self.sets[$1] ?? .zero, in: $1, parts: 0..<9).previews.isEmpty }
+            ),
+            (
+                "approvals needed", .readReleases,
+                { self.proposal(in: $1).map($0.approvalsNeeded) == 2 }
+            ),
+            ("settings", .readReleases, { self.proposal(in: $1).map($0.settings)?.count == 1 }),
+            ("can approve", .release, { self.proposal(in: $1).map($0.canApprove) == true }),
+            ("reach", .readFlags, self.estimatesReach),
+            (
+                "reach change", .readFlags,
+                { $0.reachChange(of: Self.live, in: $1, until: $0) != nil }
+            ),
+            ("reached flags", .readFlags, Self.reachesFlags),
             ("plans", .readTenancy, { !$0.plans(of: $1.organization).isEmpty }),
             ("company", .readTenancy, { $0.company("c1", of: $1.organization) != nil }),
             ("companies", .readTenancy, Self.visitsCompanies),
@@ -100,9 +129,9 @@ struct CallerViewTests {
         arguments: [
             (
                 Role.organizationAdmin,
-                [AccessAction.readFlags, .readReleases, .readTenancy, .readAccess]
+                [AccessAction.readFlags, .readReleases, .readTenancy, .readAccess, .release]
             ),
-            (.releaseManager, [.readFlags, .readReleases, .readTenancy]),
+            (.releaseManager, [.readFlags, .readReleases, .readTenancy, .release]),
             (.developer, [.readFlags, .readReleases, .readTenancy]),
             (.viewer, [.readFlags, .readReleases, .readTenancy]),
             (.serverSDK, [.readFlags]),
@@ -130,19 +159,54 @@ struct CallerViewTests {
         let view = self.view(
             Authority(role: .organizationAdmin, organization: "acme", environment: "staging")
         )
-        self.expect(view, in: Self.staging, has: [.readFlags, .readReleases])
+        self.expect(view, in: Self.staging, has: [.readFlags, .readReleases, .release])
         self.expect(view, in: Self.own, has: [])
         #expect(view.organization("acme")?.name == "acme")
     }
 
-    @Test func estimatesUseCompaniesThatTheCallerCannotRead() {
-        func sample(_ environment: String, in id: EnvironmentID) -> [String?] {
-            self.view(Authority(role: .viewer, organization: "acme", environment: environment))
-                .sampleUsers(in: id, limit: 5).map { $0.colleague("u", role: "").context?.company }
+    @Test func estimatesNameNoCompaniesThatTheCallerCannotRead() {
+        var later = self
+        later.apply(.emergencyRollback(Self.own, Self.live))
+        func change(_ environment: String) -> ReachChange? {
+            let authority = Authority(role: .viewer, organization: "acme", environment: environment)
+            return self.view(authority).reachChange(
+                of: Self.live,
+                in: Self.own,
+                until: later.view(authority)
+            )
         }
-        #expect(sample("", in: Self.own) == ["c1"])
-        #expect(sample("production", in: Self.own) == [nil])
-        #expect(sample("staging", in: Self.own).isEmpty && sample("", in: Self.foreign).isEmpty)
+        #expect(change("")?.examples.map { $0.user.company } == ["c1"])
+        #expect(change("production")?.loss.companies == 1)
+        #expect(change("production")?.examples.isEmpty == true)
+    }
+
+    @Test func aPreviewShowsOnlyItsRangeOfParts() throws {
+        let id = try #require(self.sets[Self.own])
+        let kinds = [0..<1, 1..<2, 2..<3].map { range in
+            self.view(.platform).preview(of: id, in: Self.own, parts: range).previews.map(\.kind)
+        }
+        #expect(kinds == [["flag"], ["environment"], []])
+    }
+
+    @Test func aPlanChangesOnlyItsCopyAndKeepsTheLimits() throws {
+        let view = self.view(Authority(role: .developer, organization: "acme"))
+        let draft = FlagDefinition(key: FlagKey("new"), status: .draft)
+        func plan(in id: EnvironmentID) throws -> CallerView {
+            let changes = [WriteRequest(command: .createFlag(id, draft))]
+            let request = ChangeRequest(
+                organization: id.organization,
+                changes: changes,
+                terms: ChangeTerms()
+            )
+            return try view.plan(request, timeZone: { _ in nil }).after
+        }
+        let after = try plan(in: Self.own)
+        #expect(after.flag(Self.own, draft.key) != nil && view.flag(Self.own, draft.key) == nil)
+        self.expect(after, in: Self.foreign, has: [])
+        for id in [Self.foreign, Self.missing] {
+            let error = #expect(throws: Status.self) { try plan(in: id) }
+            #expect(error?.code == .permissionDenied)
+        }
     }
 
     @Test func onlyPeopleOfAnOrganizationLearnWhomToAsk() {
@@ -236,14 +300,59 @@ struct CallerViewTests {
         return count > 0
     }
 
+    private static func reachesFlags(_ view: CallerView, _ id: EnvironmentID) -> Bool {
+        let preview = WritePreview(
+            kind: "flag",
+            subject: Self.live.rawValue,
+            before: .null,
+            after: .null
+        )
+        return !view.flags(reachedBy: [preview], in: id).isEmpty
+    }
+
+    private func estimatesReach(_ view: CallerView, _ id: EnvironmentID) -> Bool {
+        guard let flag = self.store.flag(id, Self.live)?.flag else { return false }
+        return view.reach(of: flag, in: id).served.users > 0
+    }
+
+    private func proposal(in id: EnvironmentID) -> Proposal? {
+        self.store.proposals(in: id, includeFinished: false)?.first
+    }
+
+    /// Requires two approvals, and proposes to turn a flag off and to rename the environment.
+    private mutating func propose(in id: EnvironmentID) {
+        var environment = Environment(id: id, name: "")
+        environment.approvals = 2
+        self.apply(.putEnvironment(environment))
+        environment.name = "Renamed"
+        var patch = FlagPatch()
+        patch.enabled = false
+        var portion = ChangeSetPortion(organization: id.organization)
+        portion.parts = [
+            ChangePart(.updateFlag(id, Self.live, patch)), ChangePart(.putEnvironment(environment)),
+        ]
+        let submission = ChangeSubmission(
+            organization: id.organization,
+            portion: portion,
+            home: id.environment
+        )
+        self.apply(.tenancy(TenancyCommand(kind: .submitChanges(submission))), isProposal: true)
+        self.sets[id] = self.store.applied
+    }
+
     private func view(_ authority: Authority) -> CallerView {
         let caller = Caller(actor: "token/acme/test", authority: authority)
         return CallerView(of: self.store, for: caller, access: self.access, now: Self.now)
     }
 
-    private mutating func apply(_ command: Command) {
+    private mutating func apply(_ command: Command, isProposal: Bool = false) {
         let revision = Revision(self.store.applied.rawValue + 1)
-        let stamp = CommandStamp(revision: revision, time: Self.now, actor: "operator/test")
+        let stamp = CommandStamp(
+            revision: revision,
+            time: Self.now,
+            actor: "operator/test",
+            isProposal: isProposal
+        )
         #expect(self.store.apply(command, stamp: stamp).outcome == .done(revision))
     }
 }

@@ -63,20 +63,11 @@ extension FlagStore {
     ) -> Set<ChangedObject> {
         let name = segment.environment
         var reached: Set = [segment]
-        guard let state = self.states[EnvironmentID(organization: organization, environment: name)]
-        else { return reached }
-        var open = [segment.subject]
-        while let next = open.popLast() {
-            for user in state.segmentUsers.users(of: next) {
-                switch user {
-                case .flag(let key) where state.flags[FlagKey(key)]?.flag.status == .draft:
-                    reached.insert(ChangedObject(.flag, key, in: name))
-                case .segment(let key)
-                where reached.insert(ChangedObject(.segment, key, in: name)).inserted:
-                    open.append(key)
-                default: continue
-                }
-            }
+        let place = EnvironmentID(organization: organization, environment: name)
+        _ = self.hasUser(ofSegment: segment.subject, in: place) { key, status in
+            if status == nil { reached.insert(ChangedObject(.segment, key, in: name)) }
+            if status == .draft { reached.insert(ChangedObject(.flag, key, in: name)) }
+            return false
         }
         return reached
     }

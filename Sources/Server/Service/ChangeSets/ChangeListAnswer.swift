@@ -19,9 +19,7 @@ extension ChangeRequest: ChangeSetRequest {
                     !self.changes[other].command.agrees(with: write.command, on: aspect)
                 else { continue }
                 let what: Phrase = aspect.isEmpty ? part.phrase : .fieldOf(aspect, part.phrase)
-                throw Status(
-                    Refusal(code: .invalid, message: .partsConflict(other + 1, index + 1, what))
-                )
+                throw .invalid(.partsConflict(other + 1, index + 1, what))
             }
         }
         return ChangeDraft(self.changes, source: self.source)

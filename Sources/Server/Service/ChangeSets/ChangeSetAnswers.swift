@@ -78,12 +78,12 @@ extension ChangeSetsRequest: ServedRequest {
         )
         (own.timeZone, own.clientLevels) = (context.timeZone, context.clientLevels)
         var terms = ChangeTerms()
-        (terms.reason, terms.listed, terms.isDryRun) = (set.reason, self.listed, true)
+        (terms.reason, terms.listed) = (set.reason, self.listed)
         terms.isProposal = set.state == .proposed
         if let at = set.at, at > own.now { terms.at = at.rfc3339 }
         let writes = stored.parts.map { WriteRequest(command: $0.command, choosesClientSide: true) }
         let plan = try ChangeSetPlan(ChangeDraft(writes), of: set.organization, terms, in: own)
-        var answer = try PreparedChangeSet(plan, terms).answer
+        var answer = ChangeResponse(plan, terms)
         answer.complete(with: set)
         return answer
     }

@@ -24,8 +24,8 @@ package struct ChangeSetPlan: Sendable {
     package private(set) var rights: [AccessQuestion] = []
     /// An environment that takes the changes only as a proposal; `nil` if none does.
     package private(set) var environmentToAsk: EnvironmentID?
-    /// The position of each object's first part.
-    private var firstParts: [ChangedObject: Int] = [:]
+    /// The objects of the parts so far.
+    private var changed: Set<ChangedObject> = []
 
     /// Plans a draft; throws the refusal of the first change that would fail.
     package init(
@@ -75,6 +75,13 @@ package struct ChangeSetPlan: Sendable {
         return Set(self.parts.compactMap(\.place)).map(self.before.approvals(of:)).max() ?? 0
     }
 
+    /// The changed objects that an answer lists.
+    func listed(_ terms: ChangeTerms) -> ArraySlice<ChangedObjects.Item> {
+        self.objects.items.prefix(
+            terms.listed == 0 ? ServiceLimits.listedChanges : Int(terms.listed)
+        )
+    }
+
     /// The environment that lists its proposal and its alert; `nil` if the organization has none.
     var home: EnvironmentID? {
         self.environmentToAsk
@@ -87,11 +94,14 @@ package struct ChangeSetPlan: Sendable {
         to run: inout ChangeSetRun,
         in context: PlanningContext
     ) throws(Status) -> [Effect] {
-        var part = ChangePart(write.command, basedOn: write.basedOn)
+        var (write, part) = (write, ChangePart(write.command, basedOn: write.basedOn))
         do throws(Status) {
             // Another tenant's records and state must not even be looked at.
             if part.isAllowed, part.command.organization == self.organization {
-                part.command = try write.completed(on: run.store, in: context)
+                try write.checkCommand(at: run.store.cluster.format)
+                let past = try context.flag(restoredBy: write.command, in: run.store)
+                write = try write.completed(on: run.store, restoring: past) ?? write
+                part.command = write.command
             }
         } catch {
             throw Status(
@@ -101,8 +111,7 @@ package struct ChangeSetPlan: Sendable {
             )
         }
         // The set's own earlier parts are no change by somebody else.
-        let first = self.firstParts[part.object]
-        if first != nil { part.basedOn = nil }
+        if self.changed.contains(part.object) { part.basedOn = nil }
         let (rights, warnings) = (
             run.store.rights(for: part), self.warnings(about: part, write, run.store, context)
         )
@@ -115,7 +124,7 @@ package struct ChangeSetPlan: Sendable {
         self.warnings += warnings.filter { !self.warnings.contains($0) }
         // A scheduled change can matter by then, although it changes nothing today.
         guard !effects.isEmpty || self.at != nil else { return [] }
-        if first == nil { self.firstParts[part.object] = self.parts.count }
+        self.changed.insert(part.object)
         self.rights += rights.filter { !self.rights.contains($0) }
         self.objects.add(effects, ofPart: self.parts.count)
         self.parts.append(part)
@@ -128,43 +137,28 @@ package struct ChangeSetPlan: Sendable {
         _ store: FlagStore,
         _ context: PlanningContext
     ) -> [Phrase] {
-        guard self.warnings.count < ServiceLimits.planWarningsMax else { return [] }
-        var completed = write
-        completed.command = part.command
-        let all =
-            store.warnings(about: part.command) + completed.floatWarnings(in: store)
-            + store.startDateWarnings(about: part.command, now: self.at ?? context.now)
-            + (context.clientLevels?.warnings(about: part.command, in: store) ?? [])
+        guard part.isAllowed, self.warnings.count < ServiceLimits.planWarningsMax else { return [] }
+        let all = write.warnings(
+            in: store,
+            at: self.at ?? context.now,
+            clients: context.clientLevels
+        )
         return self.draft.writes.count > 1 ? all.map { .aboutObject(part.phrase, $0) } : all
     }
 }
 
-extension WriteRequest {
-    /// The command as a node would log it for a single write.
-    fileprivate func completed(
-        on store: FlagStore,
-        in context: PlanningContext
-    ) throws(Status) -> Command {
-        try self.checkCommand(at: store.cluster.format)
-        var completed = self
-        if let hidden = self.commandHidingNewFlag(in: store) { completed.command = hidden }
-        if case .restoreFlag(let environment, let key, _, let past) = self.command,
-            let ledger = context.ledger
-        {
-            try context.demand(.release, in: environment)
-            guard past <= store.applied else { throw .notYet(past, store.applied) }
-            let flag = try ledger.pastFlag(key, in: environment, asOf: past)
-            completed.command = .restoreFlag(environment, key, flag.definition, from: past)
-        }
-        if let declared = completed.commandDeclaringFloats(in: store) {
-            completed.command = declared
-        }
-        try completed.checkPatterns()
-        return completed.command
-    }
-}
-
 extension PlanningContext {
+    /// The earlier flag that a command restores; `nil` for other commands, and without records.
+    fileprivate func flag(restoredBy command: Command, in store: FlagStore) throws(Status) -> Flag?
+    {
+        guard case .restoreFlag(let environment, let key, _, let past) = command, let ledger else {
+            return nil
+        }
+        try self.demand(.release, in: environment)
+        guard past <= store.applied else { throw .notYet(past, store.applied) }
+        return try ledger.pastFlag(key, in: environment, asOf: past)
+    }
+
     /// The time of a schedule as people write it; `nil` for an empty text.
     fileprivate func time(_ text: String, of organization: String) throws(Status) -> Timestamp? {
         guard !text.isEmpty else { return nil }
@@ -173,7 +167,7 @@ extension PlanningContext {
         do throws(FlagsError) {
             time = try WrittenTime(parsing: text).onlyMoment(in: zone)
         } catch {
-            throw Status(Refusal(code: .invalid, message: error.phrase))
+            throw .invalid(error.phrase)
         }
         try Status.refusing { () throws(Refusal) in
             try FlagStore.checkScheduling(time, now: self.now)

@@ -11,9 +11,17 @@ extension CompareRequest: ServedRequest {
         let first = try state.readable(self.environment.environment, of: organization)
         let second = try state.readable(self.other, of: organization)
         return .computed(for: organization) { () throws(Status) -> CompareResponse in
-            let all =
-                try self.flagDifferences(first, second, in: state)
-                + self.segmentDifferences(first, second, in: state.store)
+            let all = try self.objects(first, second, in: state.store).lazy.compactMap {
+                kind,
+                key in
+                kind == "flag"
+                    ? Self.difference(kind, key, first, second) {
+                        state.definition(of: key, in: $0)
+                    }
+                    : Self.difference(kind, key, first, second) {
+                        state.store.segment($0, key)?.definition
+                    }
+            }
             let page = AnswerPage(all, bytesMax: bytesMax) {
                 CompareResponse(revision: state.store.applied, differences: [$0])
             }
@@ -25,61 +33,52 @@ extension CompareRequest: ServedRequest {
         }
     }
 
-    private func flagDifferences(
-        _ first: EnvironmentID,
-        _ second: EnvironmentID,
-        in state: PlanningContext
-    ) throws(Status) -> [ObjectChange] {
-        func definition(_ key: String, _ place: EnvironmentID) -> FlagDefinition? {
-            guard let flag = state.store.flag(place, FlagKey(key))?.flag, !flag.isArchived else {
-                return nil
-            }
-            return (state.caller.mayReadNames ? flag : flag.withoutNames).definition
-        }
-        var keys = self.flags
-        for key in keys.map({ FlagKey($0) })
-        where state.store.flag(first, key) == nil && state.store.flag(second, key) == nil {
-            throw .noFlag(key, first)
-        }
-        if keys.isEmpty {
-            keys = [first, second].flatMap {
-                state.store.view(of: $0)?.unsortedFlags.map(\.flag.key.rawValue) ?? []
-            }
-        }
-        return self.differences("flag", keys, second) {
-            (definition($0, first), definition($0, second))
-        }
-    }
-
-    private func segmentDifferences(
+    /// The flags and segments of both environments that come after the previous page, in order.
+    private func objects(
         _ first: EnvironmentID,
         _ second: EnvironmentID,
         in store: FlagStore
-    ) -> [ObjectChange] {
-        guard self.flags.isEmpty else { return [] }
-        let keys = [first, second].flatMap { store.segments(in: $0) ?? [] }.map(\.definition.key)
-        return self.differences("segment", keys, second) {
-            (store.segment(first, $0)?.definition, store.segment(second, $0)?.definition)
+    ) throws(Status) -> [(kind: String, key: String)] {
+        var (flags, segments) = (self.flags, [String]())
+        for key in flags.map({ FlagKey($0) })
+        where store.flag(first, key) == nil && store.flag(second, key) == nil {
+            throw .noFlag(key, first)
+        }
+        for place in [first, second] where self.flags.isEmpty {
+            flags += store.view(of: place)?.unsortedFlags.map(\.flag.key.rawValue) ?? []
+            segments += store.segments(in: place)?.map(\.definition.key) ?? []
+        }
+        return [("flag", flags), ("segment", segments)].flatMap { kind, keys in
+            Set(keys).filter { "\(kind)/\($0)" > self.after }.sorted().map { (kind: kind, key: $0) }
         }
     }
 
-    private func differences<Object: Documented & Equatable>(
+    private static func difference<Object: Documented & Equatable>(
         _ kind: String,
-        _ keys: [String],
-        _ place: EnvironmentID,
-        _ pair: (String) -> (Object?, Object?)
-    ) -> [ObjectChange] {
-        Set(keys).filter { "\(kind)/\($0)" > self.after }.sorted().compactMap { key in
-            let (before, after) = pair(key)
-            guard before != after else { return nil }
-            return ObjectChange(
-                action: before == nil ? "create" : after == nil ? "remove" : "update",
-                kind: kind,
-                environment: place.description,
-                subject: key,
-                before: before?.document ?? .null,
-                after: after?.document ?? .null
-            )
+        _ key: String,
+        _ first: EnvironmentID,
+        _ second: EnvironmentID,
+        find: (EnvironmentID) -> Object?
+    ) -> ObjectChange? {
+        let (before, after) = (find(first), find(second))
+        guard before != after else { return nil }
+        return ObjectChange(
+            action: before == nil ? "create" : after == nil ? "remove" : "update",
+            kind: kind,
+            environment: second.description,
+            subject: key,
+            before: before?.document ?? .null,
+            after: after?.document ?? .null
+        )
+    }
+}
+
+extension PlanningContext {
+    /// The definition of a flag as the caller may read it; `nil` if it is missing or archived.
+    fileprivate func definition(of key: String, in place: EnvironmentID) -> FlagDefinition? {
+        guard let flag = self.store.flag(place, FlagKey(key))?.flag, !flag.isArchived else {
+            return nil
         }
+        return (self.caller.mayReadNames ? flag : flag.withoutNames).definition
     }
 }

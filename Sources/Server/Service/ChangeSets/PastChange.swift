@@ -79,7 +79,7 @@ struct PastChange {
 
     private static func members(_ json: String) throws(Status) -> Members {
         guard let document = try? JSONReader.value(json) else { throw .unreadableRow }
-        return Members(document)
+        return document.fields
     }
 
     /// `nil` for a row that only accompanies a change, or is about nothing that a set can change.
@@ -94,17 +94,9 @@ struct PastChange {
 }
 
 extension PastChange.Members {
-    /// The members of a document.
-    init(_ document: Value) {
-        self = [:]
-        guard case .object(let fields) = document else { return }
-        for field in fields { self[field.name] = field.value }
-    }
-
     /// The object that has these members.
     func object<Object: Documented>() throws(Status) -> Object {
-        let fields = self.sorted { $0.key < $1.key }.map { Value.Field(name: $0, value: $1) }
-        guard let object = try? Object(document: .object(fields)) else { throw .unreadableRow }
+        guard let object = try? Object(members: self) else { throw .unreadableRow }
         return object
     }
 }

@@ -19,10 +19,7 @@ package struct PreparedChangeSet: Sendable {
 
     /// Prepares a plan; refuses it if the state machine is sure to.
     package init(_ plan: ChangeSetPlan, _ terms: ChangeTerms) throws(Status) {
-        let listed = plan.objects.items.prefix(
-            terms.listed == 0 ? ServiceLimits.listedChanges : Int(terms.listed)
-        )
-        (self.terms, self.listedParts) = (terms, listed.map(\.part))
+        (self.terms, self.listedParts) = (terms, plan.listed(terms).map(\.part))
         self.queried = plan.parts.filter { !$0.command.queries.isEmpty }.map {
             WriteRequest(command: $0.command)
         }
@@ -34,11 +31,7 @@ package struct PreparedChangeSet: Sendable {
             source: plan.draft.source,
             undoes: plan.draft.undoes
         )
-        self.answer = ChangeResponse(
-            plan,
-            listing: listed.map(\.change),
-            isProposal: terms.isProposal
-        )
+        self.answer = ChangeResponse(plan, terms)
         let packed = self.cut(plan.parts)
         self.answer.digest = SHA256.hex(packed)
         try Status.refusing { () throws(Refusal) in
@@ -139,15 +132,15 @@ package struct PreparedChangeSet: Sendable {
 
 extension ChangeResponse {
     /// The answer for a plan that is not committed.
-    package init(_ plan: ChangeSetPlan, listing changes: [ObjectChange], isProposal: Bool) {
+    package init(_ plan: ChangeSetPlan, _ terms: ChangeTerms) {
         self.init(
             revision: plan.before.applied,
             state: plan.parts.isEmpty ? Self.unchanged : Self.planned,
             at: plan.at,
             counts: plan.objects.counts,
-            changes: changes,
+            changes: plan.listed(terms).map(\.change),
             warnings: plan.warnings.prefix(ServiceLimits.planWarningsMax).map(\.english),
-            effects: (isProposal ? plan.impact.onceApproved : plan.impact).effects,
+            effects: (terms.isProposal ? plan.impact.onceApproved : plan.impact).effects,
             rights: plan.rights.map { right in
                 RequiredRight(
                     permission: right.action.rawValue,

@@ -33,6 +33,17 @@ extension UndoRequest: ChangeSetRequest {
     }
 }
 
+extension AuditRow {
+    /// Whether `UndoRequest` takes back changes of this kind; later changes can still prevent it.
+    package var isUndoable: Bool {
+        guard self.kind == "flag" else {
+            return ["segment", "company", "plan"].contains(self.kind)
+        }
+        let final: [HistoryAction] = [.emergencyRollback, .remove]
+        return !final.contains { $0.rawValue == self.action }
+    }
+}
+
 /// Collects the writes that take changes back, field by field.
 private struct Undoing {
     /// The order of the writes: an object returns before, and goes after, those that refer to it.
@@ -90,34 +101,35 @@ private struct Undoing {
         _ removal: Command,
         put: (Object) -> Command
     ) throws(Status) {
+        func members(_ object: Object?) -> PastChange.Members {
+            object?.document.fields.filter { !Self.stamps.contains($0.key) } ?? [:]
+        }
         // Written and read again, equal numbers have one form.
-        func normal(_ members: PastChange.Members?) throws(Status) -> PastChange.Members? {
-            guard let members else { return nil }
-            return PastChange.Members((try members.object() as Object).document)
+        let earlier: Object? = try change.before?.object()
+        let (before, after) = (members(earlier), members(try change.after?.object()))
+        let present = members(object)
+        var merge = ThreeWayMerge(undoing: before, after, in: present)
+        guard merge.merged != present || !merge.conflicts.isEmpty else { return }
+        guard object != nil || change.after == nil else { throw change.refusal(.undoRemoved) }
+        var conflicts = merge.conflicts
+        // An object that comes or goes as a whole conflicts with every later change.
+        if earlier == nil || change.after == nil {
+            conflicts = Set(present.keys).union(after.keys).filter { present[$0] != after[$0] }
         }
-        func differing(_ one: PastChange.Members?, _ other: PastChange.Members?) -> Set<String> {
-            Set((one ?? [:]).keys).union((other ?? [:]).keys).subtracting(Self.stamps)
-                .filter { one?[$0] != other?[$0] }
-        }
-        let (before, after) = (try normal(change.before), try normal(change.after))
-        let present = object.map { PastChange.Members($0.document) }
-        let isUpdate = before != nil && after != nil
-        var fields = differing(present, before)
-        if isUpdate { fields.formIntersection(differing(before, after)) }
-        guard !fields.isEmpty else { return }
-        guard present != nil || after == nil else { throw change.refusal(.undoRemoved) }
-        let since = differing(present, after)
-        try change.checkUnchanged((isUpdate ? since.intersection(fields) : since).sorted())
+        try change.checkUnchanged(conflicts.sorted())
         let isPlan = change.object.kind == .plan
-        guard let before else {
+        guard let earlier else {
             self.stages[isPlan ? .removePlans : .removeObjects, default: []]
                 .append(WriteRequest(command: removal, basedOn: revision))
             return
         }
-        var wanted = present ?? before
-        for field in fields { wanted[field] = before[field] }
+        for (name, stamp) in (object ?? earlier).document.fields where Self.stamps.contains(name) {
+            merge.merged[name] = stamp
+        }
         self.stages[isPlan ? .restorePlans : .restoreObjects, default: []]
-            .append(WriteRequest(command: put(try wanted.object()), basedOn: revision ?? .zero))
+            .append(
+                WriteRequest(command: put(try merge.merged.object()), basedOn: revision ?? .zero)
+            )
     }
 
     private mutating func addFlag(_ change: PastChange, in place: EnvironmentID) throws(Status) {
@@ -139,7 +151,7 @@ private struct Undoing {
         if let rollback {
             throw change.refusal(.undoRolledBack, rollback.actor, rollback.revision.description)
         }
-        let members = PastChange.Members(present.document)
+        let members = present.document.fields
         let earlier: Flag = try members.merging(before) { $1 }.object()
         let later: Flag = try members.merging(after) { $1 }.object()
         if earlier.isArchived, !later.isArchived {
@@ -216,29 +228,34 @@ private struct Undoing {
         to earlier: Flag,
         _ change: PastChange
     ) throws(Status) -> FlagDefinition {
-        var wanted = present
-        let (pending, since) = (
-            present.changes(since: earlier.definition), present.changes(since: later)
+        let changed = later.changes(since: earlier.definition)
+        let fields = changed.inOrder.filter { $0 != .overrides }
+        func byField(_ flag: FlagDefinition) -> [Flag.Field: Value] {
+            Dictionary(uniqueKeysWithValues: fields.map { ($0, flag.value(of: $0)) })
+        }
+        let merge = ThreeWayMerge(
+            undoing: byField(earlier.definition),
+            byField(later),
+            in: byField(present)
         )
-        let fields = later.changes(since: earlier.definition).inOrder
-            .filter { pending.contains($0) && $0 != .overrides }
-        try change.checkUnchanged(fields.filter(since.contains).map(\.rawValue))
+        try change.checkUnchanged(fields.filter(merge.conflicts.contains).map(\.rawValue))
+        var wanted = present
         for field in fields { wanted.take(field, from: earlier.definition) }
-        guard pending.contains(.overrides) else { return wanted }
+        guard changed.contains(.overrides) else { return wanted }
         func byPlace(_ flag: FlagDefinition) -> [[String]: Override] {
             Dictionary(flag.targeting.overrides.map { ([$0.level.rawValue, $0.subject], $0) }) {
                 $1
             }
         }
-        let (old, new) = (byPlace(earlier.definition), byPlace(later))
-        var overrides = byPlace(present)
-        for place in Set(old.keys).union(new.keys) where old[place] != new[place] {
-            guard [old[place], new[place]].contains(overrides[place]) else {
-                throw change.refusal(.undoConflict, Flag.Field.overrides.rawValue)
-            }
-            overrides[place] = old[place]
-        }
-        wanted.targeting.overrides = overrides.values.sorted { $0.precedes($1) }
+        let overrides = ThreeWayMerge(
+            undoing: byPlace(earlier.definition),
+            byPlace(later),
+            in: byPlace(present)
+        )
+        try change.checkUnchanged(
+            overrides.conflicts.isEmpty ? [] : [Flag.Field.overrides.rawValue]
+        )
+        wanted.targeting.overrides = overrides.merged.values.sorted { $0.precedes($1) }
         return wanted
     }
 }

@@ -7,7 +7,9 @@ extension FlagStore {
     func startDateWarnings(about command: Command, now: Timestamp) -> [Phrase] {
         guard case .updateFlag(let place, let key, let patch) = command,
             case .at(let start)? = patch.start, start > now, patch.enabled != false,
-            let flag = self.flag(place, key)?.flag, flag.isServing, flag.rollout > .none,
+            let flag = self.flag(place, key)?.flag, flag.isServing,
+            flag.rollout > .none || !flag.targeting.rules.isEmpty || !flag.targeting.targets.isEmpty
+                || !flag.targeting.overrides.isEmpty,
             flag.start.map({ $0 <= now }) ?? true, flag.end.map({ $0 > now }) ?? true
         else { return [] }
         return [.offUntilStart(key, start.rfc3339)]

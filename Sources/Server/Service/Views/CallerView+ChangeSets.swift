@@ -63,41 +63,45 @@ extension CallerView {
         }
     }
 
-    /// Applies the first parts of a waiting set to a copy of the state.
+    /// Applies a waiting set to a copy of the state, up to the end of a range of its parts, and shows that range.
     ///
     /// - Parameter key: only the parts that change this flag; `nil` for all.
     package func preview(
         of id: Revision,
         in environment: EnvironmentID,
         changing key: FlagKey? = nil,
-        partsMax: Int
+        parts range: Range<Int>
     ) -> ChangeSetPreview {
         var preview = ChangeSetPreview()
         guard let store = self.store(.readReleases, in: environment),
             let stored = store.changeSet(id, of: environment.organization), stored.set.isWaiting
         else { return preview }
         let object = key.map { ChangedObject(.flag, $0.rawValue, in: environment.environment) }
-        let parts = Array(
-            stored.parts.lazy.filter { (object == nil || $0.object == object) && self.mayRead($0) }
-                .prefix(partsMax)
+        let first = Array(
+            stored.parts.lazy.filter { object == nil || $0.object == object }.prefix(
+                range.upperBound
+            )
         )
-        preview.commands = parts.map(\.command)
-        preview.omitted = key == nil ? stored.set.count - parts.count : 0
+        let parts = first.enumerated().filter { self.mayRead($0.element) }
+        // A part can depend on one that was left out.
+        let isGapless = key == nil && parts.count == first.count
+        preview.commands = parts.filter { range.contains($0.offset) }.map(\.element.command)
+        preview.omitted = key == nil ? stored.set.count - preview.commands.count : 0
         let stamp = CommandStamp(
             revision: Revision(store.applied.rawValue + 1),
             time: self.now,
             actor: stored.set.author
         )
-        var run = ChangeSetRun(parts.count, of: environment.organization, on: store, stamp)
+        var run = ChangeSetRun(stored.set.count, of: environment.organization, on: store, stamp)
         var (objects, effects) = (ChangedObjects(), [Effect]())
-        for (index, command) in preview.commands.enumerated() {
+        for (index, part) in parts {
             do throws(Refusal) {
-                let own = try run.apply(ChangePart(command))
+                let own = try run.apply(ChangePart(part.command))
+                guard range.contains(index) else { continue }
                 objects.add(own, ofPart: index)
                 effects += own
             } catch {
-                // A part can depend on one that was left out.
-                if key == nil, preview.omitted == 0 { preview.problem = error.phrase }
+                if isGapless, preview.problem == nil { preview.problem = error.phrase }
             }
         }
         preview.previews = objects.previews(seenFrom: environment)

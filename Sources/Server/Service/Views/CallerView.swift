@@ -64,10 +64,9 @@ extension CallerView {
 
     /// Applies a write to this view alone, with the caller's permissions.
     package mutating func rehearse(_ write: WriteRequest) throws(Status) -> WriteRehearsal {
-        let warnings = self.clientLevels?.warnings(about: write.command, in: self.store) ?? []
-        var rehearsal = try write.rehearse(on: &self.store, by: self.caller, at: self.now)
-        rehearsal.warnings += warnings
-        return rehearsal
+        try write.checkCommand(at: self.format)
+        return try (write.completed(on: self.store) ?? write)
+            .rehearse(on: &self.store, by: self.caller, at: self.now, clients: self.clientLevels)
     }
 
     /// The plan of a request, with the caller's permissions, and the view after it.

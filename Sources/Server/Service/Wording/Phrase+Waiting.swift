@@ -4,9 +4,9 @@ internal import Flags
 extension Phrase {
     static let offUntilStart = Phrase(
         en:
-            "flag {0} is on now, and this start date turns it off until {1}: to make a change later instead, schedule it (in the command line, with --at)",
+            "flag {0} is on now, and this start date turns it off until {1}: to make a change later instead, schedule it (with “At…” in the panel, or --at in the command line)",
         es:
-            "el flag {0} está encendido, y esta fecha de inicio lo apaga hasta el {1}: para hacer un cambio más tarde, prográmalo (en la línea de comandos, con --at)"
+            "el flag {0} está encendido, y esta fecha de inicio lo apaga hasta el {1}: para hacer un cambio más tarde, prográmalo (con «Más tarde…» en el panel, o --at en la línea de comandos)"
     )
     static let alreadyProposed = Phrase(
         en: "you already proposed this change: it is the same proposal, {0}",

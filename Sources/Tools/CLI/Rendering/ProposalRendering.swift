@@ -7,8 +7,12 @@ internal import Flags
 enum ProposalRendering {
     /// Proposals, a row each.
     ///
-    /// - Parameter needed: how many must approve each.
-    static func document(_ response: ProposalsResponse, needed: Int) -> Document {
+    /// - Parameters:
+    ///   - needed: how many must approve each.
+    ///   - sets: the change sets of those that are approved.
+    static func document(_ response: ProposalsResponse, needed: Int, sets: [ChangeSet]) -> Document
+    {
+        let byID = Dictionary(sets.map { ($0.id, $0) }) { $1 }
         let table = Table(
             [
                 .numbers("ID"), .words("CHANGE"), .words("STATE"), .words("PROPOSED"),
@@ -16,7 +20,8 @@ enum ProposalRendering {
             ],
             rows: response.proposals.map { proposal in
                 [
-                    proposal.id.description, self.sentence(proposal), proposal.state.rawValue,
+                    proposal.id.description, self.sentence(proposal),
+                    self.state(proposal, byID[proposal.id]),
                     "\(proposal.proposedAt.rfc3339) \(proposal.proposedBy)",
                     self.approvals(of: proposal, needed: needed), proposal.reason,
                 ]
@@ -24,7 +29,7 @@ enum ProposalRendering {
         )
         return Document(
             table: table,
-            json: NamedList("proposals", response.proposals.map(self.heading))
+            json: NamedList("proposals", response.proposals.map { self.heading($0, byID[$0.id]) })
         )
     }
 
@@ -53,10 +58,10 @@ enum ProposalRendering {
         _ set: ChangeSetsResponse,
         _ rendering: ScheduleRendering
     ) -> Document {
-        let lines = self.title(proposal) + rendering.lines(of: set)
+        let lines = self.title(proposal, set.changeSets.first) + rendering.lines(of: set)
         return Document(text: lines.joined(separator: "\n") + self.comments(proposal)) { json in
             json.beginObject()
-            json.member("proposal", self.heading(proposal))
+            json.member("proposal", self.heading(proposal, set.changeSets.first))
             json.member("changes", set.plans.flatMap(\.changes).map(\.difference))
             set.plans.flatMap(\.effects).writeMember(to: &json)
             if let found = set.changeSets.first { json.member("change_set", found.document) }
@@ -80,17 +85,29 @@ enum ProposalRendering {
                 ]
             }
         )
-        return Document(table: table, json: NamedList("proposals", proposals.map(self.heading)))
+        return Document(
+            table: table,
+            json: NamedList("proposals", proposals.map { self.heading($0) })
+        )
     }
 
     /// A line with its author, and one with its state.
-    private static func title(_ proposal: Proposal) -> [String] {
+    private static func title(_ proposal: Proposal, _ set: ChangeSet? = nil) -> [String] {
         let reason = proposal.reason.isEmpty ? "" : ": \(proposal.reason)"
         let title = "proposal \(proposal.id) of \(proposal.proposedBy)\(reason)"
-        var heading = proposal.state.rawValue
+        let state = self.state(proposal, set)
+        var heading = state == proposal.state.rawValue ? state : "approved"
         if !proposal.finishedBy.isEmpty { heading += " by \(proposal.finishedBy)" }
         if !proposal.finishedReason.isEmpty { heading += ": \(proposal.finishedReason)" }
+        if let set, state != proposal.state.rawValue {
+            heading += "; change set \(set.state.rawValue)"
+        }
         return [title, heading].map(Table.printable)
+    }
+
+    /// Its state; after the last approval of a change set, that of the set, which can wait for its time.
+    private static func state(_ proposal: Proposal, _ set: ChangeSet?) -> String {
+        proposal.isApprovedSet ? set?.state.rawValue ?? "approved" : proposal.state.rawValue
     }
 
     /// One line for each comment, each after a line break.
@@ -130,9 +147,16 @@ enum ProposalRendering {
     }
 
     /// The proposal without what will come of it.
-    private static func heading(_ proposal: Proposal) -> Value {
+    private static func heading(_ proposal: Proposal, _ set: ChangeSet? = nil) -> Value {
         var heading = proposal
         (heading.flag, heading.segment, heading.plan, heading.setting) = (nil, nil, nil, nil)
-        return heading.document
+        guard case .object(let fields) = heading.document else { return heading.document }
+        let state = Value.Field(name: "state", value: .string(self.state(proposal, set)))
+        return .object(fields.map { $0.name == state.name ? state : $0 })
     }
+}
+
+extension Proposal {
+    /// Whether it is the proposal of a change set, and got its last approval.
+    var isApprovedSet: Bool { self.kind == ChangeSet.kind && self.state == .applied }
 }

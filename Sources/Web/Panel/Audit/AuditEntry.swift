@@ -1,8 +1,9 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
+internal import Service
 
-/// One change in the audit log: its sentence, its difference, and whether it can be undone.
+/// One change in the audit log: its sentence, its difference, and the button that undoes it.
 struct AuditEntry: PanelView {
     let sentence: AuditSentence
     /// The rows that are shown below that of a change set.
@@ -76,25 +77,10 @@ struct AuditEntry: PanelView {
             return set.state == .applied
                 ? ChangeUndoAction(context: self.context).button(set.id) : ""
         }
-        do throws(InputError) {
-            guard
-                let write = try UndoEntryAction(context: self.context).writes(
-                    undoing: self.sentence
-                ).first
-            else { return "" }
-            let note = self.say(
-                "Safe to undo: these fields still have the values of this change.",
-                "Se puede deshacer: estos campos conservan los valores de este cambio."
-            )
-            let button = self.button(
-                "\(icon: .undo)\(self.say("Undo…", "Deshacer…"))",
-                UndoEntryAction.self,
-                [("entry", String(self.row.id))]
-            )
-            let advice = self.whoMay(write.command.leastAction)
-            return "\(if: advice == nil, button)<span class=\"any\">\(note) \(advice ?? "")</span>"
-        } catch {
-            return "<span class=\"any\">\(error.message)</span>"
+        let row = self.row
+        guard row.isUndoable, row.environment.isEmpty || row.place == self.environment else {
+            return ""
         }
+        return ChangeUndoAction(context: self.context).button(for: row)
     }
 }

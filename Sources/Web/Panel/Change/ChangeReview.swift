@@ -13,7 +13,7 @@ struct ChangeReview: PanelView {
     private let form: PanelForm
     private let difference: HTML
     private let notes: [ChangeImpact.Note]
-    /// The dates that the notes name.
+    /// The dates that the notes and warnings name.
     private let dates: Set<Timestamp>
 
     init(_ context: PanelContext, _ change: PanelChange, _ run: DryRun, _ form: PanelForm) {
@@ -30,7 +30,12 @@ struct ChangeReview: PanelView {
                 in: context.environment
             )
         self.notes = (run.needsApproval ? impact.onceApproved : impact).notes
-        self.dates = Set(impact.impacts.flatMap { [$0.from, $0.until] }.compactMap(\.self))
+        let starts = run.previews.prefix(PanelLimits.differencesMax).compactMap {
+            run.store.flag(context.environment, FlagKey($0.subject))?.start
+        }
+        self.dates = Set(impact.impacts.flatMap { [$0.from, $0.until] }.compactMap(\.self)).union(
+            starts
+        )
     }
 
     private var losses: [String] { self.notes.filter { $0.kind == .loss }.map(\.text.english) }
@@ -100,7 +105,7 @@ struct ChangeReview: PanelView {
                 \(each: self.notes, { self.html($0) })
                 \(ReachView(context: self.context).effect(of: self.run))\(self.sentences)
                 \(each: FlagCautions(context: self.context, run: self.run).all, { .notice(.warn, "\($0)") })
-                \(each: self.run.warnings, { .notice(.warn, .message($0, in: self.format.language)) })</div>
+                \(each: self.run.warnings, { .notice(.warn, self.message($0)) })</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
                 \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
                 \(if: self.isSchedulable, ScheduleField(context: self.context).html(self.form, problem: timeProblem?.detail))
@@ -112,12 +117,17 @@ struct ChangeReview: PanelView {
         )
     }
 
-    private func html(_ note: ChangeImpact.Note) -> HTML {
+    /// A text of the cluster, with its dates in the reader's format.
+    private func message(_ phrase: Phrase) -> HTML {
         let language = self.format.language
-        let sentence = self.dates.reduce(note.text[language] ?? note.text.english) {
+        let sentence = self.dates.reduce(phrase[language] ?? phrase.english) {
             $0.replacing($1.rfc3339, with: self.format.moment($1))
         }
-        let text = HTML.message(.verbatim(sentence), in: language)
+        return .message(.verbatim(sentence), in: language)
+    }
+
+    private func html(_ note: ChangeImpact.Note) -> HTML {
+        let text = self.message(note.text)
         let isWarning = note.kind == .loss || note.kind == .pending
         return
             "<p data-impact=\"\(note.kind.rawValue)\">\(if: isWarning, "<b>\(text).</b>")\(if: !isWarning, "\(text).")</p>"

@@ -1,5 +1,6 @@
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Shows the fields that two people changed side by side, and asks which value to keep.
 struct ConflictView: PanelView {
@@ -39,7 +40,7 @@ struct ConflictView: PanelView {
         func side(_ who: String, _ texts: [String], isMine: Bool) -> HTML {
             """
             <label><input type="radio" name="_keep.\(field.name)" required \
-            value="\(ThreeWayMerge.choice(mine: isMine, field.name, theirs: field.theirs))">\
+            value="\(FormMerge.choice(mine: isMine, field.name, theirs: field.theirs))">\
             <span><b>\(who)</b>\(each: texts.isEmpty ? ["–"] : texts, { "<small>\($0)</small>" })</span></label>
             """
         }

@@ -24,7 +24,7 @@ struct FlagCautions: PanelView {
                 self.say("The end date of \(key) has passed.", "La fecha de fin de \(key) ya pasó.")
             )
         }
-        if after.start != before.start, let caution = self.startCaution(before, after) {
+        if after.start != before.start, let caution = self.startAdvice(for: after) {
             cautions.append(caution)
         }
         if before.isOn != after.isOn, self.run.store.hasPausedRelease(after, in: self.environment) {
@@ -44,18 +44,6 @@ struct FlagCautions: PanelView {
             )
         }
         return cautions
-    }
-
-    /// A start date limits a flag that is on; it neither turns a flag on nor postpones a change.
-    private func startCaution(_ before: Flag, _ after: Flag) -> String? {
-        guard let start = after.start, start > self.context.now else { return nil }
-        guard after.isOn else { return self.startAdvice(for: after) }
-        guard before.isOn, before.start ?? self.context.now <= self.context.now else { return nil }
-        let time = self.format.moment(start)
-        return self.say(
-            "\(after.key) is live, and will be off for everybody until \(time). To change it at that time instead, leave “Available from” as it was, and choose “At…” in the review.",
-            "\(after.key) está activo y quedará apagado para todos hasta el \(time). Para cambiarlo a esa hora, deja «Disponible desde» como estaba y elige «Más tarde…» en la revisión."
-        )
     }
 }
 

@@ -4,7 +4,7 @@ enum PanelActions {
         [
             // Releasing.
             FlagCreateAction.self, FlagEditAction.self, FlagSwitchAction.self, FlagBulkAction.self,
-            FlagLifecycleAction.self, FlagOverrideAction.self, FlagUndoAction.self,
+            FlagLifecycleAction.self, FlagOverrideAction.self,
             FlagRestoreAction.self, SegmentSaveAction.self, SegmentRemoveAction.self,
             ReleaseStartAction.self, ReleaseControlAction.self, ProposalDecideAction.self,
             EmergencyRollbackAction.self, AlertAcknowledgeAction.self,
@@ -20,7 +20,7 @@ enum PanelActions {
             SaveCompanyAction.self, RemoveCompanyAction.self, ImportCompaniesAction.self,
             CreateOrganizationAction.self, SaveOrganizationAction.self,
             RemoveOrganizationAction.self, SaveEnvironmentAction.self, RemoveEnvironmentAction.self,
-            SaveBrandingAction.self, UndoEntryAction.self, VerifyHistoryAction.self,
+            SaveBrandingAction.self, VerifyHistoryAction.self,
 
             // People.
             AddMembersAction.self, ChangeRolesAction.self, RemoveMemberAction.self,

@@ -46,16 +46,44 @@ struct ChangeUndoAction: PanelAction {
         )
     }
 
-    func change(_ form: PanelForm) throws -> PanelChange {
-        PanelChange(
-            title: self.say("Undo the change", "Deshacer el cambio"),
-            verb: self.here("Undo", "Deshacer"),
-            writes: [],
-            request: UndoRequest(
-                organization: self.environment.organization,
-                id: try form.revision("id"),
-                terms: ChangeTerms()
-            )
+    /// The button for a row of the audit log; a part of a set is undone with its set.
+    func button(for row: AuditRow) -> HTML {
+        let isShared = row.environment.isEmpty
+        let label =
+            row.isPartOfSet
+            ? self.say("Undo the set…", "Deshacer el conjunto…") : self.say("Undo…", "Deshacer…")
+        let id = row.isPartOfSet ? row.changeSet : row.revision
+        return self.button(
+            "\(icon: .undo)\(label)",
+            Self.self,
+            [("id", id.description)] + (isShared ? [("shared", "1")] : []),
+            needs: isShared ? .manageTenancy : .prepare
         )
+    }
+
+    func change(_ form: PanelForm) async throws -> PanelChange {
+        let request = UndoRequest(
+            organization: self.environment.organization,
+            id: try form.revision("id"),
+            terms: ChangeTerms()
+        )
+        var change = PanelChange(
+            title: self.say("Undo the change", "Deshacer el cambio"),
+            verb: form.has("shared")
+                ? self.inOrganization("Undo", "Deshacer") : self.here("Undo", "Deshacer"),
+            writes: []
+        )
+        if self.hasChangeSets {
+            change.request = request
+        } else {
+            change.writes = try await self.context.plan(request).plan.parts.map {
+                WriteRequest(
+                    command: $0.command,
+                    reason: "undo r\(request.id)",
+                    basedOn: $0.basedOn
+                )
+            }
+        }
+        return change
     }
 }

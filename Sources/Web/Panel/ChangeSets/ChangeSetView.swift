@@ -34,29 +34,38 @@ struct ChangeSetView: PanelView {
         return .message(conflict.phrase, in: self.format.language)
     }
 
-    /// Its differences, for all objects or for one flag.
-    func difference(of key: FlagKey? = nil, showsEffects: Bool = false) -> HTML {
+    /// The link to the page with all its parts.
+    var allChanges: HTML {
+        "<a href=\"\(self.link(.releases, self.set.id.description))\">\(self.say("Show all changes", "Ver todos los cambios"))</a>"
+    }
+
+    /// Its first differences or those of a page of its parts, for all objects or for one flag.
+    func difference(
+        of key: FlagKey? = nil,
+        showsEffects: Bool = false,
+        page: Range<Int>? = nil
+    ) -> HTML {
         let preview = self.store.preview(
             of: self.set.id,
             in: self.environment,
             changing: key,
-            partsMax: PanelLimits.previewPartsMax
+            parts: page ?? 0..<PanelLimits.previewPartsMax
         )
         let (view, language) = (DifferenceView(context: self.context), self.format.language)
         let objects = preview.previews.filter { !DifferenceView.sideEffects.contains($0.kind) }
-        let shown = objects.prefix(PanelLimits.differencesMax)
+        let shown = objects.prefix(page == nil ? PanelLimits.differencesMax : .max)
         let isNamed = key == nil && (objects.count > 1 || objects.first?.subject != self.title)
         let lines = shown.map { object -> HTML in
             "\(if: isNamed, "<p class=\"diff\"><code>\(object.subject)</code></p>")\(view.lines(object.before, object.after))"
         }
-        let hidden = objects.count - shown.count + preview.omitted
+        let hidden = page == nil ? objects.count - shown.count + preview.omitted : 0
         let impact = self.set.state == .proposed ? preview.impact.onceApproved : preview.impact
         let effects = (showsEffects ? impact.notes : []).map { note -> HTML in
             "<p>\(HTML.message(note.text, in: language)).</p>"
         }
         let problem = preview.problem.map { HTML.notice(.warn, .message($0, in: language)) }
         return """
-            \(lines)\(each: preview.commands, self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden))</p>")\
+            \(lines)\(each: preview.commands, self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden)) \(self.allChanges)</p>")\
             \(effects)\(if: self.set.conflict == nil, problem ?? "")
             """
     }

@@ -30,7 +30,7 @@ struct ComingChanges: PanelView {
             return """
                 <li id="set-\(set.id.description)">\(icon: .clock)<div><p><b>\(view.title)</b>\(view.time). \
                 \(self.say("Scheduled by", "Programado por")) \(self.person(set.author))\(set.reason.isEmpty ? "" : reason).</p>\
-                \(if: index < Self.detailedMax, view.difference(of: self.key))</div>\(view.cancelButton)</li>
+                \(index < Self.detailedMax ? view.difference(of: self.key) : view.allChanges)</div>\(view.cancelButton)</li>
                 """
         }
         let hidden = self.sets.count - rows.count

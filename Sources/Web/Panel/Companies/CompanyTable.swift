@@ -1,6 +1,7 @@
 internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Service
 
 /// One page of companies, with the flags that each can get.
 struct CompanyTable: PanelView {

@@ -72,7 +72,7 @@ struct FlagHistoryPage: PanelPage {
                 && row.before?.release == nil && row.after.release == nil
                 && row.before?.phase == row.after.phase
             return isSafe
-                ? self.undoButton(self.flag.key, row.revision)
+                ? ChangeUndoAction(context: self.context).button(row.revision)
                 : "<span class=\"any\">\(self.say("current", "actual"))</span>"
         }
         // Only a rollback or a completion leads back to a draft.

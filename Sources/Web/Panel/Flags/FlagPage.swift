@@ -29,7 +29,7 @@ struct FlagPage: PanelPage {
     var scripts: [String] { ["charts.js"] }
 
     var contents: HTML {
-        let reach = UserSample(self.context, for: [self.flag]).reach(of: self.flag)
+        let reach = self.store.reach(of: self.flag, in: self.environment)
         return """
             \(self.flagCrumbs())\(self.switchForm)
             \(self.summary(reach))
@@ -51,7 +51,7 @@ struct FlagPage: PanelPage {
             """
     }
 
-    private func summary(_ reach: UserSample.Reach) -> HTML {
+    private func summary(_ reach: ReachEstimate) -> HTML {
         let (flag, words) = (self.flag, self.flagWords)
         let lists = words.audience(flag.audience)
         let audience = lists.count > 1 ? self.say("its audience", "su audiencia") : lists.joined()

@@ -49,18 +49,24 @@ struct FlagBulkAction: PanelAction {
     let context: PanelContext
 
     /// The controls; the first button is the one that Enter presses.
-    var bar: HTML {
+    func bar(isArchived: Bool) -> HTML {
         let (percentage, tag) = (
             self.say("Percentage", "Porcentaje"), self.say("Add a tag", "Agregar etiqueta")
         )
-        return """
-            <div class="bulk" data-picked><b>\(self.say("Selected:", "Selección:")) <span data-n></span></b>
+        let edits: HTML = """
             <input name="rollout" size="9" inputmode="decimal" aria-label="\(percentage)" placeholder="\(percentage)">
             <input name="tag" size="13" aria-label="\(tag)" placeholder="\(tag)">
             <button class="button"\(self.needs(.prepare))>\(self.say("Apply…", "Aplicar…"))</button>
             <button class="button" name="do" value="on"\(self.needs(.release))>\(self.say("Turn on…", "Encender…"))</button>
             <button class="button" name="do" value="off"\(self.needs(.release))>\(self.say("Turn off…", "Apagar…"))</button>
             <button class="button" name="do" value="archive"\(self.needs(.prepare))>\(self.say("Archive…", "Archivar…"))</button>
+            """
+        let unarchive: HTML = """
+            <button class="button" name="do" value="unarchive"\(self.needs(.release))>\(self.say("Unarchive…", "Desarchivar…"))</button>
+            """
+        return """
+            <div class="bulk" data-picked><b>\(self.say("Selected:", "Selección:")) <span data-n></span></b>
+            \(isArchived ? unarchive : edits)
             <button class="icon" type="reset" aria-label="\(self.say("Select none", "Quitar la selección"))">\(icon: .x)</button></div>
             """
     }
@@ -72,10 +78,14 @@ struct FlagBulkAction: PanelAction {
                 self.say("Select at most \(limit) flags.", "Selecciona como máximo \(limit) flags.")
             )
         }
-        let flags = try keys.map(self.flag(named:))
+        var flags = try keys.map(self.flag(named:))
+        if form["do"] == "unarchive" {
+            // A prerequisite was archived after the flags that need it, and must return before them.
+            flags = flags.filter(\.isArchived).sorted { $0.revision > $1.revision }
+        }
+        let all = self.count(flags.count, ("flag", "flags"), ("flag", "flags"))
         var change = PanelChange(
-            title: self.say("Change ", "Cambiar ")
-                + self.count(flags.count, ("flag", "flags"), ("flag", "flags")),
+            title: self.say("Change \(all)", "Cambiar \(all)"),
             verb: self.here("Save", "Guardar"),
             writes: try flags.flatMap { try self.writes(for: $0, form) }
         )
@@ -83,6 +93,10 @@ struct FlagBulkAction: PanelAction {
         if self.hasChangeSets { change.undo = ChangeUndoAction(context: self.context).button }
         if form["do"] == "archive" {
             self.describeArchiving(flags.filter { !$0.isArchived }, in: &change)
+        } else if form["do"] == "unarchive" {
+            change.title = self.say("Unarchive \(all)", "Desarchivar \(all)")
+            change.verb = self.here("Unarchive \(all)", "Desarchivar \(all)")
+            change.effect = self.say("The flags return turned off.", "Los flags vuelven apagados.")
         }
         return change
     }
@@ -122,6 +136,14 @@ struct FlagBulkAction: PanelAction {
                     basedOn: flag.revision
                 )
             ]
+        case "unarchive":
+            let command = Command.restoreFlag(
+                self.environment,
+                flag.key,
+                definition,
+                from: flag.revision
+            )
+            return [WriteRequest(command: command, basedOn: flag.revision)]
         case "on", "off":
             definition = try FlagSwitchAction(context: self.context).definition(
                 of: flag,

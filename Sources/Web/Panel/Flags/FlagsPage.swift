@@ -110,7 +110,7 @@ struct FlagsPage: PanelPage {
             <th class="ch r" aria-sort="descending">\(self.say("Changed", "Cambio"))\(icon: .fall)</th>\
             <th class="sw r"><span class="sr">\(self.say("On", "Encendido"))</span></th></tr></thead>
             <tbody data-steady>\(each: flags, { self.row($0, needs) })</tbody></table>
-            \(FlagBulkAction(context: self.context).bar)</form>
+            \(FlagBulkAction(context: self.context).bar(isArchived: flags.allSatisfy(\.isArchived)))</form>
             """
     }
 

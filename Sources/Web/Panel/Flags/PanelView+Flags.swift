@@ -31,18 +31,7 @@ extension PanelView {
 
     /// The writes that give a flag another definition.
     func writes(making flag: Flag, _ definition: FlagDefinition) throws -> [WriteRequest] {
-        let (id, key) = (self.environment, flag.key)
-        let patch = try FlagPatch(from: flag.definition, to: definition)
-        let overrides = Override.changes(
-            from: flag.targeting.overrides,
-            to: definition.targeting.overrides
-        )
-        var commands: [Command] = overrides.removed.map {
-            .removeOverride(id, key, $0.level, subject: $0.subject)
-        }
-        if !patch.isEmpty { commands.append(.updateFlag(id, key, patch)) }
-        commands += overrides.set.map { .setOverride(id, key, $0) }
-        return commands.enumerated().map {
+        try definition.update(from: flag.definition, in: self.environment).enumerated().map {
             WriteRequest(command: $1, basedOn: $0 == 0 ? flag.revision : nil)
         }
     }
@@ -60,19 +49,9 @@ extension PanelView {
             writes: try self.writes(making: flag, definition)
         )
         if definition.status == flag.status, change.writes.count == 1 {
-            change.undo = { self.undoButton(flag.key, $0) }
+            change.undo = ChangeUndoAction(context: self.context).button
         }
         return change
-    }
-
-    func undoButton(_ key: FlagKey, _ revision: Revision) -> HTML {
-        let fields = [("key", key.rawValue), ("revision", revision.description)]
-        return self.button(
-            self.tell("Undo…", "Deshacer…"),
-            FlagUndoAction.self,
-            fields,
-            class: "link"
-        )
     }
 
     /// The form that all switches of a page send.

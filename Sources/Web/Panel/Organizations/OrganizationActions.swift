@@ -161,6 +161,6 @@ extension PanelView {
 extension PanelForm {
     /// The base of an object and of one of its members, so that each can be merged field by field.
     static func base(_ object: some Documented, and member: some Documented) -> HTML {
-        .hidden([("_base", "\(ThreeWayMerge.base(of: object)) \(ThreeWayMerge.base(of: member))")])
+        .hidden([("_base", "\(FormMerge.base(of: object)) \(FormMerge.base(of: member))")])
     }
 }

@@ -1,5 +1,6 @@
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The reach of one flag, in words.
 struct ReachWords: PanelView {

@@ -17,7 +17,7 @@ struct ReachView: PanelView {
     }
 
     /// `about 31,000 users in 1,240 companies`; a percentage while no user was counted.
-    func words(_ part: UserSample.Part) -> HTML {
+    func words(_ part: SampleShare) -> HTML {
         guard part.users > 0 else {
             return self.tell("nobody in the sample", "nadie de la muestra")
         }
@@ -41,7 +41,7 @@ struct ReachView: PanelView {
         return Int(exactly: (number / unit).rounded() * unit) ?? 0
     }
 
-    func bar(_ reach: UserSample.Reach) -> HTML {
+    func bar(_ reach: ReachEstimate) -> HTML {
         let served = Int((reach.served.users * 100).rounded())
         let outside = min(100 - served, Int((reach.outside.users * 100).rounded()))
         return """
@@ -56,20 +56,10 @@ struct ReachView: PanelView {
 
     /// Who gets another result after a dry run; empty if it changes no existing flag.
     func effect(of run: DryRun) -> HTML {
-        let changes = run.previews.prefix(PanelLimits.differencesMax).compactMap {
-            preview -> Change.Item? in
-            if preview.kind == "segment" { return .segmentRemoved(preview.subject) }
-            return preview.kind == "flag"
-                ? self.store.flag(self.environment, FlagKey(preview.subject)).map { .flag($0) }
-                : nil
-        }.map { Change(revision: .zero, environment: self.environment, item: $0) }
-        let edited = Set(run.previews.map(\.subject))
-        let all = self.store.flags(affectedBy: changes, in: self.environment)
-        let keys =
-            all.filter { edited.contains($0.rawValue) }
-            + all.filter { !edited.contains($0.rawValue) }
+        let previews = Array(run.previews.prefix(PanelLimits.differencesMax))
+        let keys = self.store.flags(reachedBy: previews, in: self.environment)
         guard !keys.isEmpty else { return "" }
-        let isNamed = keys.count > 1 || !edited.contains(keys[0].rawValue)
+        let isNamed = keys.count > 1 || !previews.contains { $0.subject == keys[0].rawValue }
         return """
             <div class="affected"><h3>\(self.say("Affected users", "Usuarios afectados"))</h3>
             \(each: keys.prefix(Self.flagsMax), { self.effect(on: $0, run.store, isNamed: isNamed) })
@@ -83,35 +73,20 @@ struct ReachView: PanelView {
 
     private func effect(on key: FlagKey, _ after: CallerView, isNamed: Bool) -> HTML {
         guard let old = self.store.flag(self.environment, key),
-            let new = after.flag(self.environment, key)
+            let new = after.flag(self.environment, key),
+            let change = self.store.reachChange(of: key, in: self.environment, until: after)
         else { return "" }
-        let sample = UserSample(self.context, for: [old, new])
-        let pairs = Array(
-            zip(sample.evaluate(key, in: self.store), sample.evaluate(key, in: after))
-        )
-        let gain = sample.part(
-            pairs.map { $0.value != $1.value && !old.isServed(by: $0) && new.isServed(by: $1) }
-        )
-        let loss = sample.part(
-            pairs.map { $0.value != $1.value && old.isServed(by: $0) && !new.isServed(by: $1) }
-        )
-        let other = sample.part(
-            pairs.map { $0.value != $1.value && old.isServed(by: $0) == new.isServed(by: $1) }
-        )
-        let changed = zip(sample.users, pairs).filter { $1.0.value != $1.1.value }
-        var seen: Set<Int?> = [nil]
-        let examples = changed.filter { seen.insert($0.0.company).inserted }.prefix(isNamed ? 0 : 3)
-            .compactMap { user, pair -> HTML? in
-                guard let user = user.context else { return nil }
-                let traits = [user.plan, user.region, user.role].filter { !$0.isEmpty }
-                return """
-                    <li><span><b>\(self.say("A user of", "Un usuario de")) \(user.company)</b><small>\(traits.joined(separator: ", "))</small></span><span data-result>\
-                    \(FlagWords.variation(pair.0.variation ?? "–", of: old))\(icon: .right)\(FlagWords.variation(pair.1.variation ?? "–", of: new))</span></li>
-                    """
-            }
+        let (gain, loss, other) = (change.gain, change.loss, change.other)
+        let examples = change.examples.prefix(isNamed ? 0 : 3).map { user, before, after -> HTML in
+            let traits = [user.plan, user.region, user.role].filter { !$0.isEmpty }
+            return """
+                <li><span><b>\(self.say("A user of", "Un usuario de")) \(user.company)</b><small>\(traits.joined(separator: ", "))</small></span><span data-result>\
+                \(FlagWords.variation(before ?? "–", of: old))\(icon: .right)\(FlagWords.variation(after ?? "–", of: new))</span></li>
+                """
+        }
         return """
             <p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\
-            \(if: changed.isEmpty, self.tell("For now, nobody in the sample gets a different result.", "Por ahora, nadie de la muestra recibe otro resultado."))
+            \(if: change.isEmpty, self.tell("For now, nobody in the sample gets a different result.", "Por ahora, nadie de la muestra recibe otro resultado."))
             \(if: gain.users > 0, "\(self.say("Will also get it", "También lo recibirán")): \(self.words(gain)).")
             \(if: loss.users > 0, "<span class=\"loses\">\(self.say("Will lose it", "Lo perderán")): \(self.words(loss)).</span>")
             \(if: other.users > 0, "\(self.say("Will get another value", "Recibirán otro valor")): \(self.words(other)).")</p>

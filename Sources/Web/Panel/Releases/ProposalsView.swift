@@ -40,7 +40,7 @@ struct ProposalsView: PanelView {
             let author = self.person(proposal.proposedBy)
             return """
                 <li>\(self.format.time(proposal.finishedAt ?? proposal.proposedAt))<span><b>\(self.person(proposal.finishedBy))</b> \(verb) \
-                \(self.say("the proposal of \(author) for", "la propuesta de \(author) para")) \(self.subject(of: proposal)) \
+                \(self.say("the proposal of \(author) for", "la propuesta de \(author) para")) \(self.subject(of: proposal))\(self.sequel(of: proposal)) \
                 <span class="any">\(proposal.finishedReason)</span></span></li>
                 """
         }
@@ -48,7 +48,22 @@ struct ProposalsView: PanelView {
             "\(if: !rows.isEmpty, "<section id=\"decided\"><h2>\(self.say("Last decisions", "Últimas decisiones"))</h2><ol class=\"log\">\(rows)</ol></section>")"
     }
 
-    /// What approving it would change.
+    /// The state of an approved set that is not applied; empty for other proposals.
+    private func sequel(of proposal: Proposal) -> HTML {
+        guard proposal.state == .applied, let view = self.changeSet(of: proposal) else { return "" }
+        return switch view.set.state {
+        case .scheduled:
+            self.tell(
+                ". It is scheduled for \(view.time).",
+                ". Está programada para el \(view.time)."
+            )
+        case .cancelled: self.tell(". It was cancelled later.", ". Se canceló después.")
+        case .failed: self.tell(". It did not run.", ". No se ejecutó.")
+        default: ""
+        }
+    }
+
+    /// The differences that approving it would make.
     func difference(_ proposal: Proposal) -> HTML {
         let (view, id) = (DifferenceView(context: self.context), self.environment)
         if let set = self.changeSet(of: proposal) {
@@ -98,7 +113,7 @@ struct ProposalsView: PanelView {
     /// The differences and effects of a proposal, as far as they are cheap unless `isDetailed`.
     private func details(_ proposal: Proposal, isDetailed: Bool) -> HTML {
         if let set = self.changeSet(of: proposal) {
-            return isDetailed ? self.difference(set, showsEffects: true) : ""
+            return isDetailed ? self.difference(set, showsEffects: true) : set.allChanges
         }
         let effects = (isDetailed ? self.store.impact(of: proposal).notes : []).map {
             note -> HTML in "<p>\(HTML.message(note.text, in: self.format.language)).</p>"

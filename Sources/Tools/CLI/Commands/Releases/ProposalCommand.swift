@@ -36,7 +36,7 @@ struct ProposalCommand: AsyncParsableCommand {
                 "JSON fields: proposals (in the format of 'proposal show', without changes)."
         )
 
-        @ArgumentParser.Flag(help: "Include proposals that were applied or rejected.")
+        @ArgumentParser.Flag(help: "Include proposals that were approved or rejected.")
         var finished = false
 
         @ArgumentParser.Flag(
@@ -71,7 +71,13 @@ struct ProposalCommand: AsyncParsableCommand {
                     organization: environment.organization
                 ).environments
                 let needed = environments.first { $0.id == environment }?.approvals
-                return ProposalRendering.document(response, needed: Int(needed ?? 1))
+                var sets: [ChangeSet] = []
+                if response.proposals.contains(where: \.isApprovedSet) {
+                    var request = ChangeSetsRequest(organization: environment.organization)
+                    request.includeFinished = true
+                    sets = try await session.client.portions(request).changeSets
+                }
+                return ProposalRendering.document(response, needed: Int(needed ?? 1), sets: sets)
             }
         }
     }
@@ -214,7 +220,7 @@ enum ProposalDecisions {
     enum Approve: ProposalDecision {
         static let name = "approve"
         static let abstract =
-            "Approve a proposal of somebody else. The last approval that it needs applies it."
+            "Approve a proposal of somebody else. The last approval that it needs applies or schedules it."
         static let isApproved = true
     }
 

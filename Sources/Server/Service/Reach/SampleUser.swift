@@ -1,17 +1,17 @@
-package import FlagStore
-package import Flags
+internal import FlagStore
+internal import Flags
 
 /// A made-up user on whom flags are evaluated to estimate their reach.
 ///
 /// Callers without `readTenancy` get estimates from real companies too, but cannot read these.
-package struct SampleUser: Sendable {
+struct SampleUser: Sendable {
     /// The position of the user's company in the sample; `nil` for a user without one.
-    package let company: Int?
+    let company: Int?
     private var hidden: EvaluationContext
     private let isReadable: Bool
 
     /// Creates a user without a company.
-    package init(plan: String, region: String) {
+    init(plan: String, region: String) {
         self.company = nil
         self.hidden = EvaluationContext(targetingKey: "", plan: plan, region: region)
         self.isReadable = true
@@ -30,28 +30,24 @@ package struct SampleUser: Sendable {
     }
 
     /// `nil` if the caller may not read the user's company.
-    package var context: EvaluationContext? { self.isReadable ? self.hidden : nil }
+    var context: EvaluationContext? { self.isReadable ? self.hidden : nil }
 
     /// Another user of the same company.
-    package func colleague(_ targetingKey: String, role: String) -> SampleUser {
+    func colleague(_ targetingKey: String, role: String) -> SampleUser {
         var user = self
         user.hidden.targetingKey = targetingKey
         user.hidden.role = role
         return user
     }
 
-    package func evaluate(
-        _ flag: CompiledFlag,
-        now: Timestamp,
-        in view: EnvironmentView
-    ) -> Evaluation {
+    func evaluate(_ flag: CompiledFlag, now: Timestamp, in view: EnvironmentView) -> Evaluation {
         flag.evaluate(self.hidden, now: now, in: view)
     }
 }
 
 extension CallerView {
     /// One user of each of the first companies of an environment's organization.
-    package func sampleUsers(in environment: EnvironmentID, limit: Int) -> [SampleUser] {
+    func sampleUsers(in environment: EnvironmentID, limit: Int) -> [SampleUser] {
         let organization = environment.organization
         let isReadable = self.caller.authority.permits(.readTenancy, organization: organization)
         var users: [SampleUser] = []

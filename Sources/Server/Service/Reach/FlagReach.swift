@@ -1,8 +1,8 @@
-internal import FlagStore
-internal import Flags
+package import FlagStore
+package import Flags
 
-/// What a flag gives to the users of a plan or a company, apart from individually targeted users.
-enum FlagReach: Equatable {
+/// The users of a plan or a company who get a flag, apart from individually targeted users.
+package enum FlagReach: Equatable {
     /// An override decides.
     case overridden(Override)
     case nobody
@@ -13,7 +13,7 @@ enum FlagReach: Equatable {
     case dependsOnUser
 
     /// Evaluates a flag for a context without a user; its empty fields count as unknown.
-    init(
+    package init(
         _ compiled: CompiledFlag,
         for known: EvaluationContext,
         in view: EnvironmentView,
@@ -75,7 +75,7 @@ enum FlagReach: Equatable {
     }
 
     /// Whether any user can get something other than the off variation.
-    func isAvailable(_ flag: Flag) -> Bool {
+    package func isAvailable(_ flag: Flag) -> Bool {
         if case .overridden(let override) = self {
             override.variation != flag.offVariation
         } else {
@@ -86,7 +86,7 @@ enum FlagReach: Equatable {
 
 extension Flag {
     /// The override of one subject, by binary search: a flag keeps its overrides sorted.
-    func override(at level: OverrideLevel, subject: String) -> Override? {
+    package func override(at level: OverrideLevel, subject: String) -> Override? {
         var rest = self.targeting.overrides[...]
         while !rest.isEmpty {
             let middle = rest.startIndex + rest.count / 2

@@ -3,37 +3,6 @@ internal import BanderaWire
 internal import Flags
 internal import Service
 
-/// Takes one change of a flag back, and keeps those that came after it.
-struct FlagUndoAction: PanelAction {
-    static let name = "flag-undo"
-    static let right = AccessAction.prepare
-    let context: PanelContext
-
-    func change(_ form: PanelForm) async throws -> PanelChange {
-        let (flag, revision) = (try self.flag(named: form["key"]), try form.revision("revision"))
-        let request = HistoryRequest(
-            environment: self.environment,
-            key: flag.key,
-            limit: 1,
-            before: Revision(revision.rawValue + 1)
-        )
-        guard let row = try await self.context.ask(request).rows.first, row.revision == revision,
-            let before = row.before
-        else { throw Status(code: .notFound) }
-        let merge = ThreeWayMerge(
-            base: ThreeWayMerge.base(of: row.after.definition),
-            choices: form.choices
-        )
-        let name = self.format.revision(revision)
-        return try self.change(
-            of: flag,
-            to: merge.merge(before.definition, with: flag.definition, by: flag.updatedBy),
-            title: self.say("Undo \(name) of \(flag.key)", "Deshacer \(name) de \(flag.key)"),
-            verb: self.here("Undo", "Deshacer")
-        )
-    }
-}
-
 /// Restores a flag to an earlier revision.
 struct FlagRestoreAction: PanelAction {
     static let name = "flag-restore"

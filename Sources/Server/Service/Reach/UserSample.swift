@@ -1,44 +1,29 @@
 internal import FlagStore
 internal import Flags
-internal import Service
 
 /// Made-up users of an organization's companies, on whom flags are evaluated to estimate their reach.
 ///
 /// The cluster counts users but does not store them. The sample spreads evenly over the companies,
 /// and over the roles that the flags name.
 struct UserSample {
-    /// A part of the sample, as shares from 0 to 1.
-    struct Part {
-        var users = 0.0
-        var companies = 0.0
-    }
-
-    /// How a flag divides the sample.
-    struct Reach {
-        /// Those who get another variation than the off variation.
-        let served: Part
-        /// Those whom the audience excludes.
-        let outside: Part
-    }
-
     private static let size = 2_000
     private static let companiesMax = 500
     private static let flagsMax = 100
     /// Flags with costly rules are evaluated for fewer users.
     private static let timeMax = Duration.milliseconds(50)
 
-    private let context: PanelContext
+    private let environment: EnvironmentID
     let users: [SampleUser]
 
-    init(_ context: PanelContext, for flags: [Flag]) {
-        self.context = context
-        let flags = Self.withPrerequisites(flags, in: context)
+    init(for flags: [Flag], in environment: EnvironmentID, of store: CallerView) {
+        self.environment = environment
+        let flags = Self.withPrerequisites(flags) { store.flag(environment, $0) }
         // The empty text stands for all values that no flag names.
         let named = { (attribute: String, list: KeyPath<Audience, [String]>) in
             Set(flags.flatMap { $0.audience[keyPath: list] + $0.values(of: attribute) } + [""])
                 .sorted()
         }
-        var kinds = context.store.sampleUsers(in: context.environment, limit: Self.companiesMax)
+        var kinds = store.sampleUsers(in: environment, limit: Self.companiesMax)
         if kinds.isEmpty {
             let regions = named("region", \.regions).prefix(20)
             kinds = named("plan", \.plans).prefix(20).flatMap { plan in
@@ -52,19 +37,19 @@ struct UserSample {
         }
     }
 
-    private static func withPrerequisites(_ flags: [Flag], in context: PanelContext) -> [Flag] {
+    private static func withPrerequisites(_ flags: [Flag], _ find: (FlagKey) -> Flag?) -> [Flag] {
         var (all, seen, next) = (flags, Set(flags.map(\.key)), 0)
         while next < all.count, all.count < Self.flagsMax {
             all += all[next].targeting.prerequisites.filter { seen.insert($0.flag).inserted }
-                .compactMap { context.store.flag(context.environment, $0.flag) }
+                .compactMap { find($0.flag) }
             next += 1
         }
         return all
     }
 
-    /// What a flag gives the users, from the first on, as far as the time allows.
+    /// The results of a flag for the users, from the first on, as far as the time allows.
     func evaluate(_ key: FlagKey, in store: CallerView) -> [Evaluation] {
-        guard let view = store.view(of: self.context.environment),
+        guard let view = store.view(of: self.environment),
             let stored = view.compiledFlag(key)
         else { return [] }
         let buckets = stored.flag.rolloutHashing.share(below: stored.flag.rollout.thousandths)
@@ -83,7 +68,7 @@ struct UserSample {
                 dividingBy: 1
             )
             results.append(
-                user.evaluate(extremes[place < share ? 1 : 0], now: self.context.now, in: view)
+                user.evaluate(extremes[place < share ? 1 : 0], now: store.now, in: view)
             )
             if results.count.isMultiple(of: 16), .now > deadline { break }
         }
@@ -91,21 +76,13 @@ struct UserSample {
     }
 
     /// The part for which a mark is set; there is one for each evaluated user.
-    func part(_ marks: [Bool]) -> Part {
-        guard marks.contains(true) else { return Part() }
+    func part(_ marks: [Bool]) -> SampleShare {
+        guard marks.contains(true) else { return SampleShare() }
         let companies = self.users.prefix(marks.count).map(\.company)
         let marked = zip(companies, marks).filter(\.1).map(\.0)
-        return Part(
+        return SampleShare(
             users: Double(marked.count) / Double(marks.count),
             companies: Double(Set(marked).count) / Double(Set(companies).count)
-        )
-    }
-
-    func reach(of flag: Flag) -> Reach {
-        let results = self.evaluate(flag.key, in: self.context.store)
-        return Reach(
-            served: self.part(results.map(flag.isServed)),
-            outside: self.part(results.map { $0.reason == .default })
         )
     }
 }
@@ -114,14 +91,10 @@ extension Flag {
     /// The values of an attribute that its rules and overrides name.
     fileprivate func values(of attribute: String) -> [String] {
         self.targeting.rules.flatMap(\.clauses)
-            .filter { $0.attribute == attribute && $0.comparison != .position }.flatMap(
-                RuleFields.lines
-            )
+            .filter { $0.attribute == attribute && $0.comparison != .position }.flatMap(\.values)
+            .compactMap { value -> String? in
+                if case .string(let text) = value { text } else { nil }
+            }
             + self.targeting.overrides.filter { $0.level.rawValue == attribute }.map(\.subject)
-    }
-
-    /// Whether an evaluation gives the feature.
-    func isServed(by evaluation: Evaluation) -> Bool {
-        evaluation.variation.map { $0 != self.offVariation } ?? false
     }
 }

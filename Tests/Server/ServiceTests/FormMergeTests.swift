@@ -1,9 +1,8 @@
-internal import Flags
-internal import Testing
+import Flags
+import Service
+import Testing
 
-@testable internal import Panel
-
-struct ThreeWayMergeTests {
+struct FormMergeTests {
     private func plan(_ name: String, _ description: String = "") -> Plan {
         Plan(organization: "acme", id: "PRO", name: name, description: description)
     }
@@ -11,7 +10,7 @@ struct ThreeWayMergeTests {
     /// The empty text is a field that the document leaves out.
     @Test(arguments: ["", "a", "b"], ["", "a", "b"])
     func eachFieldComesFromTheSideThatChangedIt(base: String, mine: String) throws {
-        let merge = ThreeWayMerge(base: ThreeWayMerge.base(of: self.plan(base)), choices: [])
+        let merge = FormMerge(base: FormMerge.base(of: self.plan(base)), choices: [])
         for theirs in ["", "a", "b"] {
             let merged = try? merge.merge(
                 self.plan(mine),
@@ -27,9 +26,9 @@ struct ThreeWayMergeTests {
 
     @Test(arguments: [true, false])
     func aChoiceHoldsUntilTheOtherSideChangesAgain(keepsMine: Bool) throws {
-        let choice = ThreeWayMerge.choice(mine: keepsMine, "name", theirs: "theirs")
-        let merge = ThreeWayMerge(
-            base: ThreeWayMerge.base(of: self.plan("base")),
+        let choice = FormMerge.choice(mine: keepsMine, "name", theirs: "theirs")
+        let merge = FormMerge(
+            base: FormMerge.base(of: self.plan("base")),
             choices: [choice]
         )
         #expect(
