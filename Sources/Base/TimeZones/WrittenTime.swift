@@ -53,6 +53,11 @@ public struct WrittenTime: Equatable, Sendable {
     }
 }
 
+extension TimeZoneRules {
+    /// A moment for messages, such as `2026-12-24T18:00:00.000-06:00 (America/Mexico_City)`.
+    package func text(_ moment: Timestamp) -> String { "\(self.rfc3339(moment)) (\(self.name))" }
+}
+
 private struct TimeReader {
     private let text: String
     private var rest: DigitReader

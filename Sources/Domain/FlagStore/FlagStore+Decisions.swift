@@ -15,7 +15,15 @@ extension FlagStore {
         try Self.checkBase(stamp, .proposal(id), changedAt: before.revision)
         switch before.state {
         case .open: break
-        case .applied: throw Refusal(code: .illegalTransition, message: .proposalApplied(id))
+        case .applied:
+            let message: Phrase =
+                switch self.changeSet(of: before)?.set.state {
+                case .scheduled: .approvedAndScheduled(id, id)
+                case .cancelled: .changeSetCancelled(id)
+                case .failed: .changeSetEnded(id)
+                default: .proposalApplied(id)
+                }
+            throw Refusal(code: .illegalTransition, message: message)
         case .rejected: throw Refusal(code: .illegalTransition, message: .proposalRejected(id))
         case .outdated: throw Refusal(code: .illegalTransition, message: .proposalOutdated(id))
         }
@@ -187,8 +195,11 @@ extension Proposal {
     /// The reason of the change, and who approved it, if there is room for it.
     fileprivate var recordedReason: String {
         let names = self.approvals.map { RecordedActor(actor: $0.actor, token: $0.token).words }
-        let decision = "proposal \(self.id), approved by \(names.joined(separator: ", "))"
-        let whole = self.reason.isEmpty ? decision : "\(self.reason) (\(decision))"
+        let list = names.joined(separator: ", ")
+        let phrase: Phrase =
+            self.reason.isEmpty
+            ? .approval(self.id, list) : .reasonWithApproval(self.reason, self.id, list)
+        let whole = phrase.english
         return whole.utf8.count <= FlagsLimits.reasonBytesMax ? whole : self.reason
     }
 }

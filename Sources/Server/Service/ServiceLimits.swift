@@ -71,4 +71,6 @@ package enum ServiceLimits {
     /// How often a node repeats which older clients it has, and how long the others believe that.
     static let levelsRepeatMilliseconds: UInt64 = 2_000
     static let levelsExpiryMilliseconds: UInt64 = 8_000
+    /// The time within which the same changes with the same duration are a repeated request.
+    static let repeatedScheduleMillisecondsMax: Int64 = 300_000
 }

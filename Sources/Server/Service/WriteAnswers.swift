@@ -104,8 +104,7 @@ extension WriteRequest: ServedRequest {
         let warnings =
             warnings
             + store.waitingWarnings(about: self.command, stamp: stamp) { time in
-                let name = store.organization(self.command.organization)?.timeZone
-                return (name.flatMap(zone) ?? .utc).rfc3339(time)
+                store.text(time, of: self.command.organization, zone)
             }
         var answer = WriteResponse(revision: .zero, warnings: warnings.map(\.english))
         guard self.isDryRun || self.command.mayAffectUsers else { return answer }

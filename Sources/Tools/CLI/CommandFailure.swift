@@ -36,6 +36,9 @@ extension CommandFailure {
     init(_ error: BanderaError, doing what: String) {
         let sentence = "\(what): \(error.message)"
         switch error.code {
+        case .unauthorized where error.message.contains(": somebody else must "):
+            // No role or token allows one's own approval.
+            self.init(.unauthorized, sentence)
         case .unauthorized:
             self.init(
                 .unauthorized,

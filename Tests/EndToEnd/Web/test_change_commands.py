@@ -3,11 +3,11 @@
 import json
 import os
 import subprocess
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta, timezone
 
 import pytest
 
-from cluster import Organization
+from cluster import Organization, wait_until
 from terminal import Terminal
 
 DAY = (date.today() + timedelta(days=30)).isoformat()
@@ -238,3 +238,81 @@ def test_a_terminal_asks_before_a_promotion_takes_a_feature_away(shop, answer, s
         terminal.press(answer)
         assert terminal.process.wait(60) == status
     assert shop.flag("pay")["rollout_percentage"] == rollout
+
+
+def test_a_duration_is_a_time_and_its_repetition_is_the_same_set(shop):
+    shop.create_flag("pay")
+    first = shop.do("flag", "rollout", "pay", "50", "--at", "2d12h")
+    ahead = datetime.fromisoformat(first["at"]) - datetime.now(timezone.utc)
+    assert first["state"] == "scheduled" and abs(ahead - timedelta(hours=60)) < timedelta(hours=1)
+    address = f"/api/v1/environments/{shop.name}/production/flags/pay?at=2d12h"
+    again = shop.operator.change("PATCH", address, {"rollout_percentage": 50})
+    assert (again["id"], again["at"], again["repeated"]) == (first["id"], first["at"], True)
+    assert shop.do("flag", "rollout", "pay", "50", "--at", "3d")["id"] != first["id"]
+    for time, words in {"0s": "has passed", "2x": "not a duration", "731d": "days ahead", "99999999999d": "days ahead"}.items():
+        assert words in shop.refusal("flag", "disable", "pay", "--at", time)
+
+
+def test_times_of_schedules_are_in_the_zone_of_the_organization(shop):
+    shop.do("organization", "put", shop.name, "--time-zone", "America/Mexico_City")
+    shop.create_flag("pay")
+    ana = shop.member("ana", environment="production")
+    for day in ("2024-01-01", "2999-01-01"):
+        refusal = shop.refusal("flag", "disable", "pay", "--at", f"{day} 01:00", **ana)
+        assert f"{day}T01:00:00" in refusal and "-06:00 (America/Mexico_City)" in refusal and "Z" not in refusal
+    shop.do("flag", "rollout", "pay", "50", "--at", LATER, **ana)
+    assert f"{DAY}T09:00:00" in shop.run("schedule", "list", output="table", **ana).stdout
+    assert f"{DAY}T09:00:00" in shop.run("flag", "rollout", "pay", "5", **ana).stderr
+    wait_until(lambda: shop.do("alert", "list")["alerts"], 60)
+    table = shop.run("alert", "list", output="table", **ana).stdout
+    assert f"scheduled for {DAY}T09:00:00" in table and table.count("-06:00") == 2
+
+
+def test_approving_shows_the_whole_set_and_the_schedule_that_it_stops(shop):
+    ana, eva = shop.member("ana"), shop.member("eva")
+    for key in ("one", "two"):
+        shop.stage(key, description="new")
+        shop.create_flag(key)
+    waiting = shop.do("flag", "update", "one", "--description", "later", "--at", LATER)["id"]
+    proposal = shop.do("flag", "promote", "one", "two", *PROMOTE, "--propose", **ana)["id"]
+    own = shop.run("proposal", "approve", proposal, **ana)
+    assert own.returncode == 4 and "somebody else must" in own.stderr and "new token" not in own.stderr
+    result = shop.run("proposal", "approve", proposal, output="table", **eva)
+    assert f"stops change set {waiting}" in result.stderr
+    assert all(words in result.stdout for words in ("~ flag one", "~ flag two", f"bandera undo {proposal}"))
+
+
+def test_an_approved_set_that_waits_is_cancelled_not_rejected(shop):
+    ana, eva = shop.member("ana"), shop.member("eva")
+    shop.create_flag("pay")
+    proposal = shop.do("flag", "rollout", "pay", "50", "--propose", "--at", LATER, **ana)["id"]
+    text = shop.run("proposal", "approve", proposal, output="table", **eva).stdout
+    assert "rollout_percentage: 100 -> 50" in text and f"scheduled change set {proposal} for {DAY}" in text
+    assert f"bandera schedule cancel {proposal}" in shop.refusal("proposal", "reject", proposal, **eva)
+    shop.do("schedule", "cancel", proposal, **eva)
+    assert "was cancelled" in shop.refusal("proposal", "reject", proposal, **eva)
+
+
+def test_only_an_explicit_environment_narrows_schedules_and_alerts(shop):
+    shop.create_flag("pay")
+    shop.stage("pay")
+    for place in ("production", "staging"):
+        shop.do("flag", "emergency-rollback", "pay", place=place)
+        shop.do("flag", "update", "pay", "--description", "later", "--at", LATER, place=place)
+    for command, member in (("schedule", "change_sets"), ("alert", "alerts")):
+        (found,) = shop.do(command, "list", place="staging")[member]
+        assert "staging" in str(found) and "production" not in str(found)
+        variables = os.environ | {"BANDERA_ENVIRONMENT": f"{shop.name}/staging"}
+        listed = subprocess.check_output(["bandera", command, "list", "--organization", shop.name], env=variables, timeout=120)
+        assert len(json.loads(listed)[member]) == 2
+
+
+def test_targets_and_prerequisites_are_removed_as_they_were_added(shop):
+    shop.create_flag("base")
+    shop.create_flag("pay")
+    shop.do("flag", "update", "pay", "--add-target", "on=u1,u2,u3,on=u3", "--add-prerequisite", "base=on,off")
+    assert "on=u1" in shop.refusal("flag", "update", "pay", "--remove-target", "off=u1")
+    shop.refusal("flag", "update", "pay", "--remove-prerequisite", "base=off")
+    shop.do("flag", "update", "pay", "--remove-target", "on=u1,u2", "--remove-target", "on=u3", "--remove-prerequisite", "base=on,off")
+    flag = shop.flag("pay")
+    assert [target["values"] for target in flag["targets"]] == [["u3"]] and not flag.get("prerequisites")

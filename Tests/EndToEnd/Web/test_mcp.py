@@ -137,7 +137,11 @@ def test_sets_are_made_in_staging_and_proposed_in_production(team, assistant):
     assert assistant.data("promote_flags", **terms, **promotion)["outcome"] == "proposed"
     mixed = [changes[0] | {"key": "c"}, {"operation": "updateFlag", **team.flag, "rollout_percentage": 50}]
     assert assistant.data("change_flags", **terms, changes=mixed)["outcome"] == "proposed"
-    assert "cannot" in assistant.error("change_flags", **terms, changes=[{"operation": "deleteFlag", **team.flag}])
+    for operation in ("deleteFlag", "update_flag"):
+        error = assistant.error("change_flags", **terms, changes=[{"operation": operation, **team.flag}])
+        assert "one of: createFlag, updateFlag, archiveFlag, startRelease" in error and "deleteFlag" not in error
+    later = assistant.data("change_flags", **terms, changes=[changes[0] | {"key": "d"}], at="2d")
+    assert later["outcome"] == "scheduled"
     assert [flag["key"] for flag in assistant.data("list_flags", environment=team.staging)["flags"]] == ["a", "b"]
 
 

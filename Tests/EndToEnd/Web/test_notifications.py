@@ -169,7 +169,8 @@ def test_changes_are_reported_by_their_effect_on_users(cluster):
 def test_a_change_set_is_one_message(cluster):
     hook = cluster.channels["hook"] | {"name": "sets", "url": f"{cluster.web.url}/sets", "events": ["flag_changed", "alerts"]}
     url = f"{cluster.web.url}/staging"
-    chat = {"name": "staging", "type": "slack", "url": url, "events": ["flag_changed"], "scope": ["*/staging"], "language": "es"}
+    chat = {"name": "staging", "type": "slack", "url": url, "scope": ["*/staging"], "language": "es"}
+    chat["events"] = ["flag_changed", "alerts"]
     flag = cluster.create_flag("acme", new_name())
     cluster.http.change("PUT", f"{cluster.api}/environments/acme/staging", {})
     for node in cluster.nodes:
@@ -189,6 +190,7 @@ def test_a_change_set_is_one_message(cluster):
     assert found["counts"] == [{"action": "create", "kind": "flag", "count": 26}]
     text = eventually(lambda: cluster.web.requests["staging"])[0].json["text"]
     assert f"Conjunto de cambios: {found['id']}" in text and "set_staged" in text and keys[0] not in text
+    assert "Flag creado: set_staged" in text and "Cambios: creación (1 flag)" in text
     eventually(lambda: set(keys) <= {c["flag"] for r in cluster.web.requests["sentry"] for c in r.json["data"]})
 
     apply("--reason on", *({"key": key, "enabled": True, "status": "active", "rollout_percentage": 100} for key in keys[:2]))
@@ -202,6 +204,10 @@ def test_a_change_set_is_one_message(cluster):
     event = cluster.event("schedule_failed", "sets")
     assert event["summary"] == f"Scheduled change failed: change set {event['data']['change_set']['id']} in acme/production"
     eventually(lambda: "schedule_failed" in cluster.run("alert list -o table").stdout)
+    apply(f"--at {tomorrow}", {"key": "set_staged", "environment": "acme/staging", "description": "later", "tags": ["later"]})
+    cluster.http.change("PATCH", f"{cluster.api}/environments/acme/staging/flags/set_staged", {"description": "now", "tags": ["now"]})
+    for words in ("Acción: cambio", "cambió el flag set_staged (description, tags) en la revisión"):
+        eventually(lambda words=words: any(words in request.json["text"] for request in cluster.web.requests["staging"]))
     for node in cluster.nodes:
         cluster.reload(node)
 

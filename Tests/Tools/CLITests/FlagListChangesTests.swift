@@ -79,8 +79,8 @@ import Testing
     }
 
     @Test(arguments: [
-        ["--remove-tag", "nothing"], ["--remove-target", "on=ana"], ["--remove-target", "eva"],
-        ["--remove-prerequisite", "crm=on"], ["--add-tag", "a", "--remove-tag", "a"],
+        ["--remove-tag", "nothing"], ["--remove-target", "off=ana"], ["--remove-target", "eva"],
+        ["--remove-prerequisite", "crm=off"], ["--add-tag", "a", "--remove-tag", "a"],
         ["--add-target", "on=eva", "--add-target", "off=eva"],
     ])
     func whatIsNotThereOrNamedTwiceIsRefused(_ arguments: [String]) {

@@ -158,14 +158,18 @@ extension FlagStore {
         try self.checkRoom(for: set)
     }
 
-    /// Refuses a time in the past, or too far ahead.
-    package static func checkScheduling(_ time: Timestamp, now: Timestamp) throws(Refusal) {
+    /// Refuses a time in the past, or too far ahead; `text` writes the times of the message.
+    package static func checkScheduling(
+        _ time: Timestamp,
+        now: Timestamp,
+        text: (Timestamp) -> String = { $0.rfc3339 }
+    ) throws(Refusal) {
         guard time > now else {
-            throw Refusal(code: .invalid, message: .scheduledInPast(time.rfc3339, now.rfc3339))
+            throw Refusal(code: .invalid, message: .scheduledInPast(text(time), text(now)))
         }
         let days = ChangeSetLimits.scheduleDaysMax
         guard time <= now.advanced(by: days * 86_400_000) else {
-            throw Refusal(code: .invalid, message: .scheduledTooLate(time.rfc3339, days))
+            throw Refusal(code: .invalid, message: .scheduledTooLate(text(time), days))
         }
     }
 

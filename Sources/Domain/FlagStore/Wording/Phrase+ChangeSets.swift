@@ -62,6 +62,16 @@ extension Phrase {
         en: "change set {0} has failed, and will not run",
         es: "el conjunto de cambios {0} falló y no se ejecutará"
     )
+    static let approvedAndScheduled = Phrase(
+        en:
+            "proposal {0} is approved and waits for its time: cancel its change set instead (in the command line, 'bandera schedule cancel {1}')",
+        es:
+            "la propuesta {0} está aprobada y espera su hora: cancela su conjunto de cambios (en la línea de comandos, 'bandera schedule cancel {1}')"
+    )
+    static let changeSetCancelled = Phrase(
+        en: "change set {0} was cancelled, and will not run",
+        es: "el conjunto de cambios {0} se canceló y no se ejecutará"
+    )
     static let conflictRollback = Phrase(
         en: "{0} rolled back {1} at revision {2}",
         es: "{0} revirtió {1} en la revisión {2}"

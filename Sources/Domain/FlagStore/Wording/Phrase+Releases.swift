@@ -7,6 +7,14 @@ extension Phrase {
         en: "proposal {0} is applied: nothing is left to decide",
         es: "la propuesta {0} ya se aplicó"
     )
+    static let approval = Phrase(
+        en: "proposal {0}, approved by {1}",
+        es: "propuesta {0}, aprobada por {1}"
+    )
+    static let reasonWithApproval = Phrase(
+        en: "{0} (proposal {1}, approved by {2})",
+        es: "{0} (propuesta {1}, aprobada por {2})"
+    )
     static let proposalRejected = Phrase(
         en: "proposal {0} is rejected: nothing is left to decide",
         es: "la propuesta {0} ya se rechazó"

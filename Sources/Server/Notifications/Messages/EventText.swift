@@ -22,6 +22,12 @@ struct EventText {
             "\(alert.heading.text(in: self.language)): \(self.say("change set", "conjunto de cambios")) "
                 + "\(alert.changeSet) \(self.say("in", "en")) \(alert.environment)"
         case .alert(let alert): "\(alert.heading.text(in: self.language)): \(flag)"
+        case .flag(_, _, HistoryAction.create.rawValue):
+            "\(self.say("Flag created", "Flag creado")): \(flag)"
+        case .flag(_, _, HistoryAction.archive.rawValue):
+            "\(self.say("Flag archived", "Flag archivado")): \(flag)"
+        case .flag(_, _, HistoryAction.remove.rawValue):
+            "\(self.say("Flag deleted", "Flag eliminado")): \(flag)"
         case .flag where self.event.impact?.affectsUsers == false:
             "\(self.say("Flag edited, no effect on users", "Flag editado, sin efecto en los usuarios")): \(flag)"
         case .flag: "\(self.say("Flag changed", "Flag modificado")): \(flag)"
@@ -35,7 +41,7 @@ struct EventText {
     var details: [String] {
         var facts = [
             (self.say("By", "Por"), self.event.actor),
-            (self.say("Reason", "Motivo"), self.event.reason),
+            (self.say("Reason", "Motivo"), self.reason.text(in: self.language)),
         ]
         switch self.event.subject {
         case .alert(let alert)
@@ -47,7 +53,7 @@ struct EventText {
         case .flag(_, _, let action):
             facts +=
                 self.event.changeSet.map(self.facts) ?? [
-                    (self.say("Action", "Acción"), action),
+                    (self.say("Action", "Acción"), self.name(of: action)),
                     (self.say("Segment", "Segmento"), self.event.segment),
                 ]
             for note in self.event.impact?.notes ?? [] where note.kind != .unchanged {
@@ -59,6 +65,17 @@ struct EventText {
         }
         facts.append((self.say("Time", "Hora"), self.event.time.rfc3339))
         return facts.filter { !$0.1.isEmpty }.map { "\($0): \(Self.line($1))" }
+    }
+
+    private var reason: Phrase {
+        guard case .alert(let alert) = self.event.subject, alert.isAboutSchedule else {
+            return .reason(self.event.reason)
+        }
+        return .failure(self.event.reason, in: alert.environment)
+    }
+
+    private func name(of action: String) -> String {
+        self.say(action, HistoryAction(rawValue: action)?.spanish ?? action)
     }
 
     /// Shortens a text and keeps it on one line, so that it cannot imitate other lines.
@@ -95,7 +112,8 @@ struct EventText {
         }
         let counts = set.counts.map { tally in
             let kind = tally.kind == "flag" ? "flag" : self.say("segment", "segmento")
-            return "\(kind) \(tally.action) (\(tally.count))"
+            return
+                "\(self.name(of: tally.action)) (\(tally.count) \(kind)\(tally.count == 1 ? "" : "s"))"
         }
         return [
             // The title of a single change names its flag instead.

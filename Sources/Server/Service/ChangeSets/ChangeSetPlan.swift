@@ -14,7 +14,7 @@ package struct ChangeSetPlan: Sendable {
     /// The state after all changes, as if they were approved.
     package private(set) var after: FlagStore
     /// The time for which it is scheduled.
-    package let at: Timestamp?
+    package private(set) var at: Timestamp?
     /// The changes to commit.
     package private(set) var parts: [ChangePart] = []
     package private(set) var objects = ChangedObjects()
@@ -36,7 +36,8 @@ package struct ChangeSetPlan: Sendable {
     ) throws(Status) {
         (self.organization, self.draft, self.warnings) = (organization, draft, draft.warnings)
         (self.before, self.after) = (context.store, context.store)
-        self.at = try context.time(terms.at, of: organization)
+        let schedule = try ScheduledTime(terms.at, of: organization, in: context)
+        self.at = schedule?.time
         try Status.refusing { () throws(Refusal) in
             try FlagStore.checkSize(parts: draft.writes.count, bytes: 0)
         }
@@ -49,6 +50,8 @@ package struct ChangeSetPlan: Sendable {
             run.skip(count - 1)
         }
         (self.after, self.environmentToAsk) = (run.store, run.environmentToAsk)
+        self.at = schedule?.time(repeating: self.parts, of: organization, in: context)
+        let text = { context.store.text($0, of: organization, context.timeZone) }
         self.impact = run.store.impact(
             of: effects,
             since: context.store,
@@ -58,14 +61,13 @@ package struct ChangeSetPlan: Sendable {
         var intended = IntendedChange(asked, effects: effects)
         (intended.at, intended.source) = (self.at, draft.source)
         if terms.isProposal { intended.proposer = context.caller.actor }
-        let zone = (try? context.zone(of: organization)) ?? .utc
         self.warnings += context.store.warnings(
             about: intended,
             in: organization,
-            show: zone.rfc3339
+            show: text
         )
         if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
-            self.warnings.append(.tokenExpiresFirst(zone.rfc3339(expiry)))
+            self.warnings.append(.tokenExpiresFirst(text(expiry)))
         }
     }
 
@@ -157,22 +159,6 @@ extension PlanningContext {
         try self.demand(.release, in: environment)
         guard past <= store.applied else { throw .notYet(past, store.applied) }
         return try ledger.pastFlag(key, in: environment, asOf: past)
-    }
-
-    /// The time of a schedule as people write it; `nil` for an empty text.
-    fileprivate func time(_ text: String, of organization: String) throws(Status) -> Timestamp? {
-        guard !text.isEmpty else { return nil }
-        let zone = try self.zone(of: organization)
-        let time: Timestamp
-        do throws(FlagsError) {
-            time = try WrittenTime(parsing: text).onlyMoment(in: zone)
-        } catch {
-            throw .invalid(error.phrase)
-        }
-        try Status.refusing { () throws(Refusal) in
-            try FlagStore.checkScheduling(time, now: self.now)
-        }
-        return time
     }
 }
 

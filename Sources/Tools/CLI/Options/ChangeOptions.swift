@@ -57,7 +57,7 @@ struct WaitingOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Make the change at this time, such as '2027-03-01 09:00' in the organization's time "
-                + "zone. See 'bandera help schedule'.",
+                + "zone, or after a duration, such as 2h. See 'bandera help schedule'.",
             valueName: "time"
         )
     )

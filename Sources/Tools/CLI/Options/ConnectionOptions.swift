@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import BanderaValues
 
 /// The source of a command's connection settings.
 protocol ConnectionSource {
@@ -137,6 +138,16 @@ extension PlaceOptions {
 }
 
 extension ConnectionSource {
+    /// The environment to which --environment narrows a list of an organization; a default one does not.
+    ///
+    /// - Parameter organization: the organization that is listed; empty for any.
+    func narrowing(_ organization: String, in settings: ConnectionSettings) -> EnvironmentID? {
+        guard self.given.environment != nil, let chosen = settings.environment,
+            organization.isEmpty || organization == chosen.organization
+        else { return nil }
+        return chosen
+    }
+
     /// The settings in force: options, then environment variables, then the profile.
     ///
     /// - Parameter read: gives the bytes of a file, `nil` when it does not exist.

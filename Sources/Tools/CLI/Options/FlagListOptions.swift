@@ -28,7 +28,7 @@ struct FlagListOptions: ParsableArguments {
         name: .customLong("remove-target"),
         help: ArgumentHelp(
             "Users to remove from the individual targets. May be repeated.",
-            valueName: "user[,…]"
+            valueName: "[variation=]user[,…]"
         )
     )
     var removedTargets: [String] = []
@@ -86,7 +86,10 @@ extension FlagListOptions {
         for text in self.addedPrerequisites {
             changes.addedPrerequisites.append(try FlagTargetingOptions.prerequisite(text))
         }
-        changes.removedPrerequisites = FlagFields.names(self.removedPrerequisites) ?? []
+        // After `key=`, commas separate variations.
+        changes.removedPrerequisites = self.removedPrerequisites.flatMap {
+            $0.contains("=") ? [$0] : FlagFields.names([$0]) ?? []
+        }
         try Self.checkNamedOnce(changes.addedTags + changes.removedTags, "tag")
         try Self.checkNamedOnce(
             changes.addedTargets.flatMap(\.values) + changes.removedTargets,

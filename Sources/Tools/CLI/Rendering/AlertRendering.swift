@@ -1,11 +1,12 @@
 internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
+internal import TimeZones
 
 /// Prints alerts and the delivery of urgent changes.
 enum AlertRendering {
-    /// Alerts, a row each.
-    static func document(_ response: AlertsResponse) -> Document {
+    /// Alerts, a row each, with times in the zones of their organizations.
+    static func document(_ response: AlertsResponse, zones: [String: TimeZoneRules]) -> Document {
         let table = Table(
             [
                 .numbers("ID"), .words("ENVIRONMENT"),
@@ -14,10 +15,11 @@ enum AlertRendering {
                 .words("DELIVERED"), .words("ACKNOWLEDGED"),
             ],
             rows: response.alerts.map { alert in
-                [
+                let zone = zones[alert.environment.organization] ?? .utc
+                return [
                     alert.id.description, alert.environment.description, alert.flag.rawValue,
-                    alert.label, alert.raisedAt.rfc3339,
-                    alert.raisedBy, alert.message,
+                    alert.label, zone.rfc3339(alert.raisedAt),
+                    alert.raisedBy, self.message(of: alert, in: zone),
                     alert.deliveries.map(self.text).joined(separator: "; "),
                     alert.acknowledgedAt == nil ? "" : alert.acknowledgedBy,
                 ]
@@ -54,6 +56,16 @@ enum AlertRendering {
         )
         let done = WriteRendering.sentence(answer.change) + answer.change.effects.lines
         return Document(text: "\(done)\n\(table.text)", json: answer)
+    }
+
+    /// The stored message of a failed schedule has its time in UTC.
+    private static func message(of alert: Alert, in zone: TimeZoneRules) -> String {
+        guard alert.isAboutSchedule else { return alert.message }
+        for word in alert.message.split(whereSeparator: { $0 == " " || $0 == "," }) {
+            guard let time = try? Timestamp(parsing: String(word)) else { continue }
+            return alert.message.replacing(word, with: zone.rfc3339(time), maxReplacements: 1)
+        }
+        return alert.message
     }
 
     private static func text(_ delivery: Alert.Delivery) -> String {

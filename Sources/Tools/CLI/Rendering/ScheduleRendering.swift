@@ -13,6 +13,18 @@ struct ScheduleRendering {
         return Document(text: lines.joined(separator: "\n"), json: response)
     }
 
+    /// The changes of a plan, and the state of its set after an approval.
+    func text(_ plan: ChangeResponse, approved set: ChangeSet) -> String {
+        var result = plan
+        (result.state, result.revision, result.at) = (set.state.rawValue, set.revision, set.at)
+        // The answer to the approval has them.
+        result.effects = []
+        let sentence =
+            set.state == .proposed
+            ? "change set \(set.id) needs more approvals" : self.sentence(result)
+        return (self.lines(of: result) + [sentence]).joined(separator: "\n")
+    }
+
     /// Change sets, a row each.
     func list(_ response: ChangeSetsResponse) -> Document {
         let table = Table(
@@ -52,7 +64,7 @@ struct ScheduleRendering {
         guard let set = response.changeSets.first else { return [] }
         let plan = response.plans.first
         let problem = response.problem.isEmpty ? set.problem : response.problem
-        var lines = set.at.map { ["time: \(self.text($0))"] } ?? []
+        var lines = set.at.map { ["time: \(self.zone.text($0))"] } ?? []
         lines += plan.map { self.lines(of: $0) } ?? [self.text(set.counts)]
         lines += (plan?.warnings ?? []).map { Table.printable("warning: \($0)") }
         return lines + (problem.isEmpty ? [] : [Table.printable("problem: \(problem)")])
@@ -71,7 +83,7 @@ struct ScheduleRendering {
     }
 
     private func sentence(_ response: ChangeResponse) -> String {
-        let (id, time) = (response.id, response.at.map { " for \(self.text($0))" } ?? "")
+        let (id, time) = (response.id, response.at.map { " for \(self.zone.text($0))" } ?? "")
         let already = response.isRepeated ? "already " : ""
         switch ChangeSet.State(rawValue: response.state) {
         case .proposed:
@@ -91,10 +103,6 @@ struct ScheduleRendering {
             return "dry run: nothing was changed; checked at revision \(response.revision)\(time)"
                 + needs
         }
-    }
-
-    private func text(_ time: Timestamp) -> String {
-        "\(self.zone.rfc3339(time)) (\(self.zone.name))"
     }
 
     /// Such as `create 2 flags, update 1 segment`.

@@ -24,6 +24,8 @@ extension ChangeSetMessage {
                 shown.formUnion(plan.warnings)
                 try Confirmation.confirm(plan.effects)
                 request.terms.digest = plan.digest
+                // A duration would count from the answer.
+                request.terms.at = plan.at?.rfc3339 ?? terms.at
             }
         }
         let response = try await session.client.call(request)
@@ -56,6 +58,22 @@ extension ClusterSession {
     /// The time zone in which an organization's times are shown; UTC if it cannot be read.
     func displayZone(of organization: String) async -> TimeZoneRules {
         (try? await OrganizationTime.zone(of: organization, in: self)) ?? .utc
+    }
+
+    /// The time zones of organizations, by ID; those that are unset or cannot be read are missing.
+    func displayZones(of organizations: Set<String>) async -> [String: TimeZoneRules] {
+        guard let first = organizations.first,
+            let found = try? await self.client.tenancy(
+                organization: organizations.count == 1 ? first : ""
+            ).organizations
+        else { return [:] }
+        let shown = found.filter { organizations.contains($0.id) && !$0.timeZone.isEmpty }
+        var zones: [String: TimeZoneRules] = [:]
+        for (name, owners) in Dictionary(grouping: shown, by: \.timeZone) {
+            let zone = try? OrganizationTime.named(name)
+            for owner in owners { zones[owner.id] = zone }
+        }
+        return zones
     }
 
     /// A change set, with its plan if it still waits.

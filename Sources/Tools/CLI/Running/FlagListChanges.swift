@@ -5,13 +5,13 @@ struct FlagListChanges: Equatable {
     var addedTags: [String] = []
     var removedTags: [String] = []
     var addedTargets: [Target] = []
-    /// Targeting keys.
+    /// Targeting keys, each alone or after `variation=`.
     var removedTargets: [String] = []
     var addedRules: [Rule] = []
     /// Ids.
     var removedRules: [String] = []
     var addedPrerequisites: [Prerequisite] = []
-    /// Keys.
+    /// Keys, each alone or before `=variations`.
     var removedPrerequisites: [String] = []
 
     var isEmpty: Bool { self == FlagListChanges() }
@@ -30,9 +30,11 @@ struct FlagListChanges: Equatable {
         }
         if !self.addedTargets.isEmpty || !self.removedTargets.isEmpty {
             try Self.check(patch.targets == nil, "--target")
-            let users = flag.targeting.targets.filter(Self.isByKey).flatMap(\.values)
-            try Self.check(self.removedTargets, areIn: users, "target", of: flag)
-            patch.targets = self.targets(flag.targeting.targets)
+            let users = flag.targeting.targets.filter(Self.isByKey).flatMap { target in
+                target.values.map { (name: $0, long: "\(target.variation)=\($0)") }
+            }
+            let removed = try Self.names(self.removedTargets, among: users, "target", of: flag)
+            patch.targets = self.targets(flag.targeting.targets, without: removed)
         }
         if !self.addedRules.isEmpty || !self.removedRules.isEmpty {
             try Self.check(patch.rules == nil, "--rule")
@@ -40,9 +42,12 @@ struct FlagListChanges: Equatable {
         }
         if !self.addedPrerequisites.isEmpty || !self.removedPrerequisites.isEmpty {
             try Self.check(patch.prerequisites == nil, "--prerequisite")
-            let keys = flag.targeting.prerequisites.map(\.flag.rawValue)
-            try Self.check(self.removedPrerequisites, areIn: keys, "prerequisite", of: flag)
-            let gone = self.removedPrerequisites + self.addedPrerequisites.map(\.flag.rawValue)
+            let keys = flag.targeting.prerequisites.map {
+                (name: $0.flag.rawValue, long: "\($0.flag)=\($0.variations.joined(separator: ","))")
+            }
+            let gone =
+                try Self.names(self.removedPrerequisites, among: keys, "prerequisite", of: flag)
+                + self.addedPrerequisites.map(\.flag.rawValue)
             patch.prerequisites =
                 flag.targeting.prerequisites.filter { kept in
                     !gone.contains { $0.isSame(as: kept.flag.rawValue) }
@@ -50,8 +55,8 @@ struct FlagListChanges: Equatable {
         }
     }
 
-    private func targets(_ present: [Target]) -> [Target] {
-        let gone = self.removedTargets + self.addedTargets.flatMap(\.values)
+    private func targets(_ present: [Target], without removed: [String]) -> [Target] {
+        let gone = removed + self.addedTargets.flatMap(\.values)
         var targets = present
         for index in targets.indices where Self.isByKey(targets[index]) {
             targets[index].values = Self.removing(gone, from: targets[index].values)
@@ -89,6 +94,29 @@ struct FlagListChanges: Equatable {
 
     private static func removing(_ texts: [String], from list: [String]) -> [String] {
         list.filter { kept in !texts.contains { $0.isSame(as: kept) } }
+    }
+
+    /// The names of the items to remove, which may be written in the long form that added them.
+    private static func names(
+        _ removed: [String],
+        among present: [(name: String, long: String)],
+        _ kind: String,
+        of flag: Flags.Flag
+    ) throws(CommandFailure) -> [String] {
+        var names: [String] = []
+        for text in removed {
+            // A user's key can contain `=` itself.
+            let item =
+                present.first { $0.name.isSame(as: text) }
+                ?? present.first { $0.long.isSame(as: text) }
+            if let item {
+                names.append(item.name)
+            } else {
+                let known = present.map { text.contains("=") ? $0.long : $0.name }
+                try Self.check([text], areIn: known, kind, of: flag)
+            }
+        }
+        return names
     }
 
     /// Refuses to remove what is not there, which is probably mistyped.

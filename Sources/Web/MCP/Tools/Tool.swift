@@ -34,6 +34,7 @@ struct Tool: Sendable {
     /// The request of the HTTP API with these arguments, so that both share one parser.
     func request(with arguments: Value) throws(FlagsError) -> WebRequest {
         let reader = try self.reader(of: arguments)
+        try self.checkOperations(in: arguments)
         var rest = self.switches.reduce(arguments) { $0.setting($1, to: true) }
         var parts = APIRouter.root
         for part in self.path {
@@ -61,6 +62,20 @@ struct Tool: Sendable {
             verb: self.verb,
             address: address,
             body: Array((hasBody ? rest.json : file ?? "").utf8)
+        )
+    }
+
+    /// Rejects the changes that the HTTP API takes but the schema does not offer.
+    private func checkOperations(in arguments: Value) throws(FlagsError) {
+        let change = self.listing["inputSchema"]["properties"]["changes"]["items"]
+        guard let allowed = change["properties"]["operation"]["enum"].arrayItems,
+            let changes = arguments["changes"].arrayItems,
+            let index = changes.firstIndex(where: { !allowed.contains($0["operation"]) })
+        else { return }
+        let known = allowed.map(\.description).joined(separator: ", ")
+        throw FlagsError(
+            .invalidDocument,
+            "change \(index + 1) of \(changes.count): operation must be one of: \(known)"
         )
     }
 

@@ -92,9 +92,7 @@ struct AlertWords: PanelView {
     /// Why the cluster raised it; `nil` if a person did.
     var evidence: HTML? {
         if let view = self.changeSet, !view.set.problem.isEmpty {
-            let known = [Phrase.notApprovedInTime, .authorLostRight(view.set.author)]
-            let problem =
-                known.first { $0.english == view.set.problem } ?? .untranslated(view.set.problem)
+            let problem = Phrase.failure(view.set.problem, in: self.alert.environment)
             let cause = view.conflict ?? .message(problem, in: self.format.language)
             return
                 "\(self.say("It was scheduled for", "Estaba programado para el")) \(view.time). \(cause)."

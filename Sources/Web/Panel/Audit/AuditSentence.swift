@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Service
@@ -84,6 +85,14 @@ struct AuditSentence: PanelView {
         return self.experimentEntry?.verb ?? AuditWords.verb(self.row.action, kind: self.row.kind)
     }
 
+    /// The cluster gives its reason for ending a change set in English.
+    private var reason: String {
+        guard RecordedActor(self.row.actor).isCluster,
+            self.changeSet != nil || self.kind == .proposal || self.kind == .alert
+        else { return self.row.reason }
+        return Phrase.failure(self.row.reason, in: self.environment).text(in: self.format.language)
+    }
+
     private func sentence(_ object: HTML) -> HTML {
         let (english, spanish) = self.verb
         let size = self.changeSet.map {
@@ -91,7 +100,7 @@ struct AuditSentence: PanelView {
         }
         return """
             <b>\(self.person(self.row.actor))</b> \(self.say(english, spanish)) \(object)\(size ?? "")\
-            \(if: !self.row.reason.isEmpty, " <span class=\"any\">“\(self.row.reason)”</span>")
+            \(if: !self.row.reason.isEmpty, " <span class=\"any\">“\(self.reason)”</span>")
             """
     }
 }

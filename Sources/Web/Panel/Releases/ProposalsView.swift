@@ -31,6 +31,13 @@ struct ProposalsView: PanelView {
             """
     }
 
+    /// The cluster gives its reason for ending a change set in English.
+    private func finishedReason(of proposal: Proposal) -> String {
+        guard RecordedActor(proposal.finishedBy).isCluster else { return proposal.finishedReason }
+        return Phrase.failure(proposal.finishedReason, in: self.environment)
+            .text(in: self.format.language)
+    }
+
     var decided: HTML {
         let rows = self.proposals.filter { $0.finishedAt != nil }.prefix(Self.decidedMax).map {
             proposal -> HTML in
@@ -41,7 +48,7 @@ struct ProposalsView: PanelView {
             return """
                 <li>\(self.format.time(proposal.finishedAt ?? proposal.proposedAt))<span><b>\(self.person(proposal.finishedBy))</b> \(verb) \
                 \(self.say("the proposal of \(author) for", "la propuesta de \(author) para")) \(self.subject(of: proposal))\(self.sequel(of: proposal)) \
-                <span class="any">\(proposal.finishedReason)</span></span></li>
+                <span class="any">\(self.finishedReason(of: proposal))</span></span></li>
                 """
         }
         return

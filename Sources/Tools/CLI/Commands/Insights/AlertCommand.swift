@@ -16,7 +16,8 @@ struct AlertCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "List alerts, newest first.",
             discussion:
-                "JSON fields: alerts (id, environment, flag, kind, message, raised_at, raised_by, "
+                "With --environment, only those of that environment.\n\n"
+                + "JSON fields: alerts (id, environment, flag, kind, message, raised_at, raised_by, "
                 + "acknowledged_at, acknowledged_by, deliveries)."
         )
 
@@ -32,13 +33,18 @@ struct AlertCommand: AsyncParsableCommand {
         func run() async throws {
             try await self.watch.show(self.connection, doing: Texts.cannot("list", "alerts")) {
                 session in
+                let place = self.connection.narrowing(self.organization, in: session.settings)
                 let found = try await session.client.alerts(
                     AlertsRequest(
-                        organization: self.organization,
+                        organization: place?.organization ?? self.organization,
+                        environment: place?.environment ?? "",
                         includeAcknowledged: self.all
                     )
                 )
-                return AlertRendering.document(found)
+                let owners =
+                    session.format == .table ? found.alerts.map(\.environment.organization) : []
+                let zones = await session.displayZones(of: Set(owners))
+                return AlertRendering.document(found, zones: zones)
             }
         }
     }

@@ -169,20 +169,38 @@ struct ProposalCommand: AsyncParsableCommand {
             let doing = Texts.cannot(Decision.name, "proposal \(self.proposal.id)")
             var terms = self.why.terms
             terms.asksBeforeLoss = !self.confirmation.yes
-            try await Mutation.run(self.connection, doing: doing, on: terms) { session in
+            try await ClusterSession.run(self.connection, doing: doing) { session in
                 let environment = try await self.proposal.environment(in: session)
                 let kind = TenancyCommand.Kind.decideProposal(
                     environment,
                     id,
                     isApproved: Decision.isApproved
                 )
-                return Mutation(
+                let mutation = Mutation(
                     Decision.name,
                     "proposal",
                     id.description,
                     in: environment,
                     .tenancy(TenancyCommand(kind: kind))
                 )
+                // Only the plan has a set's differences, and an applied set has no plan.
+                let organization = environment.organization
+                guard Decision.isApproved, !terms.isDryRun, session.format == .table,
+                    let plan = try? await session.changeSet(id, of: organization).plans.first
+                else {
+                    try await mutation.run(in: session, on: terms)
+                    return
+                }
+                let response = try await mutation.write(in: session, on: terms)
+                session.answer(WriteRendering.document(mutation.answer(response, on: terms)))
+                let set = await self.proposal.changeSet(
+                    of: organization,
+                    in: session,
+                    atLeast: response.revision
+                )
+                guard let set else { return }
+                let rendering = ScheduleRendering(zone: await session.displayZone(of: organization))
+                StandardStreams.output(rendering.text(plan, approved: set) + "\n")
             }
         }
     }
@@ -198,13 +216,23 @@ struct ProposalArgument: ParsableArguments {
     /// The environment that lists the proposal: that of its change set, or else the chosen one.
     func environment(in session: ClusterSession) async throws -> EnvironmentID {
         let chosen = try session.settings.requiredEnvironment()
-        var request = ChangeSetsRequest(organization: chosen.organization)
-        request.includeFinished = true
+        let set = await self.changeSet(of: chosen.organization, in: session)
+        guard let set, !set.home.isEmpty else { return chosen }
+        return set.homeEnvironment
+    }
+
+    /// Its change set, without a plan; `nil` for a single change.
+    func changeSet(
+        of organization: String,
+        in session: ClusterSession,
+        atLeast: Revision = .zero
+    ) async -> ChangeSet? {
+        var request = ChangeSetsRequest(organization: organization)
+        (request.includeFinished, request.atLeast) = (true, atLeast)
         request.after = Revision(min(self.id, .max - 1) + 1)
         // Nodes of earlier releases have no change sets.
         let set = try? await session.client.call(request).changeSets.first
-        guard let set, set.id == self.revision, !set.home.isEmpty else { return chosen }
-        return set.homeEnvironment
+        return set?.id == self.revision ? set : nil
     }
 }
 

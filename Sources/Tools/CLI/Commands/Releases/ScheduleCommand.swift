@@ -36,7 +36,8 @@ struct ScheduleCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "List the scheduled changes of an organization, the next one first.",
             discussion:
-                "JSON fields: change_sets (id, state, at, author, reason, environments, flags, counts, problem)."
+                "With --environment, only those that change that environment.\n\n"
+                + "JSON fields: change_sets (id, state, at, author, reason, environments, flags, counts, problem)."
         )
 
         @ArgumentParser.Flag(help: "Include changes that were applied, were cancelled or failed.")
@@ -50,6 +51,8 @@ struct ScheduleCommand: AsyncParsableCommand {
             try await ClusterSession.run(self.connection, doing: doing) { session in
                 var request = ChangeSetsRequest(organization: try self.owner.id(session.settings))
                 (request.scheduled, request.includeFinished) = (true, self.finished)
+                let place = self.connection.narrowing(request.organization, in: session.settings)
+                request.environment = place?.environment ?? ""
                 var response = try await session.client.portions(request)
                 response.changeSets.sort {
                     ($0.at ?? $0.createdAt, $0.id) < ($1.at ?? $1.createdAt, $1.id)
