@@ -171,7 +171,9 @@ func TestAMoveHomeRepeatsNoOldValue(t *testing.T) {
 	}
 	config := away.config()
 	config.Region, config.HomeStableFor = "co", time.Nanosecond
+	home.gate.Lock() // The move must not overtake the first snapshot.
 	client, old := away.serve(t, config, nobody)
+	home.gate.Unlock()
 	stream := receive(t, home.streams)
 	equal(t, stream.header.Get("Last-Event-ID"), "1-01")
 	changes := change(2, everybody) + change(3, nobody)

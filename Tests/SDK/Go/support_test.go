@@ -128,6 +128,7 @@ type node struct {
 	dropped          atomic.Int32 // Of each report.
 	isCutOff         atomic.Bool
 	topology         atomic.Value
+	gate             sync.RWMutex // Requests wait while a test holds it.
 
 	mutex   sync.Mutex
 	reports []report
@@ -149,6 +150,8 @@ func newNode(t testing.TB) *node {
 }
 
 func (n *node) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	n.gate.RLock()
+	n.gate.RUnlock()
 	switch status := int(n.status.Load()); {
 	case status != 0:
 		w.WriteHeader(status)
