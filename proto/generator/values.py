@@ -76,9 +76,11 @@ def size(contract: Contract, message: Message) -> list[str]:
 def initial(one: Property, level: str) -> str:
     """A parameter's default value."""
     assert one.default is not None, f"{one.name} has no default"
+    if one.default == ".empty" and one.type == "Value":
+        return ".null"
     if one.default != ".empty" or level != "public":
         return one.default
-    return ".null" if one.type == "Value" else f"{one.type}()"
+    return f"{one.type}()"
 
 
 def document(contract: Contract, message: Message, properties: list[Property]) -> list[str]:

@@ -135,6 +135,8 @@ package indirect enum Effect: Hashable, Sendable {
     case signIn(SignIn)
     /// The hash of a session or link that has ended.
     case signInEnded(String)
+    case resource(Resource)
+    case resourceRemoved(Resource)
     case codeScan(CodeScan)
     /// The scan that was removed.
     case codeScanRemoved(CodeScan)

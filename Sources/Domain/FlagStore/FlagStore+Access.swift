@@ -86,7 +86,8 @@ extension FlagStore {
         for command: Command
     ) throws(Refusal) -> Authority {
         guard let id = stamp.token else { return stamp.authority }
-        if id == SignIn.providerToken, let authority = self.authority(ofMember: stamp.actor) {
+        if SignIn.ownCredentials.contains(id), let authority = self.authority(ofMember: stamp.actor)
+        {
             return authority
         }
         guard let token = self.tokens[stamp.authority.organization, id],

@@ -57,6 +57,7 @@ extension FlagStore {
         }
         for token in contents.tokens { self.tokens.set(token) }
         for signIn in contents.signIns { self.signIns.insert(signIn) }
+        for resource in contents.resources { _ = self.keep(resource) }
     }
 
     private mutating func restorePlaces(_ contents: FlagStoreContents) {
@@ -114,6 +115,9 @@ extension FlagStore {
             members: self.members(),
             tokens: self.tokens(),
             signIns: self.signIns.all,
+            resources: self.resources.values.flatMap(\.values).flatMap(\.values).sorted {
+                $0.path.lexicographicallyPrecedes($1.path)
+            },
             codeScans: environments.flatMap { self.codeScans(in: $0.id) },
             experiments: tenants.flatMap(\.experiments.sorted).sorted {
                 $0.experiment.id < $1.experiment.id

@@ -54,7 +54,8 @@ extension FlagStore {
         let ended = self.endSignIns(of: organization) {
             $0.actor == "member/\(organization)/\(name)"
         }
-        return [.memberRemoved(organization, name)] + ended
+        let removed = self.removeResources(of: organization) { $0.member == name }
+        return [.memberRemoved(organization, name)] + ended + removed
             + self.revokeTokens(of: name, in: organization, stamp) + [row]
     }
 }

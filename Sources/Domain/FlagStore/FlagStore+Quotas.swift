@@ -104,6 +104,7 @@ extension Command {
             switch command.kind {
             case .pruneHistory, .pruneUsage, .steer, .stageChanges, .runChangeSet, .cancelChangeSet:
                 false
+            case .changeResources(let change): change.isRecorded
             default: true
             }
         default:

@@ -36,6 +36,7 @@ extension FlagStore {
                 setting: set,
                 stamp
             )
+        case .changeResources(let change): try self.change(change, stamp)
         case .stageChanges(let portion): try self.stage(portion, stamp)
         case .submitChanges: preconditionFailure("a change set asks for its approvals itself")
         case .runChangeSet(let organization, let id):
@@ -201,7 +202,8 @@ extension FlagStore {
         self.changeSets.remove(of: id) { _ in true }
         self.tenants[id] = nil
         let row = self.history(.organization, id, of: "", from: before, to: nil, stamp)
-        return self.endSignIns(of: id) { _ in true } + [.organizationRemoved(id), row]
+        return self.endSignIns(of: id) { _ in true } + self.removeResources(of: id) { _ in true }
+            + [.organizationRemoved(id), row]
     }
 
     /// Keeps count of the environments that ask for approvals: while there are none, no write looks for one.

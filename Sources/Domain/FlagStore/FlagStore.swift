@@ -122,6 +122,9 @@ package struct FlagStore: Sendable {
     var hosts: TreeDictionary<String, String>
     var tokens: TokenTable
     var signIns = SignInTable()
+    /// By kind, organization and name.
+    var resources:
+        TreeDictionary<String, TreeDictionary<String, TreeDictionary<String, Resource>>> = [:]
     /// The organizations that the kept alerts are of.
     var alertHomes: TreeDictionary<Revision, String>
     /// The organizations of the experiments without a final result.

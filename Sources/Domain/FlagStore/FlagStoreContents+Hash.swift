@@ -23,6 +23,7 @@ extension FlagStoreContents {
         digest.feed(documents: self.members)
         digest.feed(documents: self.tokens)
         if !self.signIns.isEmpty { digest.feed(documents: self.signIns) }
+        if !self.resources.isEmpty { digest.feed(documents: self.resources) }
         if !self.codeScans.isEmpty { digest.feed(documents: self.codeScans) }
         for stored in self.experiments { digest.feed(stored) }
         digest.feed(UInt64(self.segments.count))

@@ -60,6 +60,8 @@ package struct FlagStoreContents: Hashable, Sendable {
     package var tokens: [AccessToken]
     /// Sorted by hash.
     package var signIns: [SignIn]
+    /// Sorted by `Resource.path`.
+    package var resources: [Resource]
     /// Sorted by environment and repository.
     package var codeScans: [CodeScan]
     /// Sorted by id.
@@ -100,6 +102,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         members: [TeamMember] = [],
         tokens: [AccessToken] = [],
         signIns: [SignIn] = [],
+        resources: [Resource] = [],
         codeScans: [CodeScan] = [],
         experiments: [StoredExperiment] = [],
         segments: [EnvironmentSegment] = [],
@@ -125,6 +128,7 @@ package struct FlagStoreContents: Hashable, Sendable {
         self.members = members
         self.tokens = tokens
         self.signIns = signIns
+        self.resources = resources
         self.codeScans = codeScans
         self.experiments = experiments
         self.segments = segments

@@ -4,6 +4,10 @@ internal import Flags
 ///
 /// All of them decide what a command does, so all nodes of a cluster must have the same.
 package struct FlagStoreLimits: Hashable, Sendable {
+    /// Resources of one kind in an organization; the service layer has lower limits for most kinds.
+    package static let resourcesPerKindMax = 100_000
+    /// The size of a resource as JSON.
+    package static let resourceBytesMax = 64 << 10
     /// Open sessions; the least recently used one ends when there are more.
     package var sessionsMax = 100_000
     /// Open sessions of one actor; the actor's own least recently used one ends when there are more.

@@ -15,6 +15,7 @@ extension FlagStoreContents {
             Self.ascend(self.members, { [$0.organization, $0.name] }),
             Self.ascend(self.tokens, { [$0.organization, $0.id] }),
             Self.ascend(self.signIns, { [$0.sha256] }),
+            Self.ascend(self.resources, \.path),
             Self.ascend(self.codeScans, \.primaryKey),
             Self.ascend(self.flags, { Self.path($0.environment, $0.flag.key.rawValue) }),
             Self.ascend(self.segments, { Self.path($0.environment, $0.segment.key) }),
@@ -44,6 +45,7 @@ extension FlagStoreContents {
             self.companies.map(\.organization), self.members.map(\.organization),
             // A super admin's token belongs to the platform.
             self.tokens.map(\.organization).filter { !$0.isEmpty },
+            self.resources.map(\.organization).filter { !$0.isEmpty },
             self.windows.map(\.organization), self.marks.map(\.marks.organization),
         ]
         let places: [[EnvironmentID]] = [
@@ -71,7 +73,7 @@ extension FlagStoreContents {
             self.codeScans.map(\.revision), self.experiments.map(\.experiment.revision),
             self.sessions.map(\.lastUsed), self.cluster.epochs.map(\.start),
             self.marks.map(\.marks.revision), self.changeSets.map(\.set.id),
-            self.changeSets.map(\.set.revision),
+            self.changeSets.map(\.set.revision), self.resources.map(\.revision),
         ]
         return Array(revisions.joined())
     }

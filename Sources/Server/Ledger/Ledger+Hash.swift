@@ -47,6 +47,7 @@ extension Ledger {
                 try state.feed("SELECT * FROM uncounted_events ORDER BY 1, 2")
                 try state.feed("SELECT * FROM change_sets ORDER BY id")
                 try state.feed("SELECT * FROM change_set_portions ORDER BY 1, 2")
+                try state.feed("SELECT * FROM resources ORDER BY 1, 2, 3")
             }
             let revision = try Self.applied(database)
             var history = RowDigest(database)

@@ -25,6 +25,8 @@ extension Ledger {
             tokens: try database.objects(),
             signIns: try LedgerSchema.has(FormatLevel.epochs, database)
                 ? try database.objects() : [],
+            resources: try LedgerSchema.has(FormatLevel.events, database)
+                ? try database.objects() : [],
             codeScans: try LedgerSchema.has(FormatLevel.epochs, database)
                 ? try database.objects() : [],
             experiments: try LedgerSchema.has(FormatLevel.epochs, database)

@@ -79,6 +79,8 @@ struct LedgerTransaction {
             try self.database.remove(AccessToken.self, [organization, id])
         case .signIn(let signIn): try self.database.write(signIn)
         case .signInEnded(let sha256): try self.database.remove(SignIn.self, [sha256])
+        case .resource(let resource): try self.database.write(resource)
+        case .resourceRemoved(let resource): try self.database.remove(Resource.self, resource.path)
         case .codeScan(let scan): try self.database.write(scan)
         case .codeScanRemoved(let scan): try self.database.remove(CodeScan.self, scan.primaryKey)
         case .segment(let environment, let segment):

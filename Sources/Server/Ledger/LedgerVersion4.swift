@@ -1,7 +1,19 @@
 /// The additions of schema version 4.
 enum LedgerVersion4 {
     /// The statements that turn version 3 into version 4.
-    static let addedTables = Self.eventBatches + Self.changeSets
+    static let addedTables = Self.eventBatches + Self.changeSets + Self.resources
+
+    private static let resources = """
+        CREATE TABLE resources (
+            organization TEXT NOT NULL,
+            kind TEXT NOT NULL,
+            name TEXT NOT NULL,
+            revision INTEGER NOT NULL,
+            document TEXT NOT NULL,
+            PRIMARY KEY (organization, kind, name)
+        ) STRICT;
+
+        """
 
     /// `marks` lists each key and its value in hexadecimal, separated by spaces.
     private static let eventBatches = """

@@ -194,6 +194,14 @@ extension SignIn: StoredObject {
     }
 }
 
+extension Resource: StoredObject {
+    static let table = "resources"
+    static let columns = ["organization", "kind", "name", "revision"]
+    static let keyCount = 3
+
+    var values: [DatabaseValue] { self.path.map(\.databaseValue) + [self.revision.stored] }
+}
+
 extension CodeScan: StoredObject {
     static let table = "code_scans"
     static let columns = ["organization", "environment", "repository", "revision"]

@@ -171,7 +171,7 @@ extension Command {
             case .cluster(let command): command.isOwn
             case .tenancy(let command):
                 switch command.kind {
-                case .steer, .stageChanges, .submitChanges, .runChangeSet: true
+                case .steer, .stageChanges, .submitChanges, .runChangeSet, .changeResources: true
                 default: false
                 }
             default: false

@@ -11,6 +11,7 @@
 #include "bandera/flags/v1/deliveries.pb-c.h"
 #include "bandera/flags/v1/experiments.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"
+#include "bandera/flags/v1/resources.pb-c.h"
 #include "bandera/peer/v1/peer.pb-c.h"
 #include "bandera/wire/v1/wire.pb-c.h"
 

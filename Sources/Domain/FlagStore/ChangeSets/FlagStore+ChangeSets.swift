@@ -269,7 +269,7 @@ extension FlagStore {
             after: set.document,
             token: stamp.memberToken
         )
-        row.isChangeSet = true
+        row.newerKind = ChangeSet.kind
         return .history(row)
     }
 }

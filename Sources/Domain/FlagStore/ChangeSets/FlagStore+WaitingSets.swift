@@ -149,7 +149,7 @@ extension FlagStore {
     ) throws(Refusal) -> CommandStamp {
         var authority: Authority? = self.authority(of: set.author)
         let isMember = set.author.hasPrefix("member/")
-        if isMember, !set.authorToken.isEmpty, set.authorToken != SignIn.providerToken {
+        if isMember, !set.authorToken.isEmpty, !SignIn.ownCredentials.contains(set.authorToken) {
             authority = self.tokens[set.organization, set.authorToken].flatMap {
                 self.authority(of: $0, now: set.createdAt)
             }

@@ -57,5 +57,17 @@ extension Phrase {
         en: "{0}; a client SDK evaluates for one user: set the context of the client",
         es: "{0}; un SDK de cliente evalúa para un solo usuario: define el contexto del cliente"
     )
+    static let resourceChanged = Phrase(
+        en: "{0} was created, changed or removed meanwhile: look at it again",
+        es: "{0} se creó, cambió o eliminó mientras tanto: revísalo de nuevo"
+    )
+    static let resourceTooLarge = Phrase(
+        en: "a {0} can have at most {1} KiB",
+        es: "un {0} puede tener como máximo {1} KiB"
+    )
+    static let resourceNameNotASCII = Phrase(
+        en: "the ID {0} can only have printable ASCII characters",
+        es: "el ID {0} solo puede tener caracteres ASCII imprimibles"
+    )
     static let suchSignIn = Phrase(en: "such sign-in", es: "ese inicio de sesión")
 }

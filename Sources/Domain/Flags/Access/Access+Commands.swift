@@ -45,6 +45,10 @@ extension TenancyCommand {
     ) -> AccessAction {
         isApproved ? .release : .prepare
     }
+
+    static func leastAction(ofChangeResources change: ResourceChange) -> AccessAction {
+        AccessAction(rawValue: change.permission) ?? .manageCluster
+    }
 }
 
 extension FlagPatch {

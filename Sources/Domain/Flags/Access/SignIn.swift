@@ -7,6 +7,12 @@ package struct SignIn: Hashable, Sendable {
     ///
     /// No token can have this id.
     package static let providerToken = "@sso"
+    /// The same for a passkey.
+    package static let passkeyToken = "@passkey"
+    /// The same for a password with its second factor.
+    package static let passwordToken = "@password"
+    /// The names of all credentials that members make themselves, and that are no tokens.
+    package static let ownCredentials = [Self.providerToken, Self.passkeyToken, Self.passwordToken]
     /// Precedes the hash of an identity provider in `tokenHash`.
     package static let providerPrefix = "sso-"
 

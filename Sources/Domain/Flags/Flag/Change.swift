@@ -160,11 +160,11 @@ public struct ObjectHistoryRow: Hashable, Sendable {
     /// The ID of the member's token that authenticated the change, or empty for other credentials.
     public let token: String
 
-    /// Whether the object is a change set, for which the released `Kind` has no case.
-    package var isChangeSet = false
+    /// The type of an object for which the released `Kind` has no case, such as `change_set`.
+    package var newerKind: String?
 
     /// The type of the object, as the history records it.
-    package var kindName: String { self.isChangeSet ? ChangeSet.kind : self.kind.rawValue }
+    package var kindName: String { self.newerKind ?? self.kind.rawValue }
 
     /// Creates a row.
     public init(

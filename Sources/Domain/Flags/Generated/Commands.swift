@@ -259,6 +259,8 @@ extension TenancyCommand {
         case changeOverrides(EnvironmentID, FlagKey, removed: [Override], set: [Override])
         /// Comment on a proposal.
         case commentOnProposal(EnvironmentID, Revision, String)
+        /// Written by a node, for its caller or for itself, after it has checked the resources.
+        case changeResources(ResourceChange)
     }
 
     /// The environment of its object; `nil` if that belongs to none.
@@ -282,6 +284,7 @@ extension TenancyCommand {
         case .cancelChangeSet: nil
         case .changeOverrides(let environment, _, _, _): environment
         case .commentOnProposal(let environment, _, _): environment
+        case .changeResources: nil
         }
     }
 
@@ -306,6 +309,7 @@ extension TenancyCommand {
         case .cancelChangeSet(let organization, _): organization
         case .changeOverrides(let environment, _, _, _): environment.organization
         case .commentOnProposal(let environment, _, _): environment.organization
+        case .changeResources(let value): value.organization
         }
     }
 
@@ -333,6 +337,7 @@ extension TenancyCommand {
         case .cancelChangeSet: .openSession
         case .changeOverrides: .overrideBelow
         case .commentOnProposal: .prepare
+        case .changeResources(let value): Self.leastAction(ofChangeResources: value)
         }
     }
 
@@ -358,6 +363,7 @@ extension TenancyCommand {
         case .cancelChangeSet(_, let id): ("cancel", "change_set", id.description)
         case .changeOverrides(_, let flag, _, _): ("change", "overrides", flag.rawValue)
         case .commentOnProposal(_, let id, _): ("comment", "proposal", id.description)
+        case .changeResources: ("change", "resources", "")
         }
     }
 
@@ -382,6 +388,7 @@ extension TenancyCommand {
         case .cancelChangeSet: 3
         case .changeOverrides: 3
         case .commentOnProposal: 3
+        case .changeResources: 3
         }
     }
 }

@@ -1195,6 +1195,158 @@ extension Experiment: Documented {
     }
 }
 
+/// A document of an organization, such as a saved release plan or a member's passkey.
+package struct Resource: Hashable, Sendable {
+    /// The organization; empty for the platform.
+    package var organization: String
+    /// Such as `release_plan`.
+    package var kind: String
+    /// Unique within the organization and the kind.
+    package var name: String
+    /// The member with whom it is removed; empty if it has none.
+    package var member: String
+    /// The part that the history records.
+    package var content: Value
+    /// The part that the history omits, such as hashes, secrets and counters.
+    package var unrecorded: Value
+    /// The revision of its last change.
+    package var revision: Revision
+
+    package init(
+        organization: String = "",
+        kind: String,
+        name: String,
+        member: String = "",
+        content: Value = .null,
+        unrecorded: Value = .null,
+        revision: Revision = .zero
+    ) {
+        self.organization = organization
+        self.kind = kind
+        self.name = name
+        self.member = member
+        self.content = content
+        self.unrecorded = unrecorded
+        self.revision = revision
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.kind.isSame(as: rhs.kind)
+            && lhs.name.isSame(as: rhs.name) && lhs.member.isSame(as: rhs.member)
+            && lhs.content == rhs.content && lhs.unrecorded == rhs.unrecorded
+            && lhs.revision == rhs.revision
+    }
+}
+
+extension Resource: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 7 + self.organization.packedBytesMax + self.kind.packedBytesMax
+            + self.name.packedBytesMax + self.member.packedBytesMax + self.content.packedBytesMax
+            + self.unrecorded.packedBytesMax
+    }
+}
+
+extension Resource: Documented {
+    private static let names = [
+        "organization", "kind", "name", "member", "content", "unrecorded", "revision",
+    ]
+
+    /// An object of `organization`, `kind`, `name`, `member`, `content`, `unrecorded`,
+    /// `revision`.
+    package var document: Value {
+        .document([
+            "organization": .text(self.organization), "kind": .string(self.kind),
+            "name": .string(self.name), "member": .text(self.member), "content": self.content,
+            "unrecorded": self.unrecorded, "revision": .revision(self.revision),
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "a resource", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            organization: try reader.text("organization", default: ""),
+            kind: try reader.text("kind"),
+            name: try reader.text("name"),
+            member: try reader.text("member", default: ""),
+            content: reader.value("content"),
+            unrecorded: reader.value("unrecorded"),
+            revision: try reader.revision("revision")
+        )
+    }
+}
+
+/// A new state of a resource.
+package struct ResourceEdit: Hashable, Sendable {
+    /// The resource.
+    ///
+    /// Its `revision` is the one that it must have now; 0 if it must not exist.
+    package var resource: Resource
+    /// Remove it.
+    package var isRemoval: Bool
+    /// Make the edit whatever its revision is.
+    package var isUnconditional: Bool
+
+    package init(resource: Resource, isRemoval: Bool = false, isUnconditional: Bool = false) {
+        self.resource = resource
+        self.isRemoval = isRemoval
+        self.isUnconditional = isUnconditional
+    }
+}
+
+extension ResourceEdit: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int { fieldBytesMax * 3 + self.resource.packedBytesMax }
+}
+
+/// Edits of resources that are made together or not at all.
+package struct ResourceChange: Hashable, Sendable {
+    /// The organization of all edits; empty for the platform.
+    package var organization: String
+    /// The edits, each of another resource.
+    package var edits: [ResourceEdit]
+    /// The permission that the author needs in the organization, such as `release`.
+    ///
+    /// Empty = `manageCluster`.
+    package var permission: String
+    /// Whether changes of `content` get rows in the history.
+    ///
+    /// Only such a change counts for the quota of writes.
+    package var isRecorded: Bool
+
+    package init(
+        organization: String = "",
+        edits: [ResourceEdit],
+        permission: String = "",
+        isRecorded: Bool = false
+    ) {
+        self.organization = organization
+        self.edits = edits
+        self.permission = permission
+        self.isRecorded = isRecorded
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.edits == rhs.edits
+            && lhs.permission.isSame(as: rhs.permission) && lhs.isRecorded == rhs.isRecorded
+    }
+}
+
+extension ResourceChange: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 4 + self.organization.packedBytesMax + self.edits.packedBytesMax
+            + self.permission.packedBytesMax
+    }
+}
+
 /// Consecutive parts of a change set.
 package struct ChangeSetPortion: Hashable, Sendable {
     /// The organization that all parts belong to.

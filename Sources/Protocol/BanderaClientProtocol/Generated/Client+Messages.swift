@@ -538,6 +538,9 @@ extension TenancyCommand.Kind {
                 message.id = id.rawValue
                 message.body = arena.bytes(body)
             }
+        case .changeResources(let value):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_RESOURCES
+            message.change_resources = value.build(in: arena)
         }
     }
 
@@ -638,6 +641,8 @@ extension TenancyCommand.Kind {
                 Revision(raw.id),
                 try raw.body.text("body")
             )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_RESOURCES:
+            self = .changeResources(try readMessage(message.change_resources, "change resources"))
         default:
             throw WireError(code: .missing, message: "tenancy command without a known kind")
         }

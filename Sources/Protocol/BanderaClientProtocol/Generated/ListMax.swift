@@ -57,6 +57,8 @@ enum ListMax {
     static let steeringDecision = 1_024
     static let disruption = 1_024
     static let experiment = 16_384
+    static let resource = 4_096
+    static let resourceEdit = 4_096
     static let changePart = 4_096
     static let userEffect = 64
     static let writePreview = 4_096

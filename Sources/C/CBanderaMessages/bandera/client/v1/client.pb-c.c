@@ -7512,7 +7512,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[18] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[19] =
 {
   {
     "delete_flag",
@@ -7695,6 +7695,18 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "change_resources",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, change_resources),
+    &bandera__flags__v1__resource_change__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "change_overrides",
     17,
     PROTOBUF_C_LABEL_NONE,
@@ -7733,13 +7745,14 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
 };
 static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   13,   /* field[13] = cancel_change_set */
-  15,   /* field[15] = change_overrides */
+  16,   /* field[16] = change_overrides */
+  15,   /* field[15] = change_resources */
   14,   /* field[14] = comment_on_proposal */
   3,   /* field[3] = decide_proposal */
   0,   /* field[0] = delete_flag */
   4,   /* field[4] = erase_person */
-  16,   /* field[16] = prune_history */
-  17,   /* field[17] = prune_usage */
+  17,   /* field[17] = prune_history */
+  18,   /* field[18] = prune_usage */
   5,   /* field[5] = put_code_scan */
   6,   /* field[6] = remove_code_scan */
   1,   /* field[1] = remove_environment */
@@ -7751,12 +7764,11 @@ static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   8,   /* field[8] = stop_experiment */
   11,   /* field[11] = submit_changes */
 };
-static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[3 + 1] =
+static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 17, 15 },
-  { 50, 16 },
-  { 0, 18 }
+  { 50, 17 },
+  { 0, 19 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -7766,10 +7778,10 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  18,
+  19,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
-  3,  bandera__v1__tenancy_command__number_ranges,
+  2,  bandera__v1__tenancy_command__number_ranges,
   (ProtobufCMessageInit) bandera__v1__tenancy_command__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

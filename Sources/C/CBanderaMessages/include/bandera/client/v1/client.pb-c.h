@@ -17,6 +17,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "bandera/flags/v1/deliveries.pb-c.h"
 #include "bandera/flags/v1/experiments.pb-c.h"
 #include "bandera/flags/v1/flags.pb-c.h"
+#include "bandera/flags/v1/resources.pb-c.h"
 
 typedef struct Bandera__V1__WriteRequest Bandera__V1__WriteRequest;
 typedef struct Bandera__V1__TenancyCommand Bandera__V1__TenancyCommand;
@@ -490,7 +491,8 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_RUN_CHANGE_SET = 13,
   BANDERA__V1__TENANCY_COMMAND__KIND_CANCEL_CHANGE_SET = 14,
   BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_OVERRIDES = 17,
-  BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL = 15
+  BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL = 15,
+  BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_RESOURCES = 16
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__TENANCY_COMMAND__KIND__CASE)
 } Bandera__V1__TenancyCommand__KindCase;
 
@@ -565,6 +567,10 @@ struct  Bandera__V1__TenancyCommand
      * Comment on a proposal.
      */
     Bandera__V1__CommentOnProposal *comment_on_proposal;
+    /*
+     * Written by a node, for its caller or for itself, after it has checked the resources.
+     */
+    Bandera__Flags__V1__ResourceChange *change_resources;
   };
 };
 #define BANDERA__V1__TENANCY_COMMAND__INIT \
