@@ -139,8 +139,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Panel",
             """
             BanderaClientProtocol BanderaCrypto BanderaReleases BanderaUsage BanderaValues
-            BanderaWire Drills Experiments FlagStore Flags Gateway Ledger Markup OpenID Service
-            Spreadsheets TimeZones WebAssets
+            BanderaWire Declarative Drills Experiments FlagStore Flags Gateway Ledger Markup OpenID
+            Service Spreadsheets TimeZones WebAssets
             """
         ),
     ],

@@ -153,6 +153,25 @@ extension Ledger {
     }
 }
 
+extension ServiceContext {
+    /// Commits resources that a method has checked, in the name of its caller.
+    func write(
+        _ change: ResourceChange,
+        reason: String = "",
+        isDryRun: Bool = false
+    ) throws(Status) -> AnswerSource<WriteResponse> {
+        var write = WriteRequest(
+            command: .tenancy(TenancyCommand(kind: .changeResources(change))),
+            reason: reason
+        )
+        write.isDryRun = isDryRun
+        try write.checkFormat(self.store.cluster.format)
+        var context = self
+        context.packed = write.encode()
+        return try write.checkedAnswer(in: context)
+    }
+}
+
 extension ChangeImpact {
     /// The notes, as answers contain them.
     package var effects: [UserEffect] {

@@ -43,12 +43,11 @@ struct ChangeFlow: PanelView {
         } catch let conflict as MergeConflict {
             return ConflictView(context: self.context, conflict: conflict).step(form)
         }
-        if let command = change.clusterAction {
+        if let call = change.call {
             guard !self.needsRenewal(for: change) else {
                 return ChangeOutcome(context: self.context).renewal(before: change)
             }
-            let answer = try await self.context.ask(AdministerRequest(command: command))
-            return ChangeOutcome(context: self.context).saved(change, at: answer.revision)
+            return ChangeOutcome(context: self.context).saved(change, at: try await call())
         }
         guard !change.isImmediate || self.needsRenewal(for: change) else {
             return await self.commit(change, change.writes, form)

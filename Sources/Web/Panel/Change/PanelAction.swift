@@ -28,10 +28,10 @@ struct PanelChange {
     var writes: [WriteRequest]
     /// A request that drafts its own writes, instead of `writes`.
     var request: (any ChangeSetRequest)?
-    /// A change of the cluster itself, instead of writes.
+    /// Calls a method that makes the change itself, instead of writes, and returns its revision.
     ///
     /// Its form is its confirmation.
-    var clusterAction: ClusterAction?
+    var call: (() async throws -> Revision)?
     /// What else will happen, in a sentence.
     var effect = ""
     /// Replaces the list of differences; it may contain further inputs.

@@ -16,7 +16,8 @@ struct TransferAction: PanelAction {
             throw InputError(self.say("Choose the new leader.", "Elige el nuevo líder."))
         }
         var change = PanelChange(title: self.title, verb: self.title, writes: [])
-        change.clusterAction = .transfer(to: node)
+        let request = AdministerRequest(command: .transfer(to: node))
+        change.call = { try await self.context.ask(request).revision }
         return change
     }
 
