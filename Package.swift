@@ -310,7 +310,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "PanelTests",
             """
             BanderaClientProtocol BanderaCrypto BanderaValues BanderaWire FlagStore Flags Gateway
-            Markup OpenID Panel TimeZones WebAssets WebClient WireTestKit
+            Markup OpenID Panel Service TimeZones WebAssets WebClient WireTestKit
             """
         ),
     ],

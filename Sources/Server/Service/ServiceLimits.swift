@@ -8,6 +8,13 @@ package enum ServiceLimits {
     static let waitMillisecondsMax: Int64 = 86_400_000
     /// Bytes of a list.
     package static let pageBytesMax = 4 << 20
+    /// The words and bytes of a search, and its suggestions.
+    static let searchWordsMax = 16
+    static let searchBytesMax = 512
+    static let suggestionsMax = 8
+    /// Unknown values of one kind for which a similar name is sought, and the names that are compared.
+    static let guessesMax = 10
+    static let guessCandidatesMax = 2_000
     static let companiesPerAnswerMax = 2_000
     /// Flags whose metrics are in one answer: each takes some microseconds to add up.
     static let metricsPerAnswerMax = 500

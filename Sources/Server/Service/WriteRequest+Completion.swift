@@ -41,6 +41,7 @@ extension WriteRequest {
         signals: (any SignalSource)? = nil
     ) -> [Phrase] {
         var all = store.warnings(about: self.command)
+        all += store.nameWarnings(about: self.command)
         all += store.startDateWarnings(about: self.command, now: time)
         all += store.skipWarnings(about: self.command, source: signals, now: time)
         all += clients?.warnings(about: self.command, in: store) ?? []

@@ -54,6 +54,9 @@ static const unsigned char panel_panel_css[] = {
 static const unsigned char panel_panel_js[] = {
 #embed "../WebAssets/Panel/panel.js"
 };
+static const unsigned char panel_suggest_js[] = {
+#embed "../WebAssets/Panel/suggest.js"
+};
 static const unsigned char shop_shop_data_js[] = {
 #embed "../WebAssets/Shop/shop-data.js"
 };
@@ -114,6 +117,7 @@ static const bandera_asset assets[] = {
     ASSET("panel/matrix.js", panel_matrix_js),
     ASSET("panel/panel.css", panel_panel_css),
     ASSET("panel/panel.js", panel_panel_js),
+    ASSET("panel/suggest.js", panel_suggest_js),
     ASSET("shop/shop-data.js", shop_shop_data_js),
     ASSET("shop/shop-switcher.js", shop_shop_switcher_js),
     ASSET("shop/shop.css", shop_shop_css),

@@ -54,7 +54,7 @@ def test_a_plan_gets_features_and_a_company_an_exception(tenant, reader):
     ana.check("company")
     fill(ana.main, region="MX")
     ana.press("Review and save")
-    expect(ana.review.locator(".deltas li")).to_have_text(["RegionMX"])
+    expect(ana.review.locator(".deltas li")).to_have_text(["RegionMexico"])
     ana.confirm()
     expect(ana.open("companies?flag=sso").main).to_contain_text("No company matches")
     ana.open("plans/GOLD").press("Remove")

@@ -115,7 +115,7 @@ def test_rules_are_added_moved_and_discarded(tenant, reader):
     rules.last.locator("[name=serve]").select_option(label="a split")
     rules.last.get_by_role("spinbutton").first.fill("30")
     rules.last.get_by_label("Move up").click()
-    expect(rules.first.locator("summary")).to_have_text("company is 682, globex: on 30 %, off 70 %")
+    expect(rules.first.locator("summary").first).to_have_text("company is 682, globex on 30 % off 70 %")
     ana.check("state-editing")
     ana.press("Review and save")
     ana.confirm()
@@ -184,7 +184,7 @@ def test_the_playground_says_how_to_write_an_attribute(tenant, reader):
     tenant.create_flag("search", rules=[{"id": "new", "clauses": [clause], "serve": {"variation": "off"}}])
     ana = reader(tenant.name, locale="es-MX").open("playground?flag=search&attributes=app%3Dv2.1")
     expect(ana.main.locator(".answer .notice")).to_contain_text('sin prefijo, como "2.1.0"')
-    expect(ana.main).to_contain_text("La regla new falla")
+    expect(ana.main).to_contain_text("La regla 1 falla")
     ana.check("playground")
 
 

@@ -92,7 +92,7 @@ def test_overview(reader: OpenBrowser, locale: str, name: str, health: str) -> N
 def test_flag(reader: OpenBrowser, locale: str, name: str, results: str) -> None:
     ana = reader(locale=locale, **LOOK).open(f"flags/{FLAG}")
     expect(ana.main.locator("h1")).to_have_text(FLAG)
-    expect(ana.main).to_contain_text("PREMIUM, ENTERPRISE")
+    expect(ana.main).to_contain_text("Premium, Enterprise")
     expect(ana.main.get_by_role("slider")).to_be_visible()
     save(ana.page, name, above=ana.main.get_by_role("heading", name=results))
 

@@ -115,6 +115,14 @@ struct CallerViewTests {
             ("plans", .readTenancy, { !$0.plans(of: $1.organization).isEmpty }),
             ("company", .readTenancy, { $0.company("c1", of: $1.organization) != nil }),
             ("companies", .readTenancy, Self.visitsCompanies),
+            (
+                "flag names", .readFlags,
+                { !$0.names(in: $1, language: .english).suggestions(.flag, for: "CHECK").isEmpty }
+            ),
+            (
+                "company names", .readTenancy,
+                { !$0.names(in: $1, language: .english).suggestions(.company, for: "c").isEmpty }
+            ),
             ("size", .readTenancy, { $0.size(of: $1.organization).companies > 0 }),
             ("overview", .readTenancy, { $0.overview(of: $1.organization)?.companies == 1 }),
             ("quotas", .readTenancy, { $0.organization($1.organization)?.quotas.flags == 100 }),

@@ -1,6 +1,7 @@
 internal import Flags
 internal import Gateway
 internal import Markup
+internal import Service
 internal import Testing
 internal import TimeZones
 internal import WebAssets

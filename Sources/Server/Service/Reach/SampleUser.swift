@@ -1,5 +1,5 @@
 internal import FlagStore
-internal import Flags
+package import Flags
 
 /// A made-up user on whom flags are evaluated to estimate their reach.
 ///
@@ -19,13 +19,7 @@ struct SampleUser: Sendable {
 
     fileprivate init(of company: Company, position: Int, isReadable: Bool) {
         self.company = position
-        self.hidden = EvaluationContext(
-            targetingKey: "",
-            company: company.id,
-            plan: company.plan,
-            region: company.region,
-            attributes: company.attributes
-        )
+        self.hidden = company.assumedContext
         self.isReadable = isReadable
     }
 
@@ -42,6 +36,19 @@ struct SampleUser: Sendable {
 
     func evaluate(_ flag: CompiledFlag, now: Timestamp, in view: EnvironmentView) -> Evaluation {
         flag.evaluate(self.hidden, now: now, in: view)
+    }
+}
+
+extension Company {
+    /// The context that estimates and explanations assume for the company's users.
+    package var assumedContext: EvaluationContext {
+        EvaluationContext(
+            targetingKey: "",
+            company: self.id,
+            plan: self.plan,
+            region: self.region,
+            attributes: self.attributes
+        )
     }
 }
 

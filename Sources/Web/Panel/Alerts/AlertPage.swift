@@ -60,6 +60,16 @@ struct AlertPage: PanelPage {
         }
         let time = self.format.whole(deliveries.map(\.milliseconds).max() ?? 0)
         let isComplete = self.missing?.isEmpty == true && confirmed >= all
+        guard !isComplete || all > 0 else {
+            let text = self.say(
+                "The flag is off on every node. Applications get that value when they connect or ask.",
+                "El flag está apagado en todos los nodos. Las aplicaciones reciben ese valor al conectarse o consultar."
+            )
+            return """
+                <section class="delivery" aria-live="polite">\
+                <h2>\(self.say("No application is connected", "No hay aplicaciones conectadas"))</h2><p>\(text)</p></section>
+                """
+        }
         let heading =
             isComplete
             ? self.say(
@@ -87,7 +97,11 @@ struct AlertPage: PanelPage {
 
     private func row(_ delivery: Alert.Delivery) -> HTML {
         let isDone = delivery.acknowledged >= delivery.watchers
-        let total = max(1, Int(delivery.watchers))
+        let total = Int(delivery.watchers)
+        guard total > 0 else {
+            return
+                "<li class=\"done\">\(self.name(delivery.region, delivery.node))<span>\(self.say("no subscribers", "sin suscriptores"))</span></li>"
+        }
         return """
             <li\(if: isDone, " class=\"done\"")>\(self.name(delivery.region, delivery.node))\
             <progress max="\(total)" value="\(isDone ? total : Int(delivery.acknowledged))" aria-label="\(delivery.region)"></progress>\

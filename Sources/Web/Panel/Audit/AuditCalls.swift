@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
+internal import Service
 internal import TimeZones
 
 /// Rejected calls or reads, which the cluster counts by the hour.

@@ -40,7 +40,14 @@ struct DifferenceView: PanelView {
             let (was, now) = (old[name] ?? .null, new[name] ?? .null)
             guard was != now, name != "archived" || before != .null else { return [] }
             if name == "branding" || name == "quotas" { return self.rows(was, now) }
-            let (removed, added) = words.difference(name, was, now)
+            // The members of a segment are values of its attribute.
+            let attribute =
+                ["included", "excluded"].contains(name) ? new["attribute"].map(ValueText.text) : nil
+            let (removed, added) = words.difference(
+                attribute.flatMap(NameKind.init(attribute:))?.rawValue ?? name,
+                was,
+                now
+            )
             return removed.isEmpty && added.isEmpty
                 ? []
                 : [

@@ -63,6 +63,8 @@ struct FieldWords: PanelView {
             return [FlagStatus(rawValue: text).map(words.name) ?? text]
         case ("logo", .string(let url)):
             return [EmbeddedLogo(url: url).map { "\($0.format.rawValue) \($0.fingerprint)" } ?? url]
+        case (_, .string(let id)) where NameKind(field: name) != nil:
+            return [self.directory.name(of: id, NameKind(field: name))]
         case (_, .string(let text)):
             let isMoment = ["_date", "_at", "_until"].contains(where: name.hasSuffix)
             return [(isMoment ? try? self.format.moment(Timestamp(parsing: text)) : nil) ?? text]

@@ -11,12 +11,21 @@ struct CompaniesPage: PanelPage {
     private let view: EnvironmentView
     private let plans: [Plan]
     private let found: CompanySearch
+    /// The usage of 30 days by company; `nil` while the records cannot be read.
+    private let usage: UsageSummary?
 
     init(_ context: PanelContext) async throws {
         self.context = context
         self.view = try context.existing(context.store.view(of: context.environment))
-        self.plans = context.store.plans(of: context.environment.organization)
+        self.plans = context.plansByTier
         self.found = CompanySearch(context, in: self.view)
+        self.usage = try? await UsageReader(context: context).summary(
+            UsageReader.Question(
+                window: UsageSpan.month.window(at: context.now),
+                grouping: .company,
+                groupsMax: PanelLimits.usageDownloadGroupsMax
+            )
+        )
     }
 
     var scripts: [String] { ["import.js"] }
@@ -86,7 +95,7 @@ struct CompaniesPage: PanelPage {
         return """
             <form class="filters bounded" id="filters" role="search" data-filter>
             \(self.searchField(self.say("Search companies", "Buscar empresas"), placeholder: hint))
-            \(self.filter("region", any: self.say("Any region", "Cualquier región"), self.found.regions.smallest(limit).map { ($0, $0) }))
+            \(self.filter("region", any: self.say("Any region", "Cualquier región"), self.found.regions.smallest(limit).map { ($0, self.directory.name(of: $0, .region)) }))
             \(self.filter("flag", any: self.say("Any flag", "Cualquier flag"), flags))\(self.filterButton)
             \(self.filterTabs("plan", legend: "Plan", tabs))</form>
             """
@@ -100,7 +109,8 @@ struct CompaniesPage: PanelPage {
         let shown = self.companies(
             self.found.ids.smallest(pages.range.upperBound).suffix(pages.range.count)
         )
-        let table = CompanyTable(self.context, shown, plans: self.plans, in: self.view)
+        var table = CompanyTable(self.context, shown, plans: self.plans, in: self.view)
+        if let usage { table.add(usage) }
         return "\(HTML.scrolling(self.title, table.html))\(pages.footer(csv: "companies"))"
     }
 }

@@ -16,7 +16,7 @@ struct SaveCompanyAction: PanelAction {
             ?? self.idField(example: "C-20114")
         let plans =
             [("", self.say("No plan", "Sin plan"))]
-            + self.store.plans(of: self.environment.organization).map { ($0.id, $0.title) }
+            + self.plansByTier.map { ($0.id, $0.title) }
         let attributes = HTML.textArea(
             self.say("Attributes", "Atributos"),
             "attributes",
@@ -29,7 +29,7 @@ struct SaveCompanyAction: PanelAction {
         return """
             \(id)\(self.nameField(company?.name ?? ""))
             <div class="row">\(HTML.choice("Plan", "plan", plans, chosen: company?.plan ?? ""))
-            \(HTML.field(self.say("Region", "Región"), "region", company?.region ?? "", "maxlength=\"\(FlagsLimits.identifierBytesMax)\""))</div>
+            \(HTML.field(self.say("Region", "Región"), "region", company?.region ?? "", "data-suggest=\"region\" maxlength=\"\(FlagsLimits.identifierBytesMax)\""))</div>
             \(attributes)
             """
     }
@@ -38,7 +38,8 @@ struct SaveCompanyAction: PanelAction {
         let (id, organization) = (form["id"], self.environment.organization)
         let current = try self.edited(self.store.company(id, of: organization), by: form)
         var company = current ?? Company(new: id, of: organization)
-        (company.name, company.plan, company.region) = (form["name"], form["plan"], form["region"])
+        (company.name, company.plan) = (form["name"], form["plan"])
+        company.region = self.directory.id(for: form["region"], .region)
         company.attributes = try form.lines("attributes").map(self.attribute).sorted {
             $0.name < $1.name
         }

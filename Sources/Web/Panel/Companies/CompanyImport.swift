@@ -17,6 +17,10 @@ struct CompanyImport {
     private(set) var types: [AttributeColumn?] = []
     private(set) var items: [Item] = []
     private(set) var unchangedCount = 0
+    /// The plans that the table names and the organization lacks; empty if they are too many.
+    private(set) var missingPlans: [Plan] = []
+    /// Whether the import creates them; if not, their rows are skipped.
+    let createsPlans: Bool
     /// By row; if one concerns the whole file, there are no items.
     private(set) var problems: [SheetProblem] = []
 
@@ -24,15 +28,23 @@ struct CompanyImport {
         _ table: Sheet,
         uses: [CompanyColumn],
         decimalSign: DecimalSign?,
+        createsPlans: Bool,
         into organization: String,
         of store: CallerView
     ) {
         self.table = table
         self.uses = uses
+        self.createsPlans = createsPlans
         var known: [Company] = []
         store.visitCompanies(of: organization) { known.append($0) }
         var sheet = CompanySheet(table, uses: uses, decimalSign: decimalSign)
-        sheet.resolve(plans: store.plans(of: organization), companies: known)
+        let plans = store.plans(of: organization)
+        self.missingPlans = Self.plans(
+            named: sheet.entries.compactMap(\.changes.plan),
+            besides: plans,
+            of: organization
+        )
+        sheet.resolve(plans: plans + (createsPlans ? self.missingPlans : []), companies: known)
         self.types = sheet.types
         self.problems = Array(
             sheet.problems.sorted { $0.row ?? 0 < $1.row ?? 0 }.prefix(SheetLimits.problemsMax)
@@ -50,6 +62,39 @@ struct CompanyImport {
                 self.items.append(Item(row: entry.row, before: before, after: after))
             }
         }
+    }
+
+    /// A plan for each new name; its ID is the name, as far as IDs allow.
+    private static func plans(
+        named names: [String],
+        besides known: [Plan],
+        of organization: String
+    ) -> [Plan] {
+        let isAlphanumeric = { (byte: UInt8) in
+            (0x61...0x7A).contains(byte) || (0x30...0x39).contains(byte)
+        }
+        let words = { (name: String) in TextSearch.folded(name).split { !isAlphanumeric($0) } }
+        var seen = Set(
+            (known.flatMap { [$0.id, $0.name] } + [""]).map { Array(words($0).joined()) }
+        )
+        var plans: [Plan] = []
+        for name in names where seen.insert(Array(words(name).joined())).inserted {
+            guard plans.count < PanelLimits.importPlansMax else { return [] }
+            var plan = Plan(organization: organization, id: name, name: name)
+            if (try? plan.validate()) == nil {
+                plan.id = words(name).map { String(decoding: $0, as: UTF8.self) }.joined(
+                    separator: "_"
+                )
+            }
+            if (try? plan.validate()) != nil { plans.append(plan) }
+        }
+        return plans
+    }
+
+    /// The plans to create before the companies.
+    var newPlans: [Plan] {
+        let used = Set(self.items.map(\.after.plan))
+        return self.missingPlans.filter { used.contains($0.id) }
     }
 
     /// Whether the reader stopped before the end of the file.

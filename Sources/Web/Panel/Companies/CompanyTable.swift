@@ -13,6 +13,8 @@ struct CompanyTable: PanelView {
     private let flags: [FlagStore.StoredFlag]
     /// By the id of the company.
     private var overrideCounts: [String: Int] = [:]
+    /// The last day with evaluations, by the id of the company.
+    private var lastSeen: [String: Timestamp] = [:]
 
     init(_ context: PanelContext, _ companies: [Company], plans: [Plan], in view: EnvironmentView) {
         self.context = context
@@ -30,6 +32,13 @@ struct CompanyTable: PanelView {
         }
     }
 
+    mutating func add(_ usage: UsageSummary) {
+        let ids = Set(self.companies.map(\.id))
+        for group in usage.groups where ids.contains(group.name) {
+            self.lastSeen[group.name] = group.evaluations.keys.max().map(usage.window.start)
+        }
+    }
+
     var html: HTML {
         let count = self.flags.count
         let flags = self.tell(
@@ -39,7 +48,7 @@ struct CompanyTable: PanelView {
         return """
             <table class="firms" id="companies"><thead><tr><th>\(self.say("Company", "Empresa"))</th><th>Plan</th>\
             <th>\(self.say("Region", "Región"))</th>\(if: count > 0, flags)<th>\(self.say("Attributes", "Atributos"))</th>\
-            <th class="r">Overrides</th></tr></thead>
+            <th class="r">Overrides</th>\(if: !self.lastSeen.isEmpty, "<th>\(self.say("Last seen", "Último uso"))</th>")</tr></thead>
             <tbody>\(each: self.companies, self.row)</tbody></table>
             """
     }
@@ -48,13 +57,18 @@ struct CompanyTable: PanelView {
         let attributes = company.attributes.prefix(3).map {
             "\($0.name.prefix(30)): \(ValueText.text($0.value).prefix(30))"
         }
+        // Days of usage are those of UTC; noon is the same date nearly everywhere.
+        let day = self.lastSeen[company.id].map {
+            self.format.day(min(self.context.now, $0.advanced(by: 43_200_000)))
+        }
+        let seen: HTML = "<td data-l=\"\(self.say("Last seen", "Último uso"))\">\(day ?? "")</td>"
         return """
             <tr id="company-\(company.id)"><th scope="row"><a href="\(self.link(.companies, company.id))" \
             title="\(company.title)">\(company.title)</a><small class="clip">\(company.id)</small></th>\
-            <td class="clip">\(self.plans.first { $0.id == company.plan }?.title ?? "")</td><td class="clip">\(company.region)</td>\
+            <td class="clip">\(self.plans.first { $0.id == company.plan }?.title ?? "")</td><td class="clip">\(self.directory.name(of: company.region, .region))</td>\
             \(if: !self.flags.isEmpty, self.flagCells(company))<td class="clip any">\(attributes.joined(separator: ", "))</td>\
             <td class="r num" data-l="Overrides">\
-            \(self.overrideCounts[company.id].map { self.format.whole($0) } ?? "")</td></tr>
+            \(self.overrideCounts[company.id].map { self.format.whole($0) } ?? "")</td>\(if: !self.lastSeen.isEmpty, seen)</tr>
             """
     }
 

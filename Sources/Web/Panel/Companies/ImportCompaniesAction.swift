@@ -48,22 +48,31 @@ struct ImportCompaniesAction: PanelAction {
             table,
             uses: uses,
             decimalSign: sign,
+            // Where plans exist, an unknown one is more likely a mistake.
+            createsPlans: form.has("plans")
+                ? form["plans"] == "create"
+                : self.store.plans(of: self.environment.organization).isEmpty,
             into: self.environment.organization,
             of: self.store
         )
         try self.checkQuota(adding: found.items.count { $0.before == nil })
         let preview = ImportPreview(context: self.context, found: found, decimalSign: sign)
         let companies = self.companyCount(found.items.count)
+        let plans = found.newPlans.map { WriteRequest(command: .putPlan($0), basedOn: .zero) }
         return PanelChange(
             title: self.say("Import companies", "Importar empresas"),
             verb: self.inOrganization("Import \(companies)", "Importar \(companies)"),
-            writes: found.items.map {
-                WriteRequest(command: .putCompany($0.after), basedOn: $0.before?.revision ?? .zero)
-            },
+            writes: plans
+                + found.items.map {
+                    WriteRequest(
+                        command: .putCompany($0.after),
+                        basedOn: $0.before?.revision ?? .zero
+                    )
+                },
             summary: preview.html,
             destination: { _ in self.link(.companies) },
             result: preview.totals,
-            isUnordered: true
+            isUnordered: plans.isEmpty
         )
     }
 

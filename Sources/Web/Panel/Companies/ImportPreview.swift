@@ -25,8 +25,29 @@ struct ImportPreview: PanelView {
             <div class="importing" data-based-on="\(revision.description)">\(self.totals)
             \(each: self.found.problems.filter { $0.row == nil }, { .notice(.bad, "\(self.sentence(for: $0))") })
             \(if: self.found.hasTooManyProblems, .notice(.bad, tooMany))
-            \(self.columns)\(self.rows)<p class="any">\(note)</p></div>
+            \(self.plans)\(self.columns)\(self.rows)<p class="any">\(note)</p></div>
             """
+    }
+
+    /// The offer to create the plans that the organization lacks.
+    private var plans: HTML {
+        guard !self.found.missingPlans.isEmpty else { return "" }
+        let names = self.found.missingPlans.map {
+            $0.id == $0.name ? $0.id : "\($0.name) (\($0.id))"
+        }
+        .joined(separator: ", ")
+        let choices = [
+            ("create", self.say("Create them with this import", "Crearlos con esta importación")),
+            ("skip", self.say("Skip their rows", "Omitir sus filas")),
+        ]
+        let label = self.say(
+            "These plans do not exist yet: \(names)",
+            "Estos planes aún no existen: \(names)"
+        )
+        return .notice(
+            .info,
+            .choice(label, "plans", choices, chosen: self.found.createsPlans ? "create" : "skip")
+        )
     }
 
     /// The counts, and the download of the rows with errors.

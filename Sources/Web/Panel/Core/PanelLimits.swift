@@ -24,8 +24,13 @@ enum PanelLimits {
     static let choicesMax = 50
     /// Flags of a list that one change can select.
     static let bulkFlagsMax = 100
-    /// Words of a search.
-    static let searchWordsMax = 16
+    /// Values whose names one request looks up.
+    static let namesMax = 1_000
+    /// Test users that a browser keeps, and the bytes of their cookie.
+    static let testUsersMax = 5
+    static let testUserBytesMax = 3_000
+    /// Plans that an import of companies creates.
+    static let importPlansMax = 20
 
     /// Rows of usage, and of the history, that one figure is computed from.
     static let usageRowsMax = 1_000_000

@@ -8,6 +8,8 @@ enum PanelSection: String, CaseIterable, Sendable {
     case flags, releases, alerts, plans, companies, segments, playground, analytics, cluster
     case report, people, audit, branding, organizations, settings, search, emergency, experiments
     case newFlag = "new-flag"
+    /// Answers inputs: see `SuggestionRoute`.
+    case suggestions
     /// Takes forms: see `PanelActions`.
     case action = "do"
 
@@ -71,7 +73,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         let organization = id.organization == PanelAddress.none ? "" : id.organization
         return switch self {
         case .overview, .report: .overview(OverviewRequest(organization: organization))
-        case .flags, .newFlag, .playground, .emergency:
+        case .flags, .newFlag, .playground, .emergency, .suggestions:
             .listFlags(ListFlagsRequest(environment: id))
         case .releases, .alerts: .releases(ReleasesRequest(environment: id))
         case .experiments: .experiments(ExperimentsRequest(environment: id))
@@ -112,7 +114,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .branding: (.drop, say("Branding", "Marca"))
         case .organizations: (.globe, say("Organizations", "Organizaciones"))
         case .settings: (.edit, say("Settings", "Ajustes"))
-        case .search: (.search, say("Search", "Buscar"))
+        case .search, .suggestions: (.search, say("Search", "Buscar"))
         case .emergency: (.undo, say("Emergency rollback", "Rollback de emergencia"))
         case .newFlag: (.plus, say("New flag", "Nuevo flag"))
         case .action: (.check, say("Review", "Revisión"))

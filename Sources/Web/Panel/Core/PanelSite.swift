@@ -81,6 +81,12 @@ package struct PanelSite: Sendable {
         if address.section == .settings, self.request.verb == "POST" {
             return try Preferences(context: context).save()
         }
+        if address.section == .suggestions {
+            return try SuggestionRoute(context: context).response()
+        }
+        if address.section == .playground, self.request.verb == "POST" {
+            return try TestUsers(context: context).save()
+        }
         guard self.request.verb == "GET" else { throw Status.notAllowed(["GET"]) }
         guard let type = address.section.page(at: address.rest) else {
             throw Status(code: .notFound)

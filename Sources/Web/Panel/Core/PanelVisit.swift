@@ -15,6 +15,7 @@ struct PanelVisit: Sendable {
         case language = "bandera_language"
         /// The time zone that the reader has chosen.
         case timeZone = "bandera_zone"
+        case testUsers = "bandera_test_users"
         /// `panel.js` sets these two.
         case browserTimeZone = "bandera_browser_zone"
         case theme = "bandera_theme"

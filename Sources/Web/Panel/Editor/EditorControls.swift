@@ -5,11 +5,19 @@ internal import Markup
 extension PanelView {
     /// A list with one value on each line, which becomes chips.
     ///
-    /// - Parameter suggestions: the id of a `datalist`.
-    func chips(_ label: String, _ name: String, _ lines: [String], suggestions: String = "") -> HTML
-    {
+    /// - Parameters:
+    ///   - suggestions: a `NameKind`.
+    ///   - field: the name of the field nearby whose value is that kind, instead.
+    func chips(
+        _ label: String,
+        _ name: String,
+        _ lines: [String],
+        suggestions: String = "",
+        by field: String = ""
+    ) -> HTML {
         """
-        <span class="list"><textarea name="\(name)" rows="3" aria-label="\(label)" data-chips="\(suggestions)" \
+        <span class="list"><textarea name="\(name)" rows="3" aria-label="\(label)" data-chips\
+        \(if: !(suggestions + field).isEmpty, " data-suggest=\"\(suggestions)\" data-suggest-by=\"\(field)\"") \
         data-add="\(self.say("Add", "Agregar"))" data-drop="\(self.say("Remove", "Quitar"))">\
         \(lines.joined(separator: "\n"))</textarea></span>
         """
@@ -20,9 +28,10 @@ extension PanelView {
         _ label: String,
         _ name: String,
         _ texts: [String],
-        suggestions: String = ""
+        suggestions: String = "",
+        by field: String = ""
     ) -> HTML {
-        "<div class=\"field\"><span>\(label)</span>\(self.chips(label, name, texts.map(ValueText.line), suggestions: suggestions))</div>"
+        "<div class=\"field\"><span>\(label)</span>\(self.chips(label, name, texts.map(ValueText.line), suggestions: suggestions, by: field))</div>"
     }
 
     /// A button that appends a `template` to the list before it.

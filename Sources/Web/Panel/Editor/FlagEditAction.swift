@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Saves the editor of a flag, or only its slider.
 struct FlagEditAction: PanelAction {
@@ -18,6 +19,8 @@ struct FlagEditAction: PanelAction {
             try self.readVariations(form, into: &draft)
             try fields.readSchedule(form, into: &draft)
             try self.readTargeting(form, into: &draft)
+            let lists = Audience.lists.map(\.name) + ["values", "target.values"]
+            self.directory.resolve(&draft, from: flag.definition, literal: form.quoted(lists))
         }
         var change = try self.change(
             of: flag,
@@ -34,7 +37,7 @@ struct FlagEditAction: PanelAction {
             FlagSteps.Step.allCases.map {
                 ("step", FlagSteps(context: self.context, flag: draft).summary($0))
             }
-            + draft.targeting.rules.map { ("rule", self.flagWords.rule($0)) }
+            + draft.targeting.rules.map { ("rule", self.flagWords.conditions(of: $0)) }
         return change
     }
 

@@ -41,8 +41,8 @@ struct FlagEditorPage: PanelPage {
             \(self.extra(.info, self.say("Name, owner, tags", "Nombre y etiquetas"), flag.name, fields.about))</ol>
             \(self.saveBar(needs: .prepare))</form>
             <section class="why effect" aria-labelledby="effect-title"><h2 id="effect-title">\(self.say("Effect of your changes", "Efecto de tus cambios"))</h2>
-            <div id="effect" role="status"><p>\(self.say("No changes yet.", "Aún no hay cambios."))</p></div></section></div>
-            \(self.flagSuggestions)
+            <div id="effect" role="status"><p>\(self.say("No changes yet.", "Aún no hay cambios."))</p>\(TestUsers(context: self.context).results(of: flag))</div>
+            <a class="link" href="\(self.link(.playground, query: [("flag", flag.key.rawValue)]))">\(icon: .person)\(self.say("Add a test user", "Agregar un usuario de prueba"))</a></section></div>
             """
     }
 

@@ -1,5 +1,6 @@
 internal import Flags
 internal import Markup
+internal import Service
 internal import TimeZones
 
 /// The inputs for the parts of a flag; `FlagEditAction` reads those of lists and rules.
@@ -91,7 +92,7 @@ struct FlagFields: PanelView {
 
     var about: HTML {
         """
-        <div class="row">\(HTML.field(self.label("name"), "name", self.flag.name))\(HTML.field(self.label("owner"), "owner", self.flag.labels.owner))</div>
+        <div class="row">\(HTML.field(self.label("name"), "name", self.flag.name))\(HTML.field(self.label("owner"), "owner", self.flag.labels.owner, "data-suggest=\"person\""))</div>
         \(HTML.textArea(self.label("description"), "description", self.flag.description))
         <div class="row">\(self.listField(self.label("tags"), "tags", self.flag.labels.tags))\
         \(self.moment("temporary_until", self.flag.labels.temporaryUntil))</div>
@@ -138,7 +139,7 @@ struct FlagFields: PanelView {
             add: self.say("Prerequisite", "Prerrequisito")
         ) {
             """
-            \(HTML.field("Flag", "prerequisite", $0.flag.rawValue, "required list=\"flag-keys\""))\
+            \(HTML.field("Flag", "prerequisite", $0.flag.rawValue, "required data-suggest=\"flag\""))\
             \(self.listField(self.say("Must serve", "Debe dar"), "prerequisite.variations", $0.variations))
             """
         }
@@ -155,7 +156,7 @@ struct FlagFields: PanelView {
         ) {
             """
             \(self.variation(self.say("Always serve", "Dar siempre"), "target", $0.variation))\(HTML.hidden([("target.attribute", $0.attribute)]))\
-            \(self.listField($0.attribute.isEmpty ? self.say("Users", "Usuarios") : $0.attribute, "target.values", $0.values))
+            \(self.listField($0.attribute.isEmpty ? self.say("Users", "Usuarios") : $0.attribute, "target.values", $0.values, suggestions: NameKind(attribute: $0.attribute)?.rawValue ?? ""))
             """
         }
     }
@@ -166,13 +167,13 @@ struct FlagFields: PanelView {
                 self.label(name),
                 name,
                 self.flag.audience[keyPath: path],
-                suggestions: path == \.plans ? "plan-values" : ""
+                suggestions: NameKind(field: name)?.rawValue ?? ""
             )
         }
         return """
             \(lists)<p class="any">\(self.say(
-                "An empty list includes everybody. Paste a column from a spreadsheet to add many.",
-                "Una lista vacía incluye a todos. Pega una columna de una hoja de cálculo para agregar varios."
+                "An empty list includes everybody. Paste a column from a spreadsheet to add many. Names and IDs both work.",
+                "Una lista vacía incluye a todos. Pega una columna de una hoja de cálculo para agregar varios. Sirven nombres e ID."
             ))</p>
             """
     }
@@ -189,8 +190,9 @@ struct FlagFields: PanelView {
             }
         return RuleFields(context: self.context).rule(
             id: rule.id,
-            sentence: rule.id.isEmpty ? nil : self.flagWords.rule(rule),
+            sentence: rule.id.isEmpty ? nil : self.flagWords.conditions(of: rule),
             rule.clauses,
+            serves: self.flagWords.badges(rule.serve, of: self.flag),
             "\(serve)\(HTML.hidden([("rule.description", rule.description)]))"
         )
     }

@@ -1,7 +1,5 @@
-internal import FlagStore
 internal import Flags
 internal import Markup
-internal import Service
 
 /// The editor of rules and their conditions, for flags and segments.
 struct RuleFields: PanelView {
@@ -16,22 +14,23 @@ struct RuleFields: PanelView {
 
     /// The list of rules, with the templates of a new rule and a new condition.
     func list(_ rules: [HTML], blank: HTML) -> HTML {
-        let segments =
-            self.store.view(of: self.environment)?.segments(limit: PanelLimits.choicesMax) ?? []
-        let plans = self.store.plans(of: self.environment.organization)
-        return """
-            <ol class="ruleset">\(rules)</ol>\(self.addButton(self.say("Rule", "Regla"), template: "new-rule", class: "button"))
-            <template id="new-rule">\(blank)</template><template id="new-clause">\(self.clause(Self.blank))</template>
-            \(HTML.datalist("attribute-names", Self.textAttributes))\(HTML.datalist("plan-values", plans.map(\.id)))\
-            \(HTML.datalist("segment-values", segments.map(\.key)))
-            """
+        """
+        <ol class="ruleset">\(rules)</ol>\(self.addButton(self.say("Rule", "Regla"), template: "new-rule", class: "button"))
+        <template id="new-rule">\(blank)</template><template id="new-clause">\(self.clause(Self.blank))</template>
+        """
     }
 
     /// One rule; without a sentence it is a new one.
-    func rule(id: String, sentence: String?, _ clauses: [Clause], _ rest: HTML = "") -> HTML {
+    func rule(
+        id: String,
+        sentence: String?,
+        _ clauses: [Clause],
+        serves: HTML = "",
+        _ rest: HTML = ""
+    ) -> HTML {
         """
         <li><span class="grip" draggable="true" title="\(self.say("Drag to reorder", "Arrastra para reordenar"))">\(icon: .grip)</span>
-        <details\(if: sentence == nil, " open")><summary><b data-words="rule">\(sentence ?? self.say("New rule", "Nueva regla"))</b>\(icon: .down)</summary>
+        <details\(if: sentence == nil, " open")><summary><b data-words="rule">\(sentence ?? self.say("New rule", "Nueva regla"))</b> <span class="serves">\(serves)</span>\(icon: .down)</summary>
         <div class="edit">\(HTML.hidden([("rule", id)]))<ul class="clauses">\(each: clauses, self.clause)</ul>
         \(self.addButton(self.say("Condition", "Condición"), template: "new-clause"))\(rest)
         <button class="link scripted" type="button" data-remove>\(icon: .x)\(self.say("Remove the rule", "Quitar la regla"))</button></div></details>
@@ -57,13 +56,13 @@ struct RuleFields: PanelView {
             "Convertir tipos, como «12» en un número"
         )
         return """
-            <li><input name="clause" value="\(clause.attribute)" list="attribute-names" autocomplete="off" aria-label="\(self.say("Attribute", "Atributo"))">\
+            <li><input name="clause" value="\(clause.attribute)" data-suggest="attribute" autocomplete="off" aria-label="\(self.say("Attribute", "Atributo"))">\
             <select name="operator" aria-label="\(self.say("Operator", "Operador"))">\(HTML.options(options, chosen: chosen))</select>\
-            \(self.chips(self.say("Values", "Valores"), "values", Self.lines(of: clause)))\
-            <span class="case"><label class="case" title="\(anyCase)"><input type="checkbox" name="any_case" aria-label="\(anyCase)"\
-            \(if: clause.ignoresCase, " checked")>a=A</label>\
-            <label class="case" title="\(lenient)"><input type="checkbox" name="lenient" aria-label="\(lenient)"\
-            \(if: clause.isLenient, " checked")>≈</label></span>\(if: Self.isTyped(clause), .hidden([("typed", "1")]))\(self.removeButton)</li>
+            \(self.chips(self.say("Values", "Valores"), "values", Self.lines(of: clause), by: "clause"))\
+            <details class="menu case"><summary>\(self.say("Options", "Opciones"))</summary><div class="sheet">\
+            <label><input type="checkbox" name="any_case"\(if: clause.ignoresCase, " checked")>\(anyCase)</label>\
+            <label><input type="checkbox" name="lenient"\(if: clause.isLenient, " checked")>\(lenient)</label></div></details>\
+            \(if: Self.isTyped(clause), .hidden([("typed", "1")]))\(self.removeButton)</li>
             """
     }
 

@@ -11,7 +11,7 @@ struct SegmentSaveAction: PanelAction {
 
     func change(_ form: PanelForm) throws -> PanelChange {
         let key = form["key"]
-        let draft = SegmentDefinition(
+        var draft = SegmentDefinition(
             key: key,
             name: form.exact("name"),
             description: form.exact("description"),
@@ -21,6 +21,11 @@ struct SegmentSaveAction: PanelAction {
             rules: try form.groups("rule").map(RuleFields(context: self.context).clauses)
         )
         let current = form.has("_base") ? try self.segment(named: key) : nil
+        self.directory.resolve(
+            &draft,
+            from: current?.definition,
+            literal: form.quoted(["included", "excluded", "values"])
+        )
         guard current != nil || self.store.segment(self.environment, key) == nil else {
             throw InputError(
                 self.say("The segment \(key) exists already.", "El segmento \(key) ya existe."),

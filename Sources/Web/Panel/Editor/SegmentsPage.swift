@@ -64,9 +64,19 @@ struct SegmentsPage: PanelPage {
         )
         return """
             <li><a href="\(link)"\(if: segment.key == self.chosen?.key, " aria-current=\"true\"")><b>\(segment.key)</b>\
-            <small>\(self.count(segment.definition.included.count, ("member", "members"), ("miembro", "miembros")))</small>\
+            <small>\(self.members(of: segment.definition))</small>\
             <small>\(self.count(self.flags(using: segment.key).count, ("flag", "flags"), ("flag", "flags")))</small></a></li>
             """
+    }
+
+    private func members(of segment: SegmentDefinition) -> String {
+        let number = segment.included.count
+        let listed =
+            segment.attribute == "company"
+            ? self.companyCount(number)
+            : self.count(number, ("member", "members"), ("miembro", "miembros"))
+        guard !segment.rules.isEmpty else { return listed }
+        return (number > 0 ? listed + ", " : "") + self.say("by rules", "según reglas")
     }
 
     private var editor: HTML {
@@ -82,22 +92,33 @@ struct SegmentsPage: PanelPage {
             "Members are values of this attribute; empty means users.",
             "Los miembros son valores de este atributo; vacío significa usuarios."
         )
+        let attribute = HTML.field(
+            label("attribute"),
+            "attribute",
+            segment.attribute,
+            "data-suggest=\"attribute\"",
+            hint: hint
+        )
         let remove: HTML = """
             <button class="link" form="remove" name="key" value="\(segment.key)"\(self.needs(.prepare))>\
             \(icon: .x)\(self.say("Delete the segment…", "Eliminar el segmento…"))</button>
             """
         return """
             <form method="post" action="\(self.link(to: SegmentSaveAction.self))" data-edit data-preview="touch">
-            <h2>\(self.chosen?.key ?? self.say("New segment", "Nuevo segmento"))</h2>\(self.readOnlyNotice(.prepare))
-            \(self.chosen == nil ? .field(label("key"), "key", "", "required class=\"code\"") : self.uses(segment))
-            <div class="row">\(HTML.field(label("name"), "name", segment.name))\
-            \(HTML.field(label("attribute"), "attribute", segment.attribute, "list=\"attribute-names\"", hint: hint))</div>
-            \(HTML.textArea(label("description"), "description", segment.description))
-            \(self.listField(label("included"), "included", segment.included))
-            <small>\(self.say("To add many, paste a column of IDs from a spreadsheet.", "Para agregar varios, pega una columna de ID de una hoja de cálculo."))</small>
-            \(self.listField(label("excluded"), "excluded", segment.excluded))
+            <div><h2>\(self.chosen?.key ?? self.say("New segment", "Nuevo segmento"))</h2>\
+            <p class="any">\([segment.name, segment.description].filter { !$0.isEmpty }.joined(separator: ". "))</p></div>\(self.readOnlyNotice(.prepare))
+            \(self.chosen == nil ? "<div class=\"row\">\(HTML.field(label("key"), "key", "", "required class=\"code\""))\(attribute)</div>" : self.uses(segment))
+            \(self.listField(label("included"), "included", segment.included, by: "attribute"))
+            <small>\(self.say(
+                "To add many, paste a column from a spreadsheet. Names and IDs both work.",
+                "Para agregar varios, pega una columna de una hoja de cálculo. Sirven nombres e ID."
+            ))</small>
+            \(self.listField(label("excluded"), "excluded", segment.excluded, by: "attribute"))
             <h3>\(label("rules")) <small>\(self.say("those who match are members too", "quienes coinciden también son miembros"))</small></h3>
-            \(list)\(if: self.chosen != nil, remove)<div id="touch" role="status"></div>\(self.saveBar(needs: .prepare))</form>
+            \(list)<details class="about"><summary>\(self.say("Details", "Detalles"))</summary><div class="edit">
+            <div class="row">\(HTML.field(label("name"), "name", segment.name))\(if: self.chosen != nil, attribute)</div>
+            \(HTML.textArea(label("description"), "description", segment.description))</div></details>
+            \(if: self.chosen != nil, remove)<div id="touch" role="status"></div>\(self.saveBar(needs: .prepare))</form>
             """
     }
 

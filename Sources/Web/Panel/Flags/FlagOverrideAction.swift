@@ -1,6 +1,7 @@
 internal import BanderaWire
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Sets an override of a flag; without a variation, removes it.
 struct FlagOverrideAction: PanelAction {
@@ -13,8 +14,13 @@ struct FlagOverrideAction: PanelAction {
             throw Status.unreadableForm
         }
         let flag = try self.flag(named: form["key"])
-        let subject =
+        var subject =
             level == .platform || level == .organization ? "" : ValueText.string(form["subject"])
+        if form.has("variation"), subject == form["subject"],
+            let kind = NameKind(attribute: level.rawValue)
+        {
+            subject = self.directory.id(for: subject, kind)
+        }
         var definition = flag.definition
         definition.targeting.overrides.removeAll {
             $0.level == level && $0.subject.isSame(as: subject)
@@ -82,7 +88,7 @@ struct FlagOverrideAction: PanelAction {
             """
             \(HTML.hidden([("key", flag.key.rawValue)]))
             \(HTML.choice(self.say("Level", "Nivel"), "level", levels.map { ($0.rawValue, self.flagWords.name($0)) }, chosen: "company"))
-            \(HTML.field(self.say("ID of the plan, company or user", "ID del plan, la empresa o el usuario"), "subject"))
+            \(HTML.field(self.say("Plan, company or user", "Plan, empresa o usuario"), "subject", "", "data-suggest data-suggest-by=\"level\""))
             \(FlagFields(context: self.context, flag: flag).variation(self.say("Serve", "Dar"), "variation", flag.onVariation))
             \(if: self.context.may(.overrideOrganization), lock)
             """

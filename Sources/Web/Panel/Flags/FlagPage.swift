@@ -157,8 +157,8 @@ struct FlagPage: PanelPage {
             <section class="why" id="why" aria-labelledby="why-title">
             <h2 id="why-title">\(self.say("Why did this user get this?", "¿Por qué recibió esto?"))</h2>
             <form data-query>\(HTML.field(self.say("User", "Usuario"), "user", user, "required"))
-            <div class="row">\(HTML.field(self.say("Company ID", "ID de empresa"), "company", company))\
-            \(HTML.field(self.say("Role", "Rol"), "role", role))</div>
+            <div class="row">\(HTML.field(self.say("Company", "Empresa"), "company", company, "data-suggest=\"company\""))\
+            \(HTML.field(self.say("Role", "Rol"), "role", role, "data-suggest=\"role\""))</div>
             <button class="button">\(self.say("Explain", "Explicar"))</button></form>
             <div class="answer" role="status">\(self.why?.verdict ?? "")
             <a href="\(playground)">\(self.say("All steps, in the playground", "Todos los pasos, en el simulador"))</a></div></section>

@@ -1,5 +1,6 @@
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The targeting of a flag, in the order of its evaluation.
 struct FlagSteps: PanelView {
@@ -50,25 +51,28 @@ struct FlagSteps: PanelView {
         case .overrides: return flag.targeting.overrides.map(words.override)
         case .targets:
             return flag.targeting.targets.map {
-                "\($0.attribute) \(words.some($0.values, max: namesMax)): \($0.variation)".trimmed
+                "\($0.attribute) \(words.some($0.values, of: NameKind(attribute: $0.attribute), max: namesMax)): \($0.variation)"
+                    .trimmed
             }
         case .audience:
             return Audience.lists.filter { !flag.audience[keyPath: $0.path].isEmpty }.map {
                 name,
                 path in
-                "\(FieldWords(context: self.context).label(name)): \(words.some(flag.audience[keyPath: path], max: namesMax))"
+                "\(FieldWords(context: self.context).label(name)): \(words.some(flag.audience[keyPath: path], of: NameKind(field: name), max: namesMax))"
             }
         case .rules: return flag.targeting.rules.map(words.rule)
         case .rollout:
-            let on =
-                flag.targeting.weights.isEmpty
-                ? flag.onVariation
-                : "(\(words.shares(flag.targeting.weights))\(words.note(flag.targeting.weightsHashing)))"
+            let split =
+                words.shares(flag.targeting.weights) + words.note(flag.targeting.weightsHashing)
             let rest =
                 flag.rollout.share < 1
                 ? self.say(", the others ", ", los demás ") + flag.offVariation : ""
             let share = words.percent(flag.rollout) + words.note(flag.targeting.hashing)
-            return ["\(share) \(self.say("get", "recibe")) \(on)\(rest)"]
+            guard !flag.targeting.weights.isEmpty else {
+                return ["\(share) \(self.say("get", "recibe")) \(flag.onVariation)\(rest)"]
+            }
+            guard flag.rollout.share < 1 else { return [self.say("Split: ", "Reparto: ") + split] }
+            return ["\(share) \(self.say("are split", "se reparte")) (\(split))\(rest)"]
         }
     }
 

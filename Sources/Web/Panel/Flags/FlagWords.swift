@@ -1,5 +1,6 @@
 internal import Flags
 internal import Markup
+internal import Service
 
 /// The parts of a flag, in words.
 struct FlagWords: PanelView {
@@ -38,6 +39,11 @@ struct FlagWords: PanelView {
 
     /// The name of a variation; its square is full unless it is the off variation.
     static func variation(_ name: String, of flag: Flag) -> HTML {
+        self.badge(name, of: flag)
+    }
+
+    /// The name of a variation alone.
+    static func badge(_ name: String, of flag: Flag) -> HTML {
         "<span class=\"var\(if: name != flag.offVariation, " on")\">\(name)</span>"
     }
 
@@ -47,9 +53,19 @@ struct FlagWords: PanelView {
 
     /// One text for each list of an audience that restricts it.
     func audience(_ audience: Audience) -> [String] {
-        [audience.plans, audience.companies, audience.roles, audience.regions].filter {
-            !$0.isEmpty
-        }.map { self.some($0) }
+        let lists: [([String], NameKind)] = [
+            (audience.plans, .plan), (audience.companies, .company), (audience.roles, .role),
+            (audience.regions, .region),
+        ]
+        return lists.filter { !$0.0.isEmpty }.map { self.some($0.0, of: $0.1) }
+    }
+
+    /// The names of the first IDs.
+    func some(_ ids: [String], of kind: NameKind?, max: Int = 3) -> String {
+        self.some(
+            self.directory.names(of: Array(ids.prefix(max)), kind) + ids.dropFirst(max),
+            max: max
+        )
     }
 
     /// `a, b and 3 more`.
@@ -69,7 +85,11 @@ struct FlagWords: PanelView {
     }
 
     func override(_ override: Override) -> String {
-        let place = "\(self.name(override.level)) \(override.subject)".trimmed
+        let subject = self.directory.name(
+            of: override.subject,
+            NameKind(attribute: override.level.rawValue)
+        )
+        let place = "\(self.name(override.level)) \(subject)".trimmed
         return "\(place): \(override.variation)"
             + (override.isLocked ? self.say(", locked", ", bloqueado") : "")
     }
@@ -103,6 +123,36 @@ struct FlagWords: PanelView {
             + (rule.description.isEmpty ? "" : " (\(rule.description))")
     }
 
+    /// A rule without what it serves.
+    func conditions(of rule: Rule) -> String {
+        self.clauses(rule.clauses) + (rule.description.isEmpty ? "" : " (\(rule.description))")
+    }
+
+    /// The variations that a rule serves, with their shares.
+    func badges(_ serve: Serve, of flag: Flag) -> HTML {
+        switch serve {
+        case .variation(let name): return Self.badge(name, of: flag)
+        case .split(let split):
+            let shares = split.weights.filter { $0.weight > 0 }.map { part -> HTML in
+                let share = Double(part.weight) / Double(WeightedVariation.total)
+                return
+                    "\(Self.badge(part.variation, of: flag)) \(self.format.percent(share, digits: 3)) "
+            }
+            return "\(shares)"
+        }
+    }
+
+    /// The name of a context's attribute within a sentence.
+    func attribute(_ name: String) -> String {
+        switch name {
+        case Flag.targetingKeyName: self.say("user", "usuario")
+        case "company": self.say("company", "empresa")
+        case "role": self.say("role", "rol")
+        case "region": self.say("region", "región")
+        default: name
+        }
+    }
+
     /// Conditions that must all hold, as a sentence.
     func clauses(_ clauses: [Clause]) -> String {
         clauses.isEmpty
@@ -112,11 +162,12 @@ struct FlagWords: PanelView {
 
     func clause(_ clause: Clause) -> String {
         let subject =
-            clause.comparison == .segment ? self.say("the user", "el usuario") : clause.attribute
+            clause.comparison == .segment
+            ? self.say("the user", "el usuario") : self.attribute(clause.attribute)
         let lines = zip(clause.values, RuleFields.lines(of: clause)).map {
             PositionRange($0)?.formula ?? $1
         }
-        let values = self.some(lines, max: PanelLimits.differencesMax)
+        let values = self.some(lines, of: clause.nameKind, max: PanelLimits.differencesMax)
         return
             "\(subject) \(self.comparison(clause.comparison, isNegated: clause.isNegated)) \(values)"
             .trimmed
@@ -158,6 +209,17 @@ struct FlagWords: PanelView {
         .startsWith: "does not start with", .endsWith: "does not end with",
         .contains: "does not contain", .matches: "does not match",
     ]
+}
+
+extension NameKind {
+    /// The kind of the values in a field of a document; `nil` if they are not IDs.
+    init?(field: String) {
+        let lists = [
+            "target_plans": "plan", "target_roles": "role", "target_regions": "region",
+            "target_companies": "company",
+        ]
+        self.init(attribute: lists[field] ?? field)
+    }
 }
 
 extension RolloutPercentage {

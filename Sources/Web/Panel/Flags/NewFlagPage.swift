@@ -62,7 +62,7 @@ struct NewFlagPage: PanelPage {
             \(self.choice(self.say("Available to", "Disponible para"), "clients", clients, "<small data-if=\"all\">\(exposed)</small>"))
             \(self.choice(self.say("Lifetime", "Duración"), "life", lives, until))
             <div class="choose"><label for="owner">\(self.say("Owner", "Responsable"))</label>\
-            <div><input id="owner" name="owner" value="\(self.person(self.context.caller.actor))"></div></div>
+            <div><input id="owner" name="owner" autocomplete="off" data-suggest="person" value="\(self.person(self.context.caller.actor))"></div></div>
             \(if: hasOthers, self.choice(self.say("Create in", "Crear en"), "places", places))
             \(self.choice(self.say("Start as", "Empezar como"), "start", starts, next))
             <div class="acts"><button class="button go"\(self.needs(.prepare))>\(self.say("Create flag…", "Crear flag…"))</button>

@@ -24,6 +24,7 @@ struct PanelDialogs: PanelView {
             <dialog id="review" class="broad" aria-labelledby="review-title"></dialog>
             \(self.palette)
             \(self.keys)
+            \(SuggestionRoute(context: self.context).list)
             \(EmergencyRollbackAction(context: self.context).dialog)
             """
     }

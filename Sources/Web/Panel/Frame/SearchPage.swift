@@ -130,7 +130,12 @@ struct SearchPage: PanelPage {
             if self.search.matches([company.id, company.name]) { ids.append(company.id) }
         }
         return ids.smallest(Self.entriesMax).compactMap { self.store.company($0, of: organization) }
-            .map { (.firm, $0.title, "\($0.plan) \($0.region)", self.link(.companies, $0.id)) }
+            .map {
+                (
+                    .firm, $0.title, self.traits(of: $0.knownContext, withCompany: false),
+                    self.link(.companies, $0.id)
+                )
+            }
     }
 
     private var segments: [Entry] {

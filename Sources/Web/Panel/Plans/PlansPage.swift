@@ -11,9 +11,11 @@ struct PlansPage: PanelPage {
 
     init(_ context: PanelContext) async throws {
         self.context = context
-        self.plans = context.store.plans(of: context.environment.organization)
+        self.plans = context.plansByTier
         let (counts, first) = (context.companiesByPlan, context.parameter("from"))
-        let columns = self.plans.drop { $0.id < first }.prefix(PanelLimits.planColumnsMax).map {
+        let columns = self.plans.dropFirst(self.plans.firstIndex { $0.id == first } ?? 0).prefix(
+            PanelLimits.planColumnsMax
+        ).map {
             plan in
             FeatureMatrix.Column(
                 id: plan.id,
@@ -72,7 +74,7 @@ struct PlansPage: PanelPage {
         let ranges = stride(from: 0, to: self.plans.count, by: size).map { start in
             (
                 self.plans[start].id,
-                "\(self.plans[start].id) – \(self.plans[min(start + size, self.plans.count) - 1].id)"
+                "\(self.plans[start].title) – \(self.plans[min(start + size, self.plans.count) - 1].title)"
             )
         }
         return self.filter(
@@ -86,9 +88,30 @@ struct PlansPage: PanelPage {
 extension Plan {
     /// The name, or else the id.
     var title: String { self.name.isEmpty ? self.id : self.name }
+
+    /// The usual words for tiers, from the lowest; the empty entry is the place of all other plans.
+    private static let tiers = [
+        "free gratis gratuito trial prueba", "starter inicial lite basic basico bronze bronce",
+        "standard estandar silver plata", "", "plus team pro professional profesional gold oro",
+        "premium business negocio platinum platino", "enterprise empresarial corporate corporativo",
+    ].map { $0.split(separator: " ").map { Array($0.utf8) } }
+
+    fileprivate var tier: Int {
+        let words = TextSearch.folded("\(self.id) \(self.name)").split {
+            !(0x61...0x7A).contains($0)
+        }.map(Array.init)
+        return Self.tiers.lastIndex { $0.contains(where: words.contains) } ?? Self.tiers.firstIndex(
+            of: []) ?? 0
+    }
 }
 
 extension PanelView {
+    /// The plans of this organization, from the lowest tier to the highest.
+    var plansByTier: [Plan] {
+        self.store.plans(of: self.environment.organization).map { ($0.tier, $0) }
+            .sorted { ($0.0, $0.1.id) < ($1.0, $1.1.id) }.map(\.1)
+    }
+
     /// A plan of this organization.
     func plan(named id: String) -> Plan? {
         self.store.plans(of: self.environment.organization).first { $0.id == id }

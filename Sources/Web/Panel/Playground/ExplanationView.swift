@@ -7,9 +7,7 @@ internal import TimeZones
 /// The cluster's explanation of a flag for the user in the parameters of an address.
 struct ExplanationView: PanelView {
     let context: PanelContext
-    private var user = EvaluationContext(targetingKey: "")
-    /// What was taken from the record of the company.
-    private var assumed: [String] = []
+    private var user: TrialUser?
     private var answer: (flag: Flag, evaluation: Evaluation, steps: [StepWords])?
     private var hints: [ContextHint] = []
     private var failure: HTML = ""
@@ -18,18 +16,23 @@ struct ExplanationView: PanelView {
         self.context = context
         do {
             let flag = try context.flag(named: key)
-            try self.readUser()
+            let user = try TrialUser(context)
+            self.user = user
             let at = context.parameter("at")
             let request = EvaluateRequest(
                 environment: context.environment,
                 key: flag.key,
-                context: self.user,
+                context: user.user,
                 wantsExplanation: true,
                 time: at.isEmpty
                     ? nil : try WrittenTime(parsing: at).moment(in: context.format.zone)
             )
             let response = try await context.ask(request)
-            let steps = (response.explanation?.steps ?? []).compactMap { StepWords(context, $0) }
+            var rules = 0
+            let steps = (response.explanation?.steps ?? []).compactMap { step -> StepWords? in
+                if step.name == "rule" { rules += 1 }
+                return StepWords(context, step, rule: rules)
+            }
             self.answer = (flag, response.evaluation, steps)
             self.hints = response.explanation?.hints ?? []
         } catch {
@@ -40,73 +43,37 @@ struct ExplanationView: PanelView {
         }
     }
 
-    private mutating func readUser() throws {
-        let given = { [context] (name: String) in context.parameter(name).trimmed }
-        let attributes = try given("attributes").split(whereSeparator: \.isNewline).map { line in
-            guard let mark = line.firstIndex(of: "=") ?? line.firstIndex(of: ":") else {
-                throw InputError(
-                    self.say(
-                        "Write “\(line)” as name=value.",
-                        "Escribe «\(line)» como nombre=valor."
-                    )
-                )
-            }
-            let text = line[mark...].dropFirst().trimmed
-            return Value.Field(
-                name: line[..<mark].trimmed,
-                value: (try? JSONReader.context(Array(text.utf8))) ?? .string(text)
-            )
-        }
-        self.user = EvaluationContext(
-            targetingKey: given("user"),
-            company: given("company"),
-            plan: given("plan"),
-            role: given("role"),
-            region: given("region"),
-            attributes: attributes
-        )
-        guard let company = self.store.company(self.user.company, of: self.environment.organization)
-        else { return }
-        for (path, value) in [(\EvaluationContext.plan, company.plan), (\.region, company.region)]
-        where self.user[keyPath: path].isEmpty && !value.isEmpty {
-            self.user[keyPath: path] = value
-            self.assumed.append(value)
-        }
-    }
-
     var decisiveStep: FlagSteps.Step? { self.answer?.steps.last { $0.place != nil }?.place }
 
     /// The answer and the step that decided it.
     var verdict: HTML {
-        guard let (flag, evaluation, steps) = self.answer else { return self.failure }
-        let name =
-            self.user.targetingKey.isEmpty
-            ? self.say("This user", "Este usuario") : self.user.targetingKey
-        let result =
-            evaluation.variation.map { FlagWords.variation($0, of: flag) }
-            ?? self.tell("the default in your code", "el valor predeterminado de tu código")
-        let assumed = self.assumed.joined(separator: ", ")
+        guard let (flag, evaluation, steps) = self.answer, let user else { return self.failure }
         let label = self.say("Hint", "Sugerencia")
-        let note = self.say(
-            "Taken from the company: \(assumed). Your application must send these itself.",
-            "Tomado de la empresa: \(assumed). Tu aplicación debe enviar estos datos."
-        )
         return """
-            <p class="verdict"><b>\(name)</b> \(self.say("gets", "recibe")) \(result)</p><p>\(steps.last?.outcome ?? "")</p>
-            \(if: !assumed.isEmpty, "<p class=\"any\">\(note)</p>")
+            <p class="verdict"><b>\(user.name)</b> \(self.say("gets", "recibe")) \(self.result(evaluation, of: flag))</p><p>\(steps.last?.outcome ?? "")</p>
+            \(user.assumptions)
             \(each: self.hints, { .notice(.warn, "\(label): \($0.phrase.text(in: self.format.language)).") })
             """
     }
 
     /// The answer with all steps, and what would change it.
     var html: HTML {
-        guard let (flag, evaluation, steps) = self.answer else { return self.failure }
+        guard let (flag, _, steps) = self.answer else { return self.failure }
         let names = FlagSteps(context: self.context, flag: flag.definition)
-        let rows = steps.enumerated().map { index, step -> HTML in
-            """
-            <li\(if: index == steps.count - 1, " class=\"decides\"")><span class="no">\(index + 1)</span>\
-            <p><b>\(step.place.map(names.name) ?? self.say("Split", "Reparto"))</b>\(step.outcome)</p></li>
-            """
+        var (outcomes, last) = ([FlagSteps.Step: [String]](), FlagSteps.Step.schedule)
+        for step in steps {
+            last = step.place ?? last
+            outcomes[last, default: []].append(step.outcome)
+        }
+        let rows = FlagSteps.Step.allCases.map { place -> HTML in
+            let skipped =
+                place.rawValue > last.rawValue
+                ? self.say("Not reached.", "No se llega a este paso.")
+                : self.say("Nothing to check.", "Nada que comprobar.")
+            return """
+                <li\(if: place == last, " class=\"decides\"")><span class="no">\(place.rawValue)</span>\
+                <p><b>\(names.name(place))</b>\(outcomes[place]?.joined(separator: " ") ?? skipped)</p></li>
+                """
         }
         var changes = steps.reversed().map(\.alternative).filter { !$0.isEmpty }
         if flag.release != nil {
@@ -119,7 +86,7 @@ struct ExplanationView: PanelView {
         }
         return """
             <div class="why answer">\(self.verdict)<p class="any">\(self.flagWords.anchor(flag.key)) · \
-            <code>\(evaluation.value?.json ?? evaluation.errorCode?.rawValue ?? "")</code> · <code>\(evaluation.reason.rawValue)</code></p></div>
+            <a href="\(self.link(changing: ["flag": "", "at": ""]))">\(self.say("All flags for this user", "Todos los flags de este usuario"))</a></p></div>
             <section><h2>\(self.say("Steps", "Pasos"))</h2><ol class="todo">\(rows)</ol></section>
             <section><h2>\(self.say("What would have to change", "Qué tendría que cambiar"))</h2>
             <ul class="rules">\(each: changes, { "<li>\($0)</li>" })</ul></section>

@@ -15,7 +15,9 @@ struct StepWords: PanelView {
     private(set) var alternative = ""
 
     /// `nil` for a step that says nothing to people.
-    init?(_ context: PanelContext, _ step: Explanation.Step) {
+    ///
+    /// - Parameter rule: the number of the rule, if the step checks one.
+    init?(_ context: PanelContext, _ step: Explanation.Step, rule: Int) {
         self.context = context
         self.step = step
         let words: (FlagSteps.Step?, (String, String))
@@ -35,7 +37,7 @@ struct StepWords: PanelView {
         case "override": words = (.overrides, self.override)
         case "target": words = (.targets, self.target)
         case "audience": words = (.audience, self.audience)
-        case "rule": words = (.rules, self.rule)
+        case "rule": words = (.rules, self.rule(rule))
         case "rollout": words = (.rollout, self.missingUnit ?? self.rollout)
         case "weights": words = (nil, self.missingUnit ?? self.split)
         default: return nil
@@ -47,8 +49,8 @@ struct StepWords: PanelView {
         self.step.inputs.last { $0.name == name }?.value ?? .null
     }
 
-    private func text(_ name: String) -> String {
-        let texts = FieldWords(context: self.context).texts(name, self.input(name))
+    private func text(_ name: String, as field: String? = nil) -> String {
+        let texts = FieldWords(context: self.context).texts(field ?? name, self.input(name))
         return texts.isEmpty ? self.say("none", "sin valor") : texts.joined(separator: ", ")
     }
 
@@ -142,8 +144,12 @@ struct StepWords: PanelView {
                 false
             }
         }
-        let has = missed.map { "\($0): \(self.text($0))" }.joined(separator: "; ")
-        let needs = missed.map { "\($0): \(self.text("\($0) in"))" }.joined(separator: "; ")
+        let has = missed.map { "\(self.flagWords.attribute($0)): \(self.text($0))" }.joined(
+            separator: "; "
+        )
+        let needs = missed.map {
+            "\(self.flagWords.attribute($0)): \(self.text("\($0) in", as: $0))"
+        }.joined(separator: "; ")
         return (
             self.say(
                 "The user is outside the audience (\(has)).",
@@ -156,8 +162,7 @@ struct StepWords: PanelView {
         )
     }
 
-    private var rule: (String, String) {
-        let id = self.text("rule")
+    private func rule(_ id: Int) -> (String, String) {
         let checked = self.step.inputs.filter { $0.name.hasPrefix("clause ") }.map(\.value.fields)
         let clauses = checked.compactMap { fields in
             try? Clause(
@@ -175,27 +180,34 @@ struct StepWords: PanelView {
             let sentence = self.flagWords.clauses(clauses)
             return (
                 self.say(
-                    "The rule \(id) matches: \(sentence).",
+                    "Rule \(id) matches: \(sentence).",
                     "Se cumple la regla \(id): \(sentence)."
                 ),
                 self.say(
-                    "Change the rule \(id), or one of its conditions must fail.",
+                    "Change rule \(id), or one of its conditions must fail.",
                     "Cambia la regla \(id), o una de sus condiciones debe fallar."
                 )
             )
         }
-        let own = unmet["value"].map {
-            $0 == .null
-                ? self.say(" The user has no such attribute.", " El usuario no tiene ese atributo.")
-                : self.say(" The user has \($0.json).", " El usuario tiene \($0.json).")
+        let own = unmet["value"].map { value -> String in
+            guard value != .null else {
+                return self.say(
+                    " The user has no such attribute.",
+                    " El usuario no tiene ese atributo."
+                )
+            }
+            let name = clauses.last?.nameKind.map {
+                self.directory.name(of: ValueText.text(value), $0)
+            }
+            return self.say(" The user has ", " El usuario tiene ") + (name ?? value.json) + "."
         }
         return (
             self.say(
-                "The rule \(id) fails at “\(condition)”.",
+                "Rule \(id) fails at “\(condition)”.",
                 "La regla \(id) falla en «\(condition)»."
             ) + (own ?? ""),
             self.say(
-                "For the rule \(id) to match: \(condition).",
+                "For rule \(id) to match: \(condition).",
                 "Para que se cumpla la regla \(id): \(condition)."
             )
         )
@@ -203,7 +215,7 @@ struct StepWords: PanelView {
 
     private var missingUnit: (String, String)? {
         guard self.input("bucket by") != .null, self.input("bucket") == .null else { return nil }
-        let name = self.text("bucket by")
+        let name = self.flagWords.attribute(self.text("bucket by"))
         return (
             self.say(
                 "The percentage goes by \(name), which is missing.",
@@ -224,9 +236,11 @@ struct StepWords: PanelView {
 
     private var rollout: (String, String) {
         guard case .number(let percent) = self.input("percentage") else { return ("", "") }
-        let now =
-            self.say("The percentage is ", "El porcentaje es ")
-            + self.format.percent(percent / 100, digits: 3) + "."
+        let share = self.format.percent(percent / 100, digits: 3)
+        let now = self.say(
+            "It is on for \(share) of users.",
+            "Está encendido para el \(share) de los usuarios."
+        )
         guard let threshold = self.threshold else {
             return (
                 now,
@@ -236,13 +250,14 @@ struct StepWords: PanelView {
             )
         }
         let least = self.format.percent(threshold, digits: 3)
+        let isOutside = threshold > percent / 100 + 1e-9
+        let place =
+            isOutside
+            ? self.say(" This user is not among them yet.", " Este usuario aún no está incluido.")
+            : self.say(" This user is among them.", " Este usuario está incluido.")
         return (
-            now
-                + self.say(
-                    " This user is included from \(least) on.",
-                    " Este usuario entra a partir del \(least)."
-                ),
-            threshold > percent / 100 + 1e-9
+            now + place,
+            isOutside
                 ? self.say(
                     "Raise the percentage to \(least) or more.",
                     "Sube el porcentaje al \(least) o más."
@@ -255,12 +270,8 @@ struct StepWords: PanelView {
     }
 
     private var split: (String, String) {
-        let place = self.threshold.map {
-            self.say(" The user is at ", " El usuario está en el ")
-                + self.format.percent($0, digits: 3) + "."
-        }
-        return (
-            self.say("A split decides.", "Decide un reparto.") + (place ?? ""),
+        (
+            self.say("A split assigns the variation.", "Un reparto asigna la variación."),
             self.say("Change the shares of the split.", "Cambia las partes del reparto.")
         )
     }

@@ -60,6 +60,10 @@ struct ReachView: PanelView {
         let keys = self.store.flags(reachedBy: previews, in: self.environment)
         guard !keys.isEmpty else { return "" }
         let isNamed = keys.count > 1 || !previews.contains { $0.subject == keys[0].rawValue }
+        let testers = self.store.flag(self.environment, keys[0]).flatMap { flag in
+            previews.contains { $0.subject == flag.key.rawValue } && previews.count == 1
+                ? TestUsers(context: self.context).results(of: flag, after: run.store) : nil
+        }
         return """
             <div class="affected"><h3>\(self.say("Affected users", "Usuarios afectados"))</h3>
             \(each: keys.prefix(Self.flagsMax), { self.effect(on: $0, run.store, isNamed: isNamed) })
@@ -67,8 +71,31 @@ struct ReachView: PanelView {
             <small>\(self.say(
                 "Estimated from a sample. It omits named users, and attributes that only your application knows.",
                 "Estimado con una muestra. Omite a los usuarios nombrados y los atributos que solo conoce tu aplicación."
-            ))</small></div>
+            ))</small>\(self.assumptions(keys.prefix(Self.flagsMax).compactMap { run.store.flag(self.environment, $0) }, run.store))
+            \(testers ?? "")</div>
             """
+    }
+
+    /// The warning that rules use attributes that the estimate takes from companies.
+    private func assumptions(_ flags: [Flag], _ after: CallerView) -> HTML {
+        let clauses = flags.flatMap(\.targeting.rules).flatMap(\.clauses)
+        let keys = Set(
+            clauses.filter { $0.comparison == .segment }.flatMap(\.values).map(ValueText.text)
+        )
+        let shared = keys.compactMap { after.segment(self.environment, $0) }.flatMap {
+            $0.definition.rules.joined()
+        }
+        let own = Set((clauses + shared).map(\.attribute)).subtracting(
+            NameKind.fields.map(\.rawValue) + [""]
+        )
+        let assumed = own.isEmpty ? [] : own.intersection(self.directory.companyAttributes).sorted()
+        guard !assumed.isEmpty else { return "" }
+        let names = self.flagWords.some(assumed, max: 10)
+        let text = self.say(
+            "The estimate takes \(names) from your companies. Your application must send these values itself.",
+            "La estimación toma \(names) de tus empresas. Tu aplicación debe enviar estos datos."
+        )
+        return "<p class=\"assumed\">\(PanelIcon.warn.html(class: "i warn")) \(text)</p>"
     }
 
     private func effect(on key: FlagKey, _ after: CallerView, isNamed: Bool) -> HTML {
@@ -78,11 +105,10 @@ struct ReachView: PanelView {
         else { return "" }
         let (gain, loss, other) = (change.gain, change.loss, change.other)
         let examples = change.examples.prefix(isNamed ? 0 : 3).map { user, before, after -> HTML in
-            let traits = [user.plan, user.region, user.role].filter { !$0.isEmpty }
-            return """
-                <li><span><b>\(self.say("A user of", "Un usuario de")) \(user.company)</b><small>\(traits.joined(separator: ", "))</small></span><span data-result>\
-                \(FlagWords.variation(before ?? "–", of: old))\(icon: .right)\(FlagWords.variation(after ?? "–", of: new))</span></li>
-                """
+            """
+            <li><span><b>\(self.say("A user of", "Un usuario de")) \(self.directory.name(of: user.company, .company))</b><small>\(self.traits(of: user, withCompany: false))</small></span><span data-result>\
+            \(FlagWords.variation(before ?? "–", of: old))\(icon: .right)\(FlagWords.variation(after ?? "–", of: new))</span></li>
+            """
         }
         return """
             <p>\(if: isNamed, "<code>\(key.rawValue)</code> ")\

@@ -60,11 +60,6 @@ struct AnalyticsPage: PanelPage {
 
     private var filters: HTML {
         let typed = self.flag?.rawValue ?? ""
-        let near =
-            self.store.view(of: self.environment)?.flags(
-                after: self.flag,
-                limit: PanelLimits.choicesMax
-            ) ?? []
         let spans = UsageSpan.allCases.filter { $0 != .fortnight || $0 == self.span }.map {
             span -> HTML in
             """
@@ -75,9 +70,8 @@ struct AnalyticsPage: PanelPage {
         return """
             <div class="head wrap"><h1>\(self.title)</h1>
             <label class="search">\(icon: .search)<span class="sr">Flag</span>\
-            <input type="search" name="flag" value="\(typed)" list="usage-flags" autocomplete="off" \
+            <input type="text" name="flag" value="\(typed)" data-suggest="flag" autocomplete="off" \
             placeholder="\(self.say("All flags", "Todos los flags"))"></label>
-            \(HTML.datalist("usage-flags", near.map(\.flag.key.rawValue)))
             <fieldset class="seg words"><legend class="sr">\(self.say("Time range", "Periodo"))</legend>\
             \(spans)</fieldset>\(self.filterButton)</div>
             """

@@ -94,10 +94,9 @@ struct UsageBreakdown: PanelView {
         case .flag:
             return
                 "<a href=\"\(self.link(changing: ["flag": name, "by": "variation"]))\">\(name)</a>"
-        case .company:
-            let title = self.store.company(name, of: self.environment.organization)?.name ?? ""
-            return "\(title.isEmpty ? name : title)"
-        default: return "\(name)"
+        default:
+            return
+                "\(self.directory.name(of: name, NameKind(attribute: self.question.grouping.rawValue)))"
         }
     }
 

@@ -1,5 +1,6 @@
 // Editors: lists as chips, rows that are added, removed and moved. The server reads the draft.
 import { $, $$, on } from './dom.js'
+import { ask, kindOf, mark } from './suggest.js'
 
 /** Longer lists stay text areas, which scroll. */
 const chipsMax = 200
@@ -28,18 +29,73 @@ function draw(area) {
     box.appendChild(make('input', { placeholder: area.dataset.add, ariaLabel: area.ariaLabel, autocomplete: 'off' }))
     area.after(box)
   }
-  if (box.dataset.keep === area.value) return
-  box.dataset.keep = area.value
-  for (const chip of $$('.chip', box)) chip.remove()
-  box.prepend(...lines(area).map((value) => {
-    const chip = make('span', { className: 'chip' })
-    const button = make('button', { type: 'button', tabIndex: -1, value, textContent: '×', ariaLabel: `${area.dataset.drop} ${value}` })
-    chip.append(make('span', { textContent: value }), button)
+  const kind = kindOf(area)
+  const entries = lines(area).map((value) => entry(kind, value))
+  const state = JSON.stringify([kind, area.value, entries.map(Boolean)])
+  if (box.dataset.keep === state) return
+  box.dataset.keep = state
+  for (const part of $$('.chip, .doubt', box)) part.remove()
+  box.prepend(...lines(area).map((value, index) => {
+    const [found, name] = [entries[index], entries[index]?.dataset.name ?? value]
+    const chip = make('span', { className: found?.firstChild ? 'chip unknown' : 'chip', title: value })
+    const button = make('button', { type: 'button', tabIndex: -1, value, textContent: '×', ariaLabel: `${area.dataset.drop} ${name}` })
+    chip.append(make('span', { textContent: name }), button)
+    if (found?.firstChild && $$('.doubt', /** @type {HTMLElement} */ (box)).length < 10) {
+      const doubt = make('small', { className: 'doubt', role: 'status', innerHTML: found.innerHTML })
+      doubt.dataset.value = value
+      box?.append(doubt)
+    }
     return chip
   }))
 }
 
-const drawAll = () => $$('[data-chips]').map(areaOf).forEach(draw)
+/**
+ * The server's answers about values, by kind and value; `null` until they arrive.
+ * @type {Map<string, HTMLElement | null>}
+ */
+const answers = new Map()
+/** @type {Map<string, string[]>} */
+const wanted = new Map()
+/** Only names that were typed are replaced by IDs, not those that are saved. */
+const typed = new Set()
+
+/**
+ * The name of a value, or the doubt about it; all values of a kind are looked up together.
+ * @type {(kind: string, value: string) => HTMLElement | null | undefined}
+ */
+function entry(kind, value) {
+  if (!kind || answers.has(`${kind} ${value}`)) return answers.get(`${kind} ${value}`)
+  answers.set(`${kind} ${value}`, null)
+  if (wanted.get(kind)?.push(value)) return
+  wanted.set(kind, [value])
+  queueMicrotask(async () => {
+    const all = wanted.get(kind) ?? []
+    wanted.delete(kind)
+    while (all.length) {
+      const values = all.splice(0, 1000)
+      const found = await ask([['kind', kind], ...values.map((one) => ['value', one])])
+      if (found) $$('p', found).forEach((answer, index) => answers.set(`${kind} ${values[index]}`, answer))
+    }
+    $$('[data-chips]').map(areaOf).forEach(resolve)
+    drawAll()
+  })
+}
+
+/**
+ * Replaces the typed names of a list by their IDs.
+ * @param {HTMLTextAreaElement} area
+ */
+function resolve(area) {
+  const kind = kindOf(area)
+  const ids = lines(area).map((value) => (typed.has(value) && answers.get(`${kind} ${value}`)?.dataset.id) || value)
+  if (ids.join('\n') !== lines(area).join('\n') && area.value !== area.defaultValue) set(area, ids)
+}
+
+function drawAll() {
+  $$('[data-chips]').map(areaOf).forEach(draw)
+  mark()
+}
+on('change', '[name=clause], [name=operator], [name=attribute]', drawAll)
 on('panel:update', 'body', drawAll)
 drawAll()
 
@@ -59,18 +115,23 @@ function add(input, pasted = '') {
   input.value = ''
   // Commas separate values, except in quotes, regular expressions, numbers and ranges.
   const isWhole = text.startsWith('"') || input.closest('.clauses li')?.querySelector('select')?.value.match(/matches|number_|position/)
-  if (text) set(area, [...lines(area), ...text.split(pasted || isWhole ? /[\r\n\t]/ : ',')])
+  if (!text) return
+  const values = text.split(pasted || isWhole ? /[\r\n\t]/ : ',').map((value) => value.trim())
+  for (const value of values) typed.add(value)
+  set(area, [...lines(area), ...values])
+  resolve(area)
+  input.dispatchEvent(new Event('panel:added', { bubbles: true }))
 }
 
-on('focusout', '.chips input', (/** @type {HTMLInputElement} */ input) => add(input))
+on('focusout panel:pick', '.chips input', (/** @type {HTMLInputElement} */ input) => add(input))
 on('paste', '.chips input', (/** @type {HTMLInputElement} */ input, /** @type {ClipboardEvent} */ event) => {
   const text = event.clipboardData?.getData('text') ?? ''
   if (!/[\r\n\t]/.test(text)) return
   event.preventDefault()
   add(input, text)
 })
-on('keydown', '.chips :is(input, button)', (/** @type {HTMLInputElement} */ part, /** @type {KeyboardEvent} */ event) => {
-  const stops = $$('button, input', part.closest('.chips') ?? part)
+on('keydown', '.chips input, .chip button', (/** @type {HTMLInputElement} */ part, /** @type {KeyboardEvent} */ event) => {
+  const stops = $$('.chip button, input', part.closest('.chips') ?? part)
   const [at, isInput] = [stops.indexOf(part), part.matches('input')]
   if (isInput && event.key === 'Enter') add(part)
   else if (isInput && part.value) return
@@ -85,10 +146,10 @@ on('click', '.chip button', (/** @type {HTMLButtonElement} */ button) => {
   button.closest('.chips')?.querySelector('input')?.focus()
   set(area, lines(area).filter((line) => line !== button.value))
 })
-on('focusin', '.chips input', (input) => {
-  const clause = input.closest('.clauses li')
-  const kind = clause?.querySelector('select')?.value.endsWith('segment') ? 'segment' : clause?.querySelector('input')?.value
-  input.setAttribute('list', areaOf(input).dataset.chips || `${kind}-values`)
+on('click', '[data-meant]', (button) => {
+  const [area, wrong] = [areaOf(button), button.parentElement?.dataset.value]
+  button.closest('.chips')?.querySelector('input')?.focus()
+  set(area, lines(area).map((line) => (line === wrong ? button.dataset.meant ?? line : line)))
 })
 
 on('click', '[data-append]', (button) => {
@@ -129,6 +190,16 @@ on('dragover', '.ruleset > li', (rule, /** @type {DragEvent} */ event) => {
 on('input', '.weights input', (/** @type {HTMLInputElement} */ input) => {
   const others = $$('[type=number]', input.closest('.weights') ?? input).filter((other) => other !== input)
   if (others.length === 1) Object.assign(others[0], { value: +(100 - +input.value).toFixed(3) })
+})
+
+// The summary of a rule shows the variations that it serves.
+on('input', '.ruleset .serve', (serve) => {
+  const chosen = serve.querySelector('select')?.value
+  $('.serves', serve.closest('details') ?? serve)?.replaceChildren(...$$('.weights label', serve).flatMap((label) => {
+    const [badge, share] = [$('.var', label)?.cloneNode(true) ?? '', label.querySelector('input')?.value ?? '']
+    if (chosen) return label.previousElementSibling?.getAttribute('value') === chosen ? [badge] : []
+    return +share ? [badge, ` ${share} % `] : []
+  }))
 })
 
 // The preview brings the sentence of each step and rule.

@@ -31,6 +31,11 @@ on('click', '[commandfor]', (button, event) => {
   else open(id)
 })
 
+// Every page has a dialog with suggestions, which few visits open.
+const suggest = () => import('./suggest.js')
+on('focusin', '[data-suggest]', suggest)
+if ($('main [data-suggest]:not(dialog *)')) suggest()
+
 on('click', '[data-print]', () => print())
 addEventListener('beforeprint', () => $$('[data-printed]').forEach((part) => part.setAttribute('open', '')))
 

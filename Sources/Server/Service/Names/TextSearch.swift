@@ -1,17 +1,23 @@
 /// A search for words, without regard to letter case or Spanish accents.
-struct TextSearch {
+package struct TextSearch {
     private let words: [[UInt8]]
 
-    init(_ text: String) {
-        var folded: [UInt8] = []
-        Self.fold(text, into: &folded)
-        self.words = folded.split { $0 <= 0x20 }.prefix(PanelLimits.searchWordsMax).map(Array.init)
+    package init(_ text: String) {
+        self.words = Self.folded(text).split { $0 <= 0x20 }.prefix(ServiceLimits.searchWordsMax)
+            .map(Array.init)
     }
 
-    var isEmpty: Bool { self.words.isEmpty }
+    /// The text in lower case and without accents.
+    package static func folded(_ text: String) -> [UInt8] {
+        var bytes: [UInt8] = []
+        self.fold(text, into: &bytes)
+        return bytes
+    }
+
+    package var isEmpty: Bool { self.words.isEmpty }
 
     /// Whether each word is part of one of the texts.
-    func matches(_ texts: @autoclosure () -> [String]) -> Bool {
+    package func matches(_ texts: @autoclosure () -> [String]) -> Bool {
         guard !self.isEmpty else { return true }
         var all: [UInt8] = []
         all.reserveCapacity(128)
