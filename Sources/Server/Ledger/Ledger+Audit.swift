@@ -11,7 +11,7 @@ package struct AuditSelection: Hashable, Sendable {
     package var environment: String
     /// `flag`, `change_set` or an `ObjectHistoryRow.Kind`; empty means all.
     package var kind: String
-    /// The key or id of one thing; empty means all.
+    /// The key or id of one thing, and without a kind also of its proposals and unapplied sets; empty means all.
     package var subject: String
     /// Rows after the one with this id.
     package var after: UInt64
@@ -81,7 +81,8 @@ extension Ledger {
             let pruned = cut?.revision ?? .zero
             var page: [ChainedRow] = []
             var (bytes, hasMore) = (0, false)
-            let (sql, arguments) = selection.query
+            let hasSets = try LedgerSchema.has(FormatLevel.events, database)
+            let (sql, arguments) = selection.query(hasSets: hasSets)
             let statement = try database.cachedStatement(sql: sql)
             let rows = try Row.fetchCursor(statement, arguments: arguments)
             let erased = try Self.erasedRows(of: selection.organization, database)
@@ -146,7 +147,24 @@ extension Ledger {
 }
 
 extension AuditSelection {
-    fileprivate var query: (sql: String, arguments: StatementArguments) {
+    /// The condition for the rows of proposals and unapplied sets, whose subject is an ID, about a matching name.
+    ///
+    /// `test` has one placeholder, and the condition has three. The rows of an applied set name their objects.
+    private func pending(_ test: (String) -> String) -> String {
+        // A reader of one environment must not probe for the flags of others.
+        let isLocal = "json_array_length(sets.document, '$.environments') = 1"
+        return """
+            CASE WHEN kind NOT IN ('change_set', 'proposal') OR NOT json_valid(new_value) THEN 0
+            WHEN kind = 'change_set' THEN action <> 'complete' AND EXISTS (
+                SELECT 1 FROM json_each(new_value, '$.flags') AS names WHERE \(test("names.value")))
+            ELSE \(test("json_extract(new_value, '$.subject')")) OR EXISTS (
+                SELECT 1 FROM change_sets AS sets, json_each(sets.document, '$.flags') AS names
+                WHERE sets.id = CAST(release_history.subject AS INTEGER) AND \(test("names.value"))
+                    AND \(self.environment.isEmpty ? "1" : isLocal)) END
+            """
+    }
+
+    fileprivate func query(hasSets: Bool) -> (sql: String, arguments: StatementArguments) {
         var conditions = ["organization = ?", "id > ?"]
         var arguments: StatementArguments = [self.organization, Int64(clamping: self.after)]
         if !self.environment.isEmpty {
@@ -171,19 +189,21 @@ extension AuditSelection {
             conditions.append("time_ms < ?")
             arguments += [until.milliseconds]
         }
+        func match(_ column: String, _ text: String, _ isWide: Bool, _ test: (String) -> String) {
+            conditions.append(isWide ? "(\(test(column)) OR \(self.pending(test)))" : test(column))
+            for _ in 0..<(isWide ? 4 : 1) { arguments += [text] }
+        }
         if !self.subject.isEmpty {
-            conditions.append("subject = ?")
-            arguments += [self.subject]
+            match("subject", self.subject, hasSets && self.kind.isEmpty) { "\($0) = ?" }
         }
         if self.before > 0 {
             conditions.append("id < ?")
             arguments += [Int64(clamping: self.before)]
         }
         if !self.search.isEmpty {
-            conditions.append(
-                "instr(lower(subject || char(10) || actor || char(10) || reason), lower(?)) > 0"
-            )
-            arguments += [self.search]
+            match("subject || char(10) || actor || char(10) || reason", self.search, hasSets) {
+                "instr(lower(\($0)), lower(?)) > 0"
+            }
         }
         let sql = """
             SELECT * FROM release_history WHERE \(conditions.joined(separator: " AND "))

@@ -101,11 +101,14 @@ extension WriteRequest: ServedRequest {
         _ warnings: [Phrase]
     ) -> WriteResponse {
         let stamp = self.stamp(after: store, by: caller, at: now)
-        let warnings =
+        var warnings =
             warnings
             + store.waitingWarnings(about: self.command, stamp: stamp) { time in
                 store.text(time, of: self.command.organization, zone)
             }
+        if self.isProposal, let place = ChangePart(self.command).place {
+            warnings += store.approverWarnings(for: caller, in: [place], now: now)
+        }
         var answer = WriteResponse(revision: .zero, warnings: warnings.map(\.english))
         guard self.isDryRun || self.command.mayAffectUsers else { return answer }
         let impact = store.impact(of: self.command, stamp: stamp)

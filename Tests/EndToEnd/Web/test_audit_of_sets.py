@@ -57,7 +57,7 @@ def test_the_panel_has_one_row_for_a_set(tenant):
     browser.post("/panel/sign-in", data={"token": tenant.client("viewer").token})
     address = f"/panel/{tenant.name}/production/audit"
     page = browser.get(address).text
-    assert page.count("applied the change set") == 2 and "(130 changes)" in page
+    assert page.count("applied a file to") == 2 and "(130 changes)" in page
     assert len(set(re.findall(r"<b>(large_\d+)</b>", page))) == 20
     assert "<b>small_000</b>" in page and "<b>single</b>" in page
 
@@ -68,4 +68,4 @@ def test_the_panel_has_one_row_for_a_set(tenant):
         listed |= set(re.findall(r"<b>((?:large|small)_\d+)</b>", page))
         link = next(iter(re.findall(r'href="([^"]+)">Earlier', page)), None)
     assert listed == {f"large_{number:03}" for number in range(130)}
-    assert "aplicó el conjunto de cambios" in browser.get(f"{address}?lang=es").text
+    assert "aplicó un archivo a" in browser.get(f"{address}?lang=es").text

@@ -105,6 +105,14 @@ struct CallerViewTests {
                 { self.proposal(in: $1).map($0.approvalsNeeded) == 2 }
             ),
             ("settings", .readReleases, { self.proposal(in: $1).map($0.settings)?.count == 1 }),
+            (
+                "approvers", .readReleases,
+                { $0.approvers(in: [$1]) != nil && $0.hasEnvironment($1) }
+            ),
+            (
+                "objects of a set", .readReleases,
+                { !$0.objects(of: self.sets[$1] ?? .zero, in: $1).isEmpty }
+            ),
             ("can approve", .release, { self.proposal(in: $1).map($0.canApprove) == true }),
             ("reach", .readFlags, self.estimatesReach),
             (

@@ -66,6 +66,13 @@ package struct ChangeSetPlan: Sendable {
             in: organization,
             show: text
         )
+        if terms.isProposal, !self.parts.isEmpty {
+            self.warnings += self.before.approverWarnings(
+                for: context.caller,
+                in: self.reviewedPlaces,
+                now: context.now
+            )
+        }
         if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
             self.warnings.append(.tokenExpiresFirst(text(expiry)))
         }
@@ -75,6 +82,11 @@ package struct ChangeSetPlan: Sendable {
     package var approvals: Int {
         guard self.environmentToAsk != nil else { return 0 }
         return Set(self.parts.compactMap(\.place)).map(self.before.approvals(of:)).max() ?? 0
+    }
+
+    /// The environments in which a reviewer needs the permission to release.
+    package var reviewedPlaces: [EnvironmentID] {
+        Set(self.parts.compactMap(\.place) + (self.home.map { [$0] } ?? [])).sorted()
     }
 
     /// The changed objects that an answer lists.

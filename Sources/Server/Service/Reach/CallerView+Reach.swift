@@ -52,16 +52,20 @@ extension CallerView {
         }
         let sample = UserSample(for: [old, new], in: environment, of: self)
         let pairs = Array(zip(sample.evaluate(key, in: self), sample.evaluate(key, in: after)))
+        // Users who lack the feature lose nothing when its flag is archived.
+        func differ(_ pair: (Evaluation, Evaluation)) -> Bool {
+            pair.0.value != pair.1.value && (old.isServed(by: pair.0) || !new.isArchived)
+        }
         func part(_ test: (_ had: Bool, _ has: Bool) -> Bool) -> SampleShare {
             sample.part(
                 pairs.map {
-                    $0.value != $1.value && test(old.isServed(by: $0), new.isServed(by: $1))
+                    differ(($0, $1)) && test(old.isServed(by: $0), new.isServed(by: $1))
                 }
             )
         }
         var seen: Set<Int?> = [nil]
         let examples = zip(sample.users, pairs).compactMap { user, pair -> ReachChange.Example? in
-            guard pair.0.value != pair.1.value, seen.insert(user.company).inserted else {
+            guard differ(pair), seen.insert(user.company).inserted else {
                 return nil
             }
             return user.context.map { ($0, pair.0.variation, pair.1.variation) }

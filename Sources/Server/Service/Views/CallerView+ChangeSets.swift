@@ -1,5 +1,6 @@
 package import BanderaClientProtocol
 package import BanderaReleases
+internal import BanderaWire
 package import FlagStore
 package import Flags
 
@@ -26,9 +27,50 @@ extension CallerView {
     /// The proposed and scheduled sets that change a flag and can still run, oldest first.
     package func changeSets(changing key: FlagKey, in environment: EnvironmentID) -> [ChangeSet] {
         let object = ChangedObject(.flag, key.rawValue, in: environment.environment)
-        let all = self.store(.readReleases, in: environment)?
-            .changeSets(changing: object, of: environment.organization)
-        return (all ?? []).compactMap { self.visible($0, in: environment) }
+        return self.changeSets(changingAnyOf: [object], in: environment)
+    }
+
+    /// The same for several flags and segments of an environment.
+    package func changeSets(
+        changingAnyOf objects: Set<ChangedObject>,
+        in environment: EnvironmentID
+    ) -> [ChangeSet] {
+        guard let store = self.store(.readReleases, in: environment) else { return [] }
+        let all = objects.flatMap { store.changeSets(changing: $0, of: environment.organization) }
+        return Dictionary(all.map { ($0.id, $0) }) { $1 }.values.sorted { $0.id < $1.id }
+            .compactMap { self.visible($0, in: environment) }
+    }
+
+    /// The first objects that a waiting set changes, each once; none after it has ended.
+    package func objects(of id: Revision, in environment: EnvironmentID) -> [ChangedObject] {
+        let stored = self.store(.readReleases, in: environment)?
+            .changeSet(id, of: environment.organization)
+        guard let stored, stored.set.isWaiting else { return [] }
+        var seen: Set<ChangedObject> = []
+        return stored.parts.prefix(ChangeSetLimits.flagsNamedMax).filter(self.mayRead)
+            .map(\.object).filter { seen.insert($0).inserted }
+    }
+
+    /// The warnings about other waiting sets that the approval of a proposal stops or builds on.
+    package func warnings(aboutApproving proposal: Proposal) -> [Phrase] {
+        let place = proposal.environment
+        guard proposal.state == .open, let store = self.store(.readReleases, in: place) else {
+            return []
+        }
+        guard let stored = store.changeSet(of: proposal) else {
+            let stamp = self.stamp(of: proposal.proposedBy)
+            return proposal.commands(in: store).flatMap {
+                store.waitingWarnings(about: $0, stamp: stamp, show: \.rfc3339)
+            }.map { .onceApproved($0) }
+        }
+        let parts = Array(stored.parts.prefix(ServiceLimits.listedChanges).filter(self.mayRead))
+        let (others, stamp) = (store.without(stored.set), self.stamp(of: stored.set.author))
+        var run = ChangeSetRun(stored.set.count, of: place.organization, on: others, stamp)
+        let effects = parts.flatMap { (try? run.apply(ChangePart($0.command))) ?? [] }
+        var change = IntendedChange(parts, effects: effects)
+        (change.at, change.source) = (stored.set.at, stored.set.source)
+        return others.warnings(about: change, in: place.organization, show: \.rfc3339)
+            .map { .onceApproved($0) }
     }
 
     package func changeSet(_ id: Revision, in environment: EnvironmentID) -> ChangeSet? {
@@ -54,44 +96,33 @@ extension CallerView {
 
     /// Whether a proposal is open, and the caller's approval would count.
     package func canApprove(_ proposal: Proposal) -> Bool {
-        guard proposal.state == .open, proposal.proposedBy != self.caller.actor,
-            !proposal.approvals.contains(where: { $0.actor == self.caller.actor }),
-            let store = self.store(.release, in: proposal.environment)
-        else { return false }
-        return store.places(of: proposal).allSatisfy {
-            self.caller.authority.permits(.release, in: $0)
-        }
+        proposal.state == .open && self.obstacle(toApproving: proposal) == nil
     }
 
     /// Applies a waiting set to a copy of the state, up to the end of a range of its parts, and shows that range.
     ///
-    /// - Parameter key: only the parts that change this flag; `nil` for all.
+    /// - Parameter only: the objects whose parts are wanted; `nil` for all.
     package func preview(
         of id: Revision,
         in environment: EnvironmentID,
-        changing key: FlagKey? = nil,
+        changing only: Set<ChangedObject>? = nil,
         parts range: Range<Int>
     ) -> ChangeSetPreview {
         var preview = ChangeSetPreview()
         guard let store = self.store(.readReleases, in: environment),
             let stored = store.changeSet(id, of: environment.organization), stored.set.isWaiting
         else { return preview }
-        let object = key.map { ChangedObject(.flag, $0.rawValue, in: environment.environment) }
         let first = Array(
-            stored.parts.lazy.filter { object == nil || $0.object == object }.prefix(
+            stored.parts.lazy.filter { only?.contains($0.object) ?? true }.prefix(
                 range.upperBound
             )
         )
         let parts = first.enumerated().filter { self.mayRead($0.element) }
         // A part can depend on one that was left out.
-        let isGapless = key == nil && parts.count == first.count
+        let isGapless = only == nil && parts.count == first.count
         preview.commands = parts.filter { range.contains($0.offset) }.map(\.element.command)
-        preview.omitted = key == nil ? stored.set.count - preview.commands.count : 0
-        let stamp = CommandStamp(
-            revision: Revision(store.applied.rawValue + 1),
-            time: self.now,
-            actor: stored.set.author
-        )
+        preview.omitted = only == nil ? stored.set.count - preview.commands.count : 0
+        let stamp = self.stamp(of: stored.set.author)
         var run = ChangeSetRun(stored.set.count, of: environment.organization, on: store, stamp)
         var (objects, effects) = (ChangedObjects(), [Effect]())
         for (index, part) in parts {
@@ -105,7 +136,7 @@ extension CallerView {
             }
         }
         preview.previews = objects.previews(seenFrom: environment)
-        if key == nil, preview.omitted == 0, preview.problem == nil {
+        if only == nil, preview.omitted == 0, preview.problem == nil {
             preview.impact = run.store.impact(
                 of: effects,
                 since: store,
@@ -113,6 +144,10 @@ extension CallerView {
             )
         }
         return preview
+    }
+
+    private func stamp(of actor: String) -> CommandStamp {
+        CommandStamp(revision: Revision(self.applied.rawValue + 1), time: self.now, actor: actor)
     }
 
     private func mayRead(_ part: ChangePart) -> Bool {
@@ -130,6 +165,21 @@ extension CallerView {
             (set.flags, set.conflict, set.problem) = ([], nil, "")
         }
         return set
+    }
+}
+
+extension Proposal {
+    /// The commands that make the change of a flag or a segment that it proposes.
+    fileprivate func commands(in store: FlagStore) -> [Command] {
+        let (place, key) = (self.environment, FlagKey(self.subject))
+        if let command = self.experimentCommand { return [.tenancy(command)] }
+        if let plan = self.plan { return [.startRelease(place, key, plan)] }
+        if let segment = self.segment { return [.putSegment(place, segment)] }
+        guard self.setting == nil else { return [] }
+        guard let flag = self.flag else { return [.archiveFlag(place, key)] }
+        guard let present = store.flag(place, key)?.flag else { return [.createFlag(place, flag)] }
+        let writes = try? flag.writes(from: present.definition, at: present.revision, in: place)
+        return writes?.map(\.command) ?? []
     }
 }
 

@@ -16,6 +16,25 @@ extension Phrase {
         en: "nothing was changed: the changes are no longer those of the plan; review them again",
         es: "no se cambió nada: los cambios ya no son los del plan; revísalos de nuevo"
     )
+    static let onceApproved = Phrase(en: "once approved, {0}", es: "una vez aprobado, {0}")
+    static let noApprover = Phrase(
+        en: "no member can approve this change",
+        es: "ningún miembro puede aprobar este cambio"
+    )
+    static let tooFewApprovers = Phrase(
+        en: "this change needs {0} approvals, but the members can give only {1}",
+        es: "este cambio necesita {0} aprobaciones, pero los miembros solo pueden dar {1}"
+    )
+    static let inviteApprover = Phrase(
+        en: "{0}: invite another release manager",
+        es: "{0}: invita a otro release manager"
+    )
+    static let approversShareTokens = Phrase(
+        en:
+            "{0}: the approval of {1} does not count while one of the people involved created the other's token; invite them to sign in with a credential of their own",
+        es:
+            "{0}: la aprobación de {1} no cuenta mientras una de las personas implicadas haya creado el token de la otra; invítalas a entrar con una credencial propia"
+    )
     static let timeZoneMissing = Phrase(
         en: "this node has no time zone {0}: install tzdata",
         es: "este nodo no tiene la zona horaria {0}: instala tzdata"

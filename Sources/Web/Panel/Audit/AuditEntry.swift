@@ -6,8 +6,8 @@ internal import Service
 /// One change in the audit log: its sentence, its difference, and the button that undoes it.
 struct AuditEntry: PanelView {
     let sentence: AuditSentence
-    /// The rows that are shown below that of a change set.
-    var parts: [AuditRow] = []
+    /// The reason of the entry that it is a part of, which it does not repeat; `nil` if it is no part.
+    var parentReason: String?
 
     var context: PanelContext { self.sentence.context }
     private var row: AuditRow { self.sentence.row }
@@ -20,17 +20,18 @@ struct AuditEntry: PanelView {
         return """
             <li id="entry-\(String(row.id))"><details><summary>\
             <time datetime="\(row.time.rfc3339)">\(self.format.clock(row.time))</time>\(self.icon)
-            <span class="sentence">\(self.sentence.unlinked)</span>\(if: isElsewhere, self.badge(row.place))
+            <span class="sentence">\(self.parentReason == self.row.reason ? self.sentence.bare : self.sentence.unlinked)</span>\(if: isElsewhere, self.badge(row.place))
             <small class="num">\(self.format.revision(row.revision))</small>\(icon: .down)</summary>
             <div class="more">\(self.difference)
-            \(self.sentence.experimentEntry?.details ?? "")
+            \(self.sentence.experimentEntry?.details ?? "")\(if: self.sentence.changeSet == nil, self.parts)
             <div class="acts">\(if: self.sentence.objectLink != nil, open)\(self.undo)</div>
-            <small>\(RecordedActor(row.actor).words) · \(if: row.isPartOfSet, "\(self.say("change set", "conjunto de cambios")) \(row.changeSet.description) · ")hash <code>\(String(row.hash.prefix(16)))</code></small></div></details></li>
+            <small>\(self.person(row.actor)) \(self.credential(of: row.actor)) · \(if: row.changeSet != .zero, "\(self.say("change set", "conjunto de cambios")) \(row.changeSet.description) · ")hash <code>\(String(row.hash.prefix(16)))</code></small></div></details></li>
             """
     }
 
     private var difference: HTML {
         if let set = self.sentence.changeSet { return self.contents(of: set) }
+        if let set = self.sentence.proposedSet { return self.waiting(set) }
         guard !DifferenceView.sideEffects.contains(self.row.kind) else { return "" }
         return DifferenceView(context: self.context).lines(
             self.sentence.before,
@@ -38,22 +39,30 @@ struct AuditEntry: PanelView {
         )
     }
 
-    private func contents(of set: ChangeSet) -> HTML {
-        let parts = self.parts.map {
-            AuditEntry(sentence: AuditSentence(context: self.context, row: $0))
+    private var parts: HTML {
+        let entries = self.sentence.parts.map {
+            AuditEntry(
+                sentence: AuditSentence(context: self.context, row: $0),
+                parentReason: self.row.reason
+            ).html
         }
-        let flags =
-            set.flags.joined(separator: ", ")
-            + (set.flags.count < ChangeSetLimits.flagsNamedMax ? "" : "…")
-        let facts: HTML = """
-            \(if: !parts.isEmpty, "<ol>\(each: parts, { $0.html })</ol>")\
-            \(if: parts.isEmpty && !flags.isEmpty, "<p>Flags: \(flags)</p>")
+        return "\(if: !entries.isEmpty, "<ol>\(entries)</ol>")"
+    }
+
+    /// The time of a set that is not applied, and the link to its changes while it waits.
+    private func waiting(_ set: ChangeSet) -> HTML {
+        let view = ChangeSetView(context: self.context, set: set)
+        let isWaiting = self.store.changeSet(set.id, in: self.environment)?.isWaiting == true
+        return """
+            \(if: set.at != nil, "<p>\(self.say("Scheduled for", "Programado para el")) \(view.time)</p>")\
+            \(if: set.flags.count > 3, "<p>Flags: \(self.flagWords.some(set.flags, max: set.flags.count))\(if: set.flags.count == ChangeSetLimits.flagsNamedMax, "…")</p>")\
+            \(if: isWaiting, "<p>\(view.allChanges)</p>")
             """
-        guard set.state == .applied else {
-            guard let time = set.at else { return facts }
-            return
-                "<p>\(self.say("Scheduled for", "Programado para el")) \(self.format.day(time)), \(self.format.clock(time))</p>\(facts)"
-        }
+    }
+
+    private func contents(of set: ChangeSet) -> HTML {
+        let (parts, facts) = (self.sentence.parts, self.parts)
+        guard set.state == .applied else { return "\(self.waiting(set))\(facts)" }
         guard parts.isEmpty || parts.count == PanelLimits.auditPartsMax else { return facts }
         let link = PanelAddress.link(
             toRevisions: min(set.firstRevision, set.revision)...set.revision,
@@ -67,6 +76,7 @@ struct AuditEntry: PanelView {
         if self.row.action == HistoryAction.emergencyRollback.rawValue {
             return PanelIcon.undo.html(class: "i bad")
         }
+        if self.sentence.changeSet?.state == .failed { return PanelIcon.bad.html(class: "i bad") }
         return (["member", "token"].contains(self.row.kind) ? PanelIcon.key : .check).html(
             class: "i dim"
         )
@@ -75,12 +85,29 @@ struct AuditEntry: PanelView {
     private var undo: HTML {
         if let set = self.sentence.changeSet {
             return set.state == .applied
-                ? ChangeUndoAction(context: self.context).button(set.id) : ""
+                ? ChangeUndoAction(context: self.context).button(for: set) : ""
         }
         let row = self.row
-        guard row.isUndoable, row.environment.isEmpty || row.place == self.environment else {
+        guard self.parentReason == nil, row.isUndoable,
+            row.environment.isEmpty || row.place == self.environment
+        else {
             return ""
         }
         return ChangeUndoAction(context: self.context).button(for: row)
+    }
+}
+
+extension PanelView {
+    /// The credential of a recorded actor, in parentheses; empty if the row names none.
+    func credential(of actor: String) -> String {
+        let recorded = RecordedActor(actor)
+        return switch recorded.token {
+        case SignIn.providerToken: self.say("(single sign-on)", "(inicio de sesión único)")
+        case SignIn.passkeyToken: self.say("(passkey)", "(llave de acceso)")
+        case SignIn.passwordToken: self.say("(password)", "(contraseña)")
+        case "" where recorded.actor.hasPrefix("operator/"): self.say("(operator)", "(operador)")
+        case "": recorded.actor.hasPrefix("token/") ? "(token)" : ""
+        default: "(token \(recorded.token))"
+        }
     }
 }

@@ -102,7 +102,7 @@ struct AuditFilter: PanelView {
             \(self.searchField(self.say("Search the log", "Buscar en la auditoría"), placeholder: hint))
             \(self.filter("who", any: self.say("Anybody", "Cualquiera"), Set(members + names).sorted().map { ($0, $0) }))
             <span class="contents">\(if: self.tab == .changes, self.objectFilters)</span>
-            <span class="period">\(self.day("from", self.say("From", "Desde")))\(self.day("to", self.say("To", "Hasta")))</span>\(self.filterButton)
+            \(self.dates)\(self.filterButton)
             \(if: seesAccess, self.filterTabs("show", legend: self.say("Kind", "Tipo"), tabs))</form>
             """
     }
@@ -123,6 +123,19 @@ struct AuditFilter: PanelView {
             \(if: self.seesOrganization, self.filter("env", any: self.say("Any environment", "Cualquier entorno"), places))
             \(self.filter("kind", any: self.say("Any object", "Cualquier objeto"), kinds))
             \(if: !self.context.parameter("subject").isEmpty, subject)
+            """
+    }
+
+    private var dates: HTML {
+        let period = try? self.period()
+        let ends = [period?.since, period?.until?.advanced(by: -1)].map { $0.map(self.format.day) }
+        let label =
+            ends == [nil, nil]
+            ? self.say("Any date", "Cualquier fecha")
+            : ends.map { $0 ?? "…" }.joined(separator: " – ")
+        return """
+            <details class="menu period"><summary class="button">\(label)\(icon: .down)</summary><div class="sheet">\
+            \(self.day("from", self.say("From", "Desde")))\(self.day("to", self.say("To", "Hasta")))</div></details>
             """
     }
 

@@ -57,7 +57,7 @@ struct AuditPage: PanelPage {
         }
         guard let newest = self.groups.first?.row else { return "" }
         return """
-            <a class="button" href="\(self.link(changing: ["before": String(newest.id + 1)]))">\
+            <a class="button" href="\(self.link(changing: ["before": String((newest.revision.rawValue + 1) << 3)]))">\
             \(icon: .pause)\(self.say("Pause", "Pausar"))</a>
             """
     }
@@ -98,7 +98,7 @@ struct AuditPage: PanelPage {
             ? self.say("Today, ", "Hoy, ") : age == 1 ? self.say("Yesterday, ", "Ayer, ") : ""
         return """
             <section id="day-\(String(number))"><h2>\(name)\(self.format.day(groups[0].row.time))</h2>
-            <ol>\(each: groups, { AuditEntry(sentence: AuditSentence(context: self.context, row: $0.row), parts: $0.parts).html })</ol></section>
+            <ol>\(each: groups, { AuditEntry(sentence: AuditSentence(context: self.context, row: $0.row, parts: $0.parts)).html })</ol></section>
             """
     }
 }

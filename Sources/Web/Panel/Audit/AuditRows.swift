@@ -1,12 +1,22 @@
 internal import BanderaClientProtocol
 internal import Flags
 
-/// One page of the audit log, on which a change set takes one place however large it is.
+/// One page of the audit log, on which an action takes one place however many rows it wrote.
 struct AuditRows {
-    /// A row; that of an applied change set has its last parts, newest first.
+    /// The main row of an action, and its other rows; of a change set the last ones, newest first.
     struct Group {
-        let row: AuditRow
+        var row: AuditRow
         var parts: [AuditRow] = []
+
+        /// Adds an earlier row of the same revision; the first one leads, unless a set or a flag does.
+        fileprivate mutating func add(_ earlier: AuditRow) {
+            if [ChangeSet.kind, "flag"].contains(self.row.kind) {
+                self.parts.append(earlier)
+            } else {
+                self.parts.append(self.row)
+                self.row = earlier
+            }
+        }
     }
 
     private(set) var groups: [Group] = []
@@ -28,6 +38,13 @@ struct AuditRows {
             guard answer.hasMore, request.after == 0, let last = groups.last,
                 last.row.changeSet != .zero, let set = last.row.recordedSet
             else {
+                // The last action may have further rows: the next page shows it whole.
+                if answer.hasMore, groups.count > 1, let cut = groups.last?.row.revision,
+                    cut != groups[groups.count - 2].row.revision
+                {
+                    groups.removeLast()
+                    self.next = (cut.rawValue + 1) << 3
+                }
                 self.groups += groups
                 return
             }
@@ -53,14 +70,19 @@ struct AuditRows {
                     $0.kind == "flag" && $0.revision == row.revision && $0.action == row.action
                 }
             guard !isRepeated else { continue }
-            guard nestsParts, row.isPartOfSet, let last = groups.last,
-                last.row.kind == ChangeSet.kind, last.row.changeSet == row.changeSet
-            else {
+            let lead = groups.last?.row
+            if let lead, lead.kind == ChangeSet.kind, lead.changeSet != .zero {
+                guard nestsParts, row.isPartOfSet, lead.changeSet == row.changeSet else {
+                    groups.append(Group(row: row))
+                    continue
+                }
+                if groups[groups.count - 1].parts.count < PanelLimits.auditPartsMax {
+                    groups[groups.count - 1].parts.append(row)
+                }
+            } else if lead?.revision == row.revision {
+                groups[groups.count - 1].add(row)
+            } else {
                 groups.append(Group(row: row))
-                continue
-            }
-            if last.parts.count < PanelLimits.auditPartsMax {
-                groups[groups.count - 1].parts.append(row)
             }
         }
         return groups

@@ -1,4 +1,6 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import Experiments
 internal import FlagStore
 internal import Flags
 internal import Markup
@@ -13,8 +15,11 @@ struct AuditSentence: PanelView {
     let after: Value
     /// `nil` unless the row is that of a change set.
     let changeSet: ChangeSet?
+    /// The other rows of the same action.
+    let parts: [AuditRow]
 
-    init(context: PanelContext, row: AuditRow) {
+    init(context: PanelContext, row: AuditRow, parts: [AuditRow] = []) {
+        self.parts = parts
         self.context = context
         self.row = row
         self.changeSet = row.recordedSet
@@ -25,14 +30,42 @@ struct AuditSentence: PanelView {
     /// The sentence, with a link to the object if that still exists.
     var html: HTML {
         guard let link = self.objectLink else { return self.unlinked }
-        return self.sentence("<a href=\"\(link)\">\(self.object)</a>")
+        return "\(self.sentence("<a href=\"\(link)\">\(self.object)</a>"))\(self.reason)"
     }
 
     /// The sentence for places that cannot contain a link.
-    var unlinked: HTML { self.sentence("<b>\(self.object)</b>") }
+    var unlinked: HTML { "\(self.bare)\(self.reason)" }
+
+    /// The sentence without the reason.
+    var bare: HTML {
+        // The only part of a plain set says more than the set.
+        if self.changeSet?.source == "", self.changeSet?.count == 1, self.parts.count == 1,
+            self.parts[0].isPartOfSet
+        {
+            return AuditSentence(context: self.context, row: self.parts[0]).bare
+        }
+        return self.sentence("<b>\(self.object)</b>")
+    }
+
+    /// The set that the row's proposal is about; `nil` for a single change, and once the store has forgotten it.
+    var proposedSet: ChangeSet? {
+        guard self.kind == .proposal, let id = UInt64(self.row.subject) else { return nil }
+        return self.store.changeSet(Revision(id), in: self.row.place)
+    }
 
     /// The name of the object; for a release, an alert or a proposal, that of its flag or segment.
     var object: String {
+        if let set = self.changeSet ?? self.proposedSet {
+            return ChangeSetView(context: self.context, set: set).title
+        }
+        if self.after.fields["kind"] == .string(ChangeSet.kind), self.kind == .proposal {
+            return self.say("change set ", "el conjunto de cambios ") + self.row.subject
+        }
+        // The row of a comment has only the comment.
+        if self.kind == .proposal, self.after.fields["subject"] == nil {
+            let all = self.store.proposals(in: self.row.place)
+            return all.first { $0.id.description == self.row.subject }?.subject ?? self.row.subject
+        }
         guard [.release, .alert, .proposal, .experiment].contains(self.kind) else {
             return self.row.subject
         }
@@ -78,30 +111,52 @@ struct AuditSentence: PanelView {
     }
 
     private var verb: AuditWords.Text {
-        if let set = self.changeSet { return AuditWords.verb(set.state) }
-        if self.kind == .proposal, self.after.fields["kind"] == .string(ChangeSet.kind) {
-            return AuditWords.verb(proposingSet: self.row.action)
+        if let set = self.changeSet { return AuditWords.verb(set) }
+        if self.kind == .proposal {
+            return AuditWords.verb(
+                proposal: self.row.action,
+                of: self.proposedSet,
+                isByAuthor: self.after.fields["proposed_by"]
+                    == .string(RecordedActor(self.row.actor).actor)
+            )
         }
         return self.experimentEntry?.verb ?? AuditWords.verb(self.row.action, kind: self.row.kind)
     }
 
-    /// The cluster gives its reason for ending a change set in English.
-    private var reason: String {
-        guard RecordedActor(self.row.actor).isCluster,
-            self.changeSet != nil || self.kind == .proposal || self.kind == .alert
-        else { return self.row.reason }
-        return Phrase.failure(self.row.reason, in: self.environment).text(in: self.format.language)
+    /// The cluster records its own reasons in English.
+    private var reason: HTML {
+        guard RecordedActor(self.row.actor).isCluster, !self.row.reason.isEmpty else {
+            return self.quotation(ofReason: self.row.reason)
+        }
+        let text = self.decision ?? self.cause(ofFailure: self.row.reason)
+        return " <span class=\"any\">(\(text))</span>"
+    }
+
+    /// The decision of a guardrail or an experiment that led to the action.
+    private var decision: String? {
+        for row in [self.row] + self.parts where row.kind == "experiment" {
+            let sentence = AuditSentence(context: self.context, row: row)
+            guard let document = sentence.after.fields["decision"],
+                let decision = try? SteeringDecision(document: document),
+                let experiment = sentence.experimentEntry?.experiment
+            else { continue }
+            return self.wording.sentence(decision, of: experiment)
+        }
+        return nil
     }
 
     private func sentence(_ object: HTML) -> HTML {
-        let (english, spanish) = self.verb
-        let size = self.changeSet.map {
-            " (\(self.count($0.count, ("change", "changes"), ("cambio", "cambios"))))"
+        var words = (verb: self.say(self.verb.english, self.verb.spanish), fields: "")
+        if self.row.kind == "flag" {
+            words =
+                FlagChangeWords(
+                    context: self.context,
+                    action: self.row.action,
+                    before: self.before,
+                    after: self.after
+                ).words
         }
-        return """
-            <b>\(self.person(self.row.actor))</b> \(self.say(english, spanish)) \(object)\(size ?? "")\
-            \(if: !self.row.reason.isEmpty, " <span class=\"any\">“\(self.reason)”</span>")
-            """
+        return "<b>\(self.person(self.row.actor))</b> \(words.verb) \(object)\(words.fields)"
     }
 }
 

@@ -40,46 +40,28 @@ enum AuditWords {
 
     private static let proposals: [HistoryAction: Text] = [
         .create: ("requested approval to change", "solicitó aprobación para cambiar"),
-        .update: ("commented on the proposal", "comentó la propuesta"),
+        .update: ("commented on the proposal to change", "comentó la propuesta para cambiar"),
         .releaseApprove: ("approved a change of", "aprobó un cambio de"),
         .complete: ("gave the last approval to change", "dio la última aprobación para cambiar"),
-        .revoke: ("cancelled the proposal to change", "canceló la propuesta para cambiar"),
+        .revoke: ("rejected the proposal to change", "rechazó la propuesta para cambiar"),
     ]
 
     /// The words between the actor and the name of the object.
     static func verb(_ name: String, kind: String) -> Text {
         let action = HistoryAction(rawValue: name) ?? .update
         if kind == "proposal", let text = self.proposals[action] { return text }
+        if kind == "release", action == .rollback || action == .emergencyRollback {
+            return ("rolled back the release of", "revirtió el lanzamiento de")
+        }
+        if kind == "alert", action == .create {
+            return ("raised an alert for", "generó una alerta de")
+        }
         let verb = self.verb(action)
         guard [.create, .update, .remove, .revoke, .acknowledge].contains(action) else {
             return verb
         }
         let noun: Text = self.kinds.first { $0.id == kind }?.definite ?? (kind, kind)
         return ("\(verb.english) \(noun.english)", "\(verb.spanish) \(noun.spanish)")
-    }
-
-    /// The words before the ID of a change set that reached a state.
-    static func verb(_ state: ChangeSet.State) -> Text {
-        switch state {
-        case .scheduled: self.aboutSet("scheduled", "programó")
-        case .cancelled: self.aboutSet("cancelled", "canceló")
-        case .failed: self.aboutSet("could not apply", "no pudo aplicar")
-        case .applied, .proposed, .staging: self.aboutSet("applied", "aplicó")
-        }
-    }
-
-    /// The same for an action on its proposal.
-    static func verb(proposingSet action: String) -> Text {
-        switch HistoryAction(rawValue: action) {
-        case .create: self.aboutSet("requested approval for", "solicitó aprobación para")
-        case .complete: self.aboutSet("gave the last approval for", "dio la última aprobación para")
-        case .revoke: self.aboutSet("cancelled", "canceló")
-        default: self.aboutSet("approved", "aprobó")
-        }
-    }
-
-    private static func aboutSet(_ english: String, _ spanish: String) -> Text {
-        ("\(english) the change set", "\(spanish) el conjunto de cambios")
     }
 
     private static func verb(_ action: HistoryAction) -> Text {

@@ -56,12 +56,16 @@ struct ChangeFlow: PanelView {
     }
 
     private func review(_ change: PanelChange, _ form: PanelForm) async throws -> ChangeStep {
-        let request: (any ChangeSetRequest)? = change.request ?? self.changeSet(of: change.writes)
+        var request: (any ChangeSetRequest)? = change.request ?? self.changeSet(of: change.writes)
         var run: DryRun
         if let request, change.writes.count != 1 {
             run = try await DryRun(request, in: self.context)
         } else {
             run = try DryRun(change.writes, in: self.context)
+        }
+        var timeProblem: PanelFailure?
+        if self.canSchedule(change, run) {
+            timeProblem = await ScheduleField(context: self.context).plan(&request, &run, at: form)
         }
         try await run.checkQueries(in: self.context)
         let review = ChangeReview(self.context, change, run, form)
@@ -69,17 +73,11 @@ struct ChangeFlow: PanelView {
         guard form.has("_seen"), !form.has("_again"), !run.writes.isEmpty else {
             return review.step()
         }
+        if let timeProblem { return review.step(timeProblem: timeProblem) }
         if let objection = review.objection { return review.step(objection: objection) }
-        guard var request else { return await self.commit(change, run.writes, form) }
-        do {
-            if review.isSchedulable {
-                request.terms.at = try ScheduleField(context: self.context).time(in: form)
-            }
-            if !request.terms.at.isEmpty { run = try await DryRun(request, in: self.context) }
-        } catch {
-            return review.step(timeProblem: PanelFailure(error, language: self.format.language))
+        guard let request, run.plan != nil else {
+            return await self.commit(change, run.writes, form)
         }
-        guard run.plan != nil else { return await self.commit(change, run.writes, form) }
         return await self.commit(request, of: change, after: run, form)
     }
 

@@ -33,7 +33,7 @@ struct ChangeOutcome: PanelView {
         if state == .scheduled, let time = answer.at { return self.scheduled(at: time) }
         var change = change
         let isEdit = run.previews.allSatisfy {
-            ["flag", "segment"].contains($0.kind) && $0.after != .null
+            ["flag", "segment", "company", "plan"].contains($0.kind) && $0.after != .null
         }
         change.undo = nil
         if state == .applied, isEdit {

@@ -13,8 +13,6 @@ struct ChangeReview: PanelView {
     private let form: PanelForm
     private let difference: HTML
     private let notes: [ChangeImpact.Note]
-    /// The dates that the notes and warnings name.
-    private let dates: Set<Timestamp>
 
     init(_ context: PanelContext, _ change: PanelChange, _ run: DryRun, _ form: PanelForm) {
         self.context = context
@@ -30,20 +28,12 @@ struct ChangeReview: PanelView {
                 in: context.environment
             )
         self.notes = (run.needsApproval ? impact.onceApproved : impact).notes
-        let starts = run.previews.prefix(PanelLimits.differencesMax).compactMap {
-            run.store.flag(context.environment, FlagKey($0.subject))?.start
-        }
-        self.dates = Set(impact.impacts.flatMap { [$0.from, $0.until] }.compactMap(\.self)).union(
-            starts
-        )
     }
 
     private var losses: [String] { self.notes.filter { $0.kind == .loss }.map(\.text.english) }
 
     /// Whether the reader can choose a time for the change.
-    var isSchedulable: Bool {
-        self.hasChangeSets && self.run.isAboutFlags && !self.change.isSensitive
-    }
+    var isSchedulable: Bool { self.canSchedule(self.change, self.run) }
 
     /// Identifies what the reader has seen.
     private var fingerprint: String {
@@ -80,7 +70,7 @@ struct ChangeReview: PanelView {
             return ChangeStep(
                 title: self.change.title,
                 contents:
-                    "<div data-effect><p>\(text)</p>\(self.sentences)</div><div class=\"acts\">\(back)</div>"
+                    "<div data-effect><p>\(text)</p>\(self.warnings)\(self.sentences)</div><div class=\"acts\">\(back)</div>"
             )
         }
         let verb =
@@ -105,11 +95,11 @@ struct ChangeReview: PanelView {
                 \(each: self.notes, { self.html($0) })
                 \(ReachView(context: self.context).effect(of: self.run))\(self.sentences)
                 \(each: FlagCautions(context: self.context, run: self.run).all, { .notice(.warn, "\($0)") })
-                \(each: self.run.warnings, { .notice(.warn, self.message($0)) })</div>
+                \(self.warnings)</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
                 \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
                 \(if: self.isSchedulable, ScheduleField(context: self.context).html(self.form, problem: timeProblem?.detail))
-                \(if: self.run.needsApproval, self.approvalNotice)
+                \(ApproversView(context: self.context).notice(for: self.run))
                 \(if: self.needsRenewal(for: self.change), self.renewalNotice)
                 <progress hidden aria-label="\(self.say("Saving", "Guardando"))"></progress>
                 <div class="acts">\(back)\(if: !self.run.writes.isEmpty, button)</div></form>
@@ -117,17 +107,12 @@ struct ChangeReview: PanelView {
         )
     }
 
-    /// A text of the cluster, with its dates in the reader's format.
-    private func message(_ phrase: Phrase) -> HTML {
-        let language = self.format.language
-        let sentence = self.dates.reduce(phrase[language] ?? phrase.english) {
-            $0.replacing($1.rfc3339, with: self.format.moment($1))
-        }
-        return .message(.verbatim(sentence), in: language)
+    private var warnings: HTML {
+        "\(each: self.run.warnings, { .notice(.warn, self.clusterMessage($0)) })"
     }
 
     private func html(_ note: ChangeImpact.Note) -> HTML {
-        let text = self.message(note.text)
+        let text = self.clusterMessage(note.text)
         let isWarning = note.kind == .loss || note.kind == .pending
         return
             "<p data-impact=\"\(note.kind.rawValue)\">\(if: isWarning, "<b>\(text).</b>")\(if: !isWarning, "\(text).")</p>"
@@ -139,15 +124,5 @@ struct ChangeReview: PanelView {
 
     private func prompt(_ name: String) -> String {
         self.say("Type \(name) to confirm", "Escribe \(name) para confirmar")
-    }
-
-    private var approvalNotice: HTML {
-        .notice(
-            .people,
-            self.tell(
-                "<b>This change requires approval</b> by another release manager or administrator. It takes effect after that.",
-                "<b>Este cambio requiere la aprobación</b> de otro release manager o administrador. Se aplica después."
-            )
-        )
     }
 }

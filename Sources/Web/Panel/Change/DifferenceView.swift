@@ -10,8 +10,16 @@ struct DifferenceView: PanelView {
         let label: String
         let removed: [String]
         let added: [String]
+        /// Whether the texts are elements that leave and join a list.
+        var isList = false
 
         var html: HTML {
+            guard !self.isList else {
+                return """
+                    \(each: self.removed, { "<del data-sign=\"−\">\($0)</del> " })\
+                    \(each: self.added, { "<ins data-sign=\"+\">\($0)</ins> " })
+                    """
+            }
             let hasBoth = !self.removed.isEmpty && !self.added.isEmpty
             return """
                 \(each: self.removed, { "<del>\($0)</del> " })\(if: hasBoth, "\(icon: .right) ")\
@@ -54,7 +62,8 @@ struct DifferenceView: PanelView {
                     Row(
                         label: words.label(name),
                         removed: before == .null ? [] : removed,
-                        added: after == .null ? [] : added
+                        added: after == .null ? [] : added,
+                        isList: [was, now].contains { if case .array = $0 { true } else { false } }
                     )
                 ]
         }

@@ -46,6 +46,18 @@ struct ChangeUndoAction: PanelAction {
         )
     }
 
+    /// The button for an applied set; the rights in its environment decide.
+    func button(for set: ChangeSet) -> HTML {
+        let isShared = set.counts.contains { ["company", "plan"].contains($0.kind) }
+        let place = set.places.first { !self.context.moved(to: $0).may(.prepare) }
+        return Self(context: place.map { self.context.moved(to: $0) } ?? self.context).button(
+            "\(icon: .undo)\(self.say("Undo…", "Deshacer…"))",
+            Self.self,
+            [("id", set.id.description)],
+            needs: isShared ? .manageTenancy : .prepare
+        )
+    }
+
     /// The button for a row of the audit log; a part of a set is undone with its set.
     func button(for row: AuditRow) -> HTML {
         let isShared = row.environment.isEmpty
@@ -56,7 +68,7 @@ struct ChangeUndoAction: PanelAction {
         return self.button(
             "\(icon: .undo)\(label)",
             Self.self,
-            [("id", id.description)] + (isShared ? [("shared", "1")] : []),
+            [("id", id.description)],
             needs: isShared ? .manageTenancy : .prepare
         )
     }
@@ -67,16 +79,19 @@ struct ChangeUndoAction: PanelAction {
             id: try form.revision("id"),
             terms: ChangeTerms()
         )
+        let parts = try await self.context.plan(request).plan.parts
+        let places = Set(parts.map(\.place))
+        let place = places.count == 1 ? parts[0].place : nil
         var change = PanelChange(
             title: self.say("Undo the change", "Deshacer el cambio"),
-            verb: form.has("shared")
-                ? self.inOrganization("Undo", "Deshacer") : self.here("Undo", "Deshacer"),
+            verb: place.map { self.context.moved(to: $0).here("Undo", "Deshacer") }
+                ?? self.inOrganization("Undo", "Deshacer"),
             writes: []
         )
         if self.hasChangeSets {
             change.request = request
         } else {
-            change.writes = try await self.context.plan(request).plan.parts.map {
+            change.writes = parts.map {
                 WriteRequest(
                     command: $0.command,
                     reason: "undo r\(request.id)",

@@ -35,7 +35,7 @@ struct ChangeSetPage: PanelPage {
         let pagination = Pagination(self.context, total: set.count)
         return """
             \(head)<div id="parts">\
-            <p><b>\(self.view.title)</b>, \(self.person(set.author))\(if: !set.reason.isEmpty, ": “\(set.reason)”"). \(self.view.time)</p>\
+            <p><b>\(self.view.title)</b>, \(self.person(set.author))\(self.quotation(ofReason: set.reason)). \(self.view.time)</p>\
             \(self.view.conflict.map { HTML.notice(.warn, $0) } ?? "")\(self.view.difference(page: pagination.range))</div>
             \(pagination.footer(csv: nil))
             """

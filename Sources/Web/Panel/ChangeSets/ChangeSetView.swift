@@ -10,17 +10,37 @@ struct ChangeSetView: PanelView {
     let context: PanelContext
     let set: ChangeSet
 
-    /// The flags that it changes, or the number of its changes.
+    /// The names of the objects that it changes, or their kinds and numbers.
     var title: String {
+        let others = self.store.objects(of: self.set.id, in: self.environment)
+            .filter { $0.kind != .flag }.map(\.subject)
         let flags = self.set.flags
-        guard !flags.isEmpty else {
-            return self.count(self.set.count, ("object", "objects"), ("objeto", "objetos"))
+        guard flags.count < ChangeSetLimits.flagsNamedMax else {
+            return "\(flags.prefix(3).joined(separator: ", "))… (\(self.size))"
         }
-        guard flags.count == ChangeSetLimits.flagsNamedMax else {
-            return self.flagWords.some(flags)
+        let isNamed = !others.isEmpty && self.set.count <= ChangeSetLimits.flagsNamedMax
+        let names = flags + (isNamed ? others : [])
+        let all =
+            (names.isEmpty ? [] : [self.flagWords.some(names)]) + (isNamed ? [] : self.tallies)
+        return all.isEmpty ? self.size : all.joined(separator: ", ")
+    }
+
+    /// The number of its changes.
+    var size: String { self.count(self.set.count, ("change", "changes"), ("cambio", "cambios")) }
+
+    /// The numbers of its changes of other objects than flags, such as `3 companies`.
+    private var tallies: [String] {
+        let nouns = [
+            ("segment", ("segment", "segments"), ("segmento", "segmentos")),
+            ("company", ("company", "companies"), ("empresa", "empresas")),
+            ("plan", ("plan", "plans"), ("plan", "planes")),
+            ("environment", ("environment", "environments"), ("entorno", "entornos")),
+            ("organization", ("organization", "organizations"), ("organización", "organizaciones")),
+        ]
+        return nouns.compactMap { kind, english, spanish in
+            let number = self.set.counts.filter { $0.kind == kind }.reduce(0) { $0 + Int($1.count) }
+            return number > 0 ? self.count(number, english, spanish) : nil
         }
-        let total = self.count(self.set.count, ("change", "changes"), ("cambio", "cambios"))
-        return "\(flags.prefix(3).joined(separator: ", "))… (\(total))"
     }
 
     /// Its time; empty if it has none.
@@ -39,34 +59,46 @@ struct ChangeSetView: PanelView {
         "<a href=\"\(self.link(.releases, self.set.id.description))\">\(self.say("Show all changes", "Ver todos los cambios"))</a>"
     }
 
-    /// Its first differences or those of a page of its parts, for all objects or for one flag.
+    /// Its first differences or those of a page of its parts, for all objects or for some.
     func difference(
-        of key: FlagKey? = nil,
+        of only: Set<ChangedObject>? = nil,
         showsEffects: Bool = false,
         page: Range<Int>? = nil
     ) -> HTML {
         let preview = self.store.preview(
             of: self.set.id,
             in: self.environment,
-            changing: key,
+            changing: only,
             parts: page ?? 0..<PanelLimits.previewPartsMax
         )
-        let (view, language) = (DifferenceView(context: self.context), self.format.language)
         let objects = preview.previews.filter { !DifferenceView.sideEffects.contains($0.kind) }
         let shown = objects.prefix(page == nil ? PanelLimits.differencesMax : .max)
-        let isNamed = key == nil && (objects.count > 1 || objects.first?.subject != self.title)
-        let lines = shown.map { object -> HTML in
-            "\(if: isNamed, "<p class=\"diff\"><code>\(object.subject)</code></p>")\(view.lines(object.before, object.after))"
-        }
+        let isNamed =
+            objects.count > 1 || objects.contains { $0.kind != "flag" || $0.subject != self.title }
+        let lines = shown.map { self.part($0, isNamed: isNamed) }
         let hidden = page == nil ? objects.count - shown.count + preview.omitted : 0
         let impact = self.set.state == .proposed ? preview.impact.onceApproved : preview.impact
         let effects = (showsEffects ? impact.notes : []).map { note -> HTML in
-            "<p>\(HTML.message(note.text, in: language)).</p>"
+            "<p>\(self.clusterMessage(note.text)).</p>"
         }
-        let problem = preview.problem.map { HTML.notice(.warn, .message($0, in: language)) }
+        let problem = preview.problem.map { HTML.notice(.warn, self.clusterMessage($0)) }
         return """
             \(lines)\(each: preview.commands, self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden)) \(self.allChanges)</p>")\
             \(effects)\(if: self.set.conflict == nil, problem ?? "")
+            """
+    }
+
+    private func part(_ object: WritePreview, isNamed: Bool) -> HTML {
+        let lines = DifferenceView(context: self.context).lines(object.before, object.after)
+        guard isNamed else { return lines }
+        let verb =
+            object.before == .null
+            ? self.say("Creates", "Crea")
+            : object.after == .null ? self.say("Removes", "Elimina") : self.say("Changes", "Cambia")
+        let noun = AuditWords.kinds.first { $0.id == object.kind }?.definite
+        return """
+            <div class="set-part"><p>\(verb) \(noun.map { self.say($0.english, $0.spanish) } ?? "") \
+            <code>\(object.subject)</code></p>\(lines)</div>
             """
     }
 

@@ -6,31 +6,49 @@ internal import Service
 struct ComingChanges: PanelView {
     let context: PanelContext
     let sets: [ChangeSet]
-    /// The only flag whose changes are shown; `nil` for all.
-    private let key: FlagKey?
+    /// The only objects whose changes are shown; `nil` for all.
+    private let objects: Set<ChangedObject>?
 
     /// The next sets that show their differences, each of which takes a dry run.
     private static let detailedMax = 10
 
-    init(_ context: PanelContext, of key: FlagKey? = nil) {
-        (self.context, self.key) = (context, key)
+    /// The changes of a flag, and of the segments that it uses.
+    init(_ context: PanelContext, of key: FlagKey) {
+        let id = context.environment
+        let direct = context.store.flag(id, key)?.targeting.segmentKeys ?? []
+        let flag = ChangedObject(.flag, key.rawValue, in: id.environment)
+        self.init(context, objects: Self.segments(direct, context).union([flag]))
+    }
+
+    /// The changes of a segment, and of those that it contains.
+    init(_ context: PanelContext, ofSegment key: String) {
+        self.init(context, objects: Self.segments([key], context))
+    }
+
+    init(_ context: PanelContext, objects: Set<ChangedObject>? = nil) {
+        (self.context, self.objects) = (context, objects)
         let (store, id) = (context.store, context.environment)
         let all: [ChangeSet] =
-            key.map { store.changeSets(changing: $0, in: id) } ?? store.changeSets(in: id)
+            objects.map { store.changeSets(changingAnyOf: $0, in: id) } ?? store.changeSets(in: id)
         let place = { (set: ChangeSet) -> (Timestamp, Revision) in (set.at ?? set.createdAt, set.id)
         }
         self.sets = all.filter { $0.state == .scheduled }.sorted { place($0) < place($1) }
+    }
+
+    private static func segments(_ keys: [String], _ context: PanelContext) -> Set<ChangedObject> {
+        let id = context.environment
+        let all = context.segmentKeys(reachedFrom: keys, in: id)
+        return Set(all.map { ChangedObject(.segment, $0, in: id.environment) })
     }
 
     var html: HTML {
         guard !self.sets.isEmpty else { return "" }
         let rows = self.sets.prefix(PanelLimits.rowsMax).enumerated().map { index, set -> HTML in
             let view = ChangeSetView(context: self.context, set: set)
-            let reason = self.say(": “\(set.reason)”", ": «\(set.reason)»")
             return """
                 <li id="set-\(set.id.description)">\(icon: .clock)<div><p><b>\(view.title)</b>\(view.time). \
-                \(self.say("Scheduled by", "Programado por")) \(self.person(set.author))\(set.reason.isEmpty ? "" : reason).</p>\
-                \(index < Self.detailedMax ? view.difference(of: self.key) : view.allChanges)</div>\(view.cancelButton)</li>
+                \(self.say("Scheduled by", "Programado por")) \(self.person(set.author))\(self.quotation(ofReason: set.reason)).</p>\
+                \(index < Self.detailedMax ? view.difference(of: self.objects) : view.allChanges)</div>\(view.cancelButton)</li>
                 """
         }
         let hidden = self.sets.count - rows.count

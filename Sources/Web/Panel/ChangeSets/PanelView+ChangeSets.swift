@@ -8,6 +8,11 @@ extension PanelView {
     /// Whether the cluster's format level has change sets.
     var hasChangeSets: Bool { self.store.format >= FormatLevel.events }
 
+    /// Whether the reader can choose a time for a change.
+    func canSchedule(_ change: PanelChange, _ run: DryRun) -> Bool {
+        self.hasChangeSets && run.isAboutFlags && !change.isSensitive
+    }
+
     /// The request that makes writes together; `nil` if they can only be made one by one.
     func changeSet(of writes: [WriteRequest]) -> ChangeRequest? {
         guard self.hasChangeSets, let organization = writes.first?.command.organization,

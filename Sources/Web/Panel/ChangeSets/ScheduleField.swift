@@ -1,5 +1,7 @@
+internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
+internal import Service
 internal import TimeZones
 
 /// The choice between making a change now and at a time of the organization's time zone.
@@ -24,6 +26,27 @@ struct ScheduleField: PanelView {
             )
         }
         return form["_at"]
+    }
+
+    /// Plans a request again for the chosen time, whose warnings and effects differ from those of now.
+    ///
+    /// - Returns: the refusal of the time; the plan is then that for an hour from now.
+    func plan(
+        _ request: inout (any ChangeSetRequest)?,
+        _ run: inout DryRun,
+        at form: PanelForm
+    ) async -> PanelFailure? {
+        guard form["_when"] == "later", var timed = request else { return nil }
+        do {
+            timed.terms.at = try self.time(in: form)
+            run = try await DryRun(timed, in: self.context)
+            request = timed
+            return nil
+        } catch {
+            timed.terms.at = "1h"
+            if let later = try? await DryRun(timed, in: self.context) { run = later }
+            return PanelFailure(error, language: self.format.language)
+        }
     }
 
     /// The inputs, with the values of a form and the refusal of its time.

@@ -59,7 +59,7 @@ struct ImportCompaniesAction: PanelAction {
         let preview = ImportPreview(context: self.context, found: found, decimalSign: sign)
         let companies = self.companyCount(found.items.count)
         let plans = found.newPlans.map { WriteRequest(command: .putPlan($0), basedOn: .zero) }
-        return PanelChange(
+        var change = PanelChange(
             title: self.say("Import companies", "Importar empresas"),
             verb: self.inOrganization("Import \(companies)", "Importar \(companies)"),
             writes: plans
@@ -74,6 +74,13 @@ struct ImportCompaniesAction: PanelAction {
             result: preview.totals,
             isUnordered: plans.isEmpty
         )
+        var request = self.changeSet(of: change.writes)
+        request?.source = "import"
+        change.request = request
+        if change.writes.count == 1 {
+            change.undo = { ChangeUndoAction(context: self.context).button($0) }
+        }
+        return change
     }
 
     /// The dry run would refuse it too, but with the count of the row at which it stops.

@@ -49,9 +49,10 @@ struct FlagEnvironmentsPage: PanelPage {
         )
         let names = Set(self.columns.flatMap { ($0.fields ?? [:]).keys })
             .subtracting(DifferenceView.unsaid + Self.leading + ["key", "environment"])
+        let dependencies = DependencyRows(self.context, of: self.key, in: self.columns.map(\.id))
         let table: HTML = """
             <table class="across"><thead><tr><th scope="col">\(self.say("Field", "Campo"))</th>\(each: self.columns, self.head)</tr></thead>
-            <tbody>\(each: Self.leading + names.sorted(), self.row)</tbody></table>
+            <tbody>\(each: Self.leading + names.sorted(), self.row)\(dependencies.html)</tbody></table>
             """
         return """
             \(self.flagCrumbs(self.existsHere ? self.key : nil))<div class="head"><h1>\(self.title)</h1></div>
@@ -76,8 +77,8 @@ struct FlagEnvironmentsPage: PanelPage {
         let isUsual = name == "archived" && !values.contains(.bool(true))
         guard !isUsual, texts.contains(where: { !$0.isEmpty }) else { return "" }
         let differs = values.contains { $0 != values[0] }
-        let cells = texts.map { lines -> HTML in
-            "<td>\(each: lines.isEmpty ? ["–"] : lines, { "<p>\($0)</p>" })</td>"
+        let cells = zip(self.columns, texts).map { column, lines -> HTML in
+            "<td data-place=\"\(column.id.environment)\">\(each: lines.isEmpty ? ["–"] : lines, { "<p>\($0)</p>" })</td>"
         }
         return """
             <tr id="field-\(name)"\(if: differs, " class=\"differs\"")><th scope="row">\(words.label(name))\

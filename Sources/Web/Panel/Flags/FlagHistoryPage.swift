@@ -47,19 +47,24 @@ struct FlagHistoryPage: PanelPage {
             <ol class="past">\(each: self.history.rows, self.row)</ol>
             \(if: self.history.isPruned, self.prunedNotice)
             <div class="foot">\(if: self.history.hasMore, "<a href=\"\(older)\">\(self.say("Older changes", "Cambios anteriores"))</a>")
-            <a href="\(self.link(.audit, query: [("kind", "flag"), ("subject", key)]))">\(self.say("Open in the audit log", "Abrir en la auditoría"))</a></div>
+            <a href="\(self.link(.audit, query: [("subject", key)]))">\(self.say("Open in the audit log", "Abrir en la auditoría"))</a></div>
             """
     }
 
     private func row(_ row: HistoryRow) -> HTML {
-        let verb = AuditWords.verb(row.action.rawValue, kind: "flag")
+        let words = FlagChangeWords(
+            context: self.context,
+            action: row.action.rawValue,
+            before: row.before?.document ?? .null,
+            after: row.after.document
+        ).words
         let difference = row.before.map {
             DifferenceView(context: self.context).lines($0.document, row.after.document)
         }
         return """
             <li id="r\(row.revision.description)">\(self.format.time(row.time))
-            <div><p><b>\(self.person(row.actor))</b> \(self.say(verb.english, verb.spanish)) \(self.flag.key.rawValue)\
-            \(if: !row.reason.isEmpty, " <span class=\"any\">“\(row.reason)”</span>")</p>\(difference ?? "")</div>
+            <div><p><b>\(self.person(row.actor))</b> \(words.verb) \(self.flag.key.rawValue)\(words.fields)\
+            \(self.quotation(ofReason: row.reason))</p>\(difference ?? "")</div>
             <small class="num">\(self.format.revision(row.revision))</small><div>\(self.control(row))</div></li>
             """
     }

@@ -109,6 +109,11 @@ struct FlagLifecycleAction: PanelAction {
                     " Para deshacerlo, restaura una revisión."
                 )
         case .complete: off + final
+        case .archive where flag.status == .draft:
+            self.say(
+                "Nobody has this draft. Applications that already ask for it will use the default in their code.",
+                "Nadie tiene este borrador. Las aplicaciones que ya lo consultan usarán el valor predeterminado de su código."
+            )
         case .archive:
             self.say(
                 "Applications use the default in their code.",

@@ -29,7 +29,11 @@ struct ApprovalInbox: PanelView {
                 )
             }
             let releases = AttentionList(there).unapproved.filter {
-                !([$0.startedBy] + $0.approvals.map(\.actor)).contains(self.context.caller.actor)
+                self.store.obstacle(
+                    toApproving: Hand(actor: $0.startedBy, token: $0.startedWith),
+                    after: $0.approvals,
+                    in: [id]
+                ) == nil
             }
             total += releases.count
             rows += releases.prefix(PanelLimits.rowsMax - rows.count).map { self.row($0, there) }

@@ -34,25 +34,33 @@ struct ProposalsView: PanelView {
     /// The cluster gives its reason for ending a change set in English.
     private func finishedReason(of proposal: Proposal) -> String {
         guard RecordedActor(proposal.finishedBy).isCluster else { return proposal.finishedReason }
-        return Phrase.failure(proposal.finishedReason, in: self.environment)
-            .text(in: self.format.language)
+        return self.cause(ofFailure: proposal.finishedReason)
     }
 
     var decided: HTML {
         let rows = self.proposals.filter { $0.finishedAt != nil }.prefix(Self.decidedMax).map {
             proposal -> HTML in
-            let verb =
-                proposal.state == .applied
-                ? self.say("approved", "aprobó") : self.say("rejected", "rechazó")
-            let author = self.person(proposal.proposedBy)
             return """
-                <li>\(self.format.time(proposal.finishedAt ?? proposal.proposedAt))<span><b>\(self.person(proposal.finishedBy))</b> \(verb) \
-                \(self.say("the proposal of \(author) for", "la propuesta de \(author) para")) \(self.subject(of: proposal))\(self.sequel(of: proposal)) \
+                <li>\(self.format.time(proposal.finishedAt ?? proposal.proposedAt))<span><b>\(self.person(proposal.finishedBy))</b> \(self.decision(on: proposal)) \
+                \(self.subject(of: proposal))\(self.sequel(of: proposal)) \
                 <span class="any">\(self.finishedReason(of: proposal))</span></span></li>
                 """
         }
         return
             "\(if: !rows.isEmpty, "<section id=\"decided\"><h2>\(self.say("Last decisions", "Últimas decisiones"))</h2><ol class=\"log\">\(rows)</ol></section>")"
+    }
+
+    /// The words between the person who ended a proposal and its subject.
+    private func decision(on proposal: Proposal) -> String {
+        let author = self.person(proposal.proposedBy)
+        let whose = self.say("the proposal of \(author) for", "la propuesta de \(author) para")
+        if proposal.state == .applied { return self.say("approved ", "aprobó ") + whose }
+        if RecordedActor(proposal.finishedBy).isCluster {
+            return self.say("closed ", "cerró ") + whose
+        }
+        return proposal.finishedBy == proposal.proposedBy
+            ? self.say("withdrew the proposal for", "retiró la propuesta para")
+            : self.say("rejected ", "rechazó ") + whose
     }
 
     /// The state of an approved set that is not applied; empty for other proposals.
@@ -117,15 +125,18 @@ struct ProposalsView: PanelView {
         return "\(if: set.set.at != nil, time)\(set.difference(showsEffects: showsEffects))"
     }
 
-    /// The differences and effects of a proposal, as far as they are cheap unless `isDetailed`.
-    private func details(_ proposal: Proposal, isDetailed: Bool) -> HTML {
+    /// The differences, effects and warnings of a proposal, as far as they are cheap unless `isDetailed`.
+    func details(_ proposal: Proposal, isDetailed: Bool) -> HTML {
+        let warnings = (isDetailed ? self.store.warnings(aboutApproving: proposal) : [])
+            .prefix(PanelLimits.differencesMax).map { HTML.notice(.warn, self.clusterMessage($0)) }
         if let set = self.changeSet(of: proposal) {
-            return isDetailed ? self.difference(set, showsEffects: true) : set.allChanges
+            return isDetailed
+                ? "\(self.difference(set, showsEffects: true))\(warnings)" : set.allChanges
         }
         let effects = (isDetailed ? self.store.impact(of: proposal).notes : []).map {
-            note -> HTML in "<p>\(HTML.message(note.text, in: self.format.language)).</p>"
+            note -> HTML in "<p>\(self.clusterMessage(note.text)).</p>"
         }
-        return "\(self.difference(proposal))\(effects)"
+        return "\(self.difference(proposal))\(effects)\(warnings)"
     }
 
     /// An open proposal; `place` names its environment in a list of several.
@@ -143,14 +154,19 @@ struct ProposalsView: PanelView {
             "Desactualizada: su objeto cambió después de esta propuesta. Recházala y proponla de nuevo."
         )
         let isOwn = proposal.proposedBy == self.context.caller.actor
+        let approvers = ApproversView(context: self.context)
+        let obstacle = self.store.obstacle(toApproving: proposal)
+        // A tooltip is out of reach on a phone.
+        let reason = proposal.state == .open && !isOwn ? approvers.reason(obstacle) : nil
         let approve: HTML = """
-            <button class="button go" name="approve" value="1"\(words.approving(author: proposal.proposedBy, proposal.approvals))>\(self.say("Approve…", "Aprobar…"))</button>
+            <button class="button go" name="approve" value="1"\(approvers.attributes(obstacle))>\(self.say("Approve…", "Aprobar…"))</button>
             """
         return """
             <li id="proposal-\(proposal.id.description)">\(icon: .people)<div><p><b>\(self.subject(of: proposal)) \(place)</b>\(self.person(proposal.proposedBy)), \
             \(self.format.time(proposal.proposedAt))\(if: !proposal.reason.isEmpty, ": “\(proposal.reason)”"). \
             \(proposal.approvals.count) \(self.say("of", "de")) \(words.approvals(UInt32(needed))).</p>\(self.details(proposal, isDetailed: isDetailed))\
             \(if: proposal.state == .outdated, .notice(.warn, conflict ?? outdated))\
+            \(if: isDetailed, approvers.html(proposal))\(if: reason != nil, "<p class=\"any\">\(reason ?? "")</p>")\
             \(ProposalCommentAction(context: self.context).html(proposal))</div>
             <form class="acts" method="post" action="\(self.link(to: ProposalDecideAction.self))">\(HTML.hidden([("proposal", proposal.id.description)]))\
             \(if: proposal.state == .open, approve)<button class="button"\(self.needs(isOwn ? .prepare : .release))>\
@@ -180,7 +196,7 @@ struct ProposalDecideAction: PanelAction {
     static let right = AccessAction.prepare
     let context: PanelContext
 
-    func change(_ form: PanelForm) throws -> PanelChange {
+    func change(_ form: PanelForm) async throws -> PanelChange {
         let (view, id) = (ProposalsView(self.context), try form.revision("proposal"))
         guard let proposal = view.proposals.first(where: { $0.id == id }) else {
             throw Status(code: .notFound)
@@ -192,15 +208,40 @@ struct ProposalDecideAction: PanelAction {
         let command = TenancyCommand(
             kind: .decideProposal(self.environment, id, isApproved: form.has("approve"))
         )
+        let summary =
+            form.has("approve")
+            ? await self.consequences(of: proposal, view) : view.difference(proposal)
         return PanelChange(
             title: verb + self.say(" the change of ", " el cambio de ")
                 + self.subject(of: proposal),
             verb: self.here(verb, verb),
             writes: [WriteRequest(command: .tenancy(command))],
-            summary: "<div>\(view.difference(proposal))</div>",
+            summary: "<div class=\"proposed\">\(summary)</div>",
             isSensitive: form.has("approve")
                 && self.settings(in: proposal).contains(where: self.lowersApprovals)
         )
+    }
+
+    /// The summary of an approval; the review adds the effects itself if the approval applies the change.
+    private func consequences(of proposal: Proposal, _ view: ProposalsView) async -> HTML {
+        let isLast = proposal.approvals.count + 1 >= self.store.approvalsNeeded(for: proposal)
+        let set = self.changeSet(of: proposal)?.set
+        guard !isLast || set?.at != nil else {
+            let warnings = self.store.warnings(aboutApproving: proposal)
+                .prefix(PanelLimits.differencesMax)
+            return
+                "\(view.difference(proposal))\(each: warnings, { .notice(.warn, self.clusterMessage($0)) })"
+        }
+        let details = view.details(proposal, isDetailed: true)
+        let preview = self.store.preview(
+            of: proposal.id,
+            in: self.environment,
+            parts: 0..<PanelLimits.previewPartsMax
+        )
+        guard let request = self.changeSet(of: preview.commands.map { WriteRequest(command: $0) }),
+            let run = try? await DryRun(request, in: self.context)
+        else { return details }
+        return "\(details)\(ReachView(context: self.context).effect(of: run))"
     }
 
     /// The settings of environments that a proposal would replace.

@@ -72,15 +72,10 @@ struct ReleaseWords: PanelView {
     }
 
     /// Attributes for a button that approves; nobody approves their own change, or twice.
-    func approving(author: String, _ approvals: [Release.Approval]) -> HTML {
-        guard ([author] + approvals.map(\.actor)).contains(self.context.caller.actor) else {
-            return self.needs(.release)
-        }
-        return .disabled(
-            because: self.say(
-                "Another release manager or administrator must approve.",
-                "Debe aprobarlo otro release manager o administrador."
-            )
+    func approving(_ release: Release, _ approvals: [Release.Approval]) -> HTML {
+        let starter = Hand(actor: release.startedBy, token: release.startedWith)
+        return ApproversView(context: self.context).attributes(
+            self.store.obstacle(toApproving: starter, after: approvals, in: [release.environment])
         )
     }
 }

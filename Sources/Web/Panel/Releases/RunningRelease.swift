@@ -170,7 +170,7 @@ struct RunningRelease: PanelView {
             let approves = lacksApproval && (action == .approve || action == .skip)
             var needs =
                 approves
-                ? self.words.approving(author: release.startedBy, self.approvals)
+                ? self.words.approving(release, self.approvals)
                 : self.needs(.release)
             if action == .skip, self.store.environment(self.environment)?.approvals ?? 0 > 0 {
                 needs = .disabled(

@@ -114,6 +114,16 @@ on('input', 'form[data-edit]', (/** @type {HTMLFormElement} */ form) => {
   }, 150))
 })
 
+// The warnings and effects of a review are those of the chosen time.
+let choice = 0
+on('input', '#review :is([name=_when], [name=_at])', async (/** @type {HTMLInputElement} */ { form }) => {
+  const own = ++choice
+  const again = Object.assign(document.createElement('button'), { name: '_again' })
+  const step = form && (await post(form, again).catch(() => null))
+  if (!form || !step || own !== choice || !$('[name=_seen]', step)) return
+  for (const query of ['[data-effect]', '[name=_seen]']) $(query, form)?.replaceWith($(query, step) ?? '')
+})
+
 on('reset', 'form', (form) => {
   delete form.dataset.dirty
   document.getElementById(form.dataset.preview ?? '')?.removeAttribute('data-previewed')

@@ -1,0 +1,50 @@
+internal import Flags
+internal import Service
+
+/// The words for a change of a flag, whose recorded action names only one of the fields that it changed.
+struct FlagChangeWords: PanelView {
+    let context: PanelContext
+    let action: String
+    let before: Value
+    let after: Value
+
+    /// The words before the flag's key, and those after it.
+    var words: (verb: String, fields: String) {
+        let (old, new) = (self.before.fields, self.after.fields)
+        let changed = Set(old.keys).union(new.keys).subtracting(DifferenceView.unsaid)
+            .filter { old[$0] != new[$0] }
+        let recorded = AuditWords.verb(self.action, kind: "flag")
+        let verb = self.say(recorded.english, recorded.spanish)
+        switch HistoryAction(rawValue: self.action) {
+        case .rolloutUpdate where changed.count > 1, .update:
+            return (self.say("changed", "cambió"), self.list(changed))
+        case .enable, .disable, .pause, .resume:
+            let others = changed.subtracting(["enabled", "status"])
+            return (verb, self.list(others, after: self.say("also changed ", "también cambió ")))
+        case .overrideSet, .overrideRemove: return (self.overrides ?? verb, "")
+        default: return (verb, "")
+        }
+    }
+
+    /// The verb for a change of several overrides; `nil` for one.
+    private var overrides: String? {
+        let lists = [self.before, self.after].map { document -> Set<Value> in
+            guard case .array(let elements)? = document.fields["overrides"] else { return [] }
+            return Set(elements)
+        }
+        let (removed, added) = (lists[0].subtracting(lists[1]), lists[1].subtracting(lists[0]))
+        guard max(removed.count, added.count) > 1 else { return nil }
+        let number = self.format.whole(max(removed.count, added.count))
+        if removed.isEmpty {
+            return self.say("set \(number) overrides of", "definió \(number) overrides de")
+        }
+        return added.isEmpty
+            ? self.say("removed \(number) overrides of", "quitó \(number) overrides de")
+            : self.say("changed several overrides of", "cambió varios overrides de")
+    }
+
+    private func list(_ fields: Set<String>, after lead: String = "") -> String {
+        let labels = fields.sorted().compactMap { ClusterText.label($0, in: self.format.language) }
+        return labels.isEmpty ? "" : " (\(lead)\(self.flagWords.some(labels, max: 4)))"
+    }
+}
