@@ -57,6 +57,12 @@ static const unsigned char panel_panel_js[] = {
 static const unsigned char panel_suggest_js[] = {
 #embed "../WebAssets/Panel/suggest.js"
 };
+static const unsigned char panel_problems_js[] = {
+#embed "../WebAssets/Panel/problems.js"
+};
+static const unsigned char panel_values_js[] = {
+#embed "../WebAssets/Panel/values.js"
+};
 static const unsigned char shop_shop_data_js[] = {
 #embed "../WebAssets/Shop/shop-data.js"
 };
@@ -118,6 +124,8 @@ static const bandera_asset assets[] = {
     ASSET("panel/panel.css", panel_panel_css),
     ASSET("panel/panel.js", panel_panel_js),
     ASSET("panel/suggest.js", panel_suggest_js),
+    ASSET("panel/problems.js", panel_problems_js),
+    ASSET("panel/values.js", panel_values_js),
     ASSET("shop/shop-data.js", shop_shop_data_js),
     ASSET("shop/shop-switcher.js", shop_shop_switcher_js),
     ASSET("shop/shop.css", shop_shop_css),

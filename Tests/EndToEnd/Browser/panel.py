@@ -52,6 +52,7 @@ class Reader:
         self.page.on("console", lambda line: "Content Security" in line.text and self.errors.append(line.text))
         self.main = self.page.locator("main")
         self.review = self.page.locator(".step")
+        self.problem = self.page.locator(".problem")
         if token:
             response = context.request.post("/panel/sign-in", form={"token": token}, max_redirects=0)
             assert response.status == 303, response.text()

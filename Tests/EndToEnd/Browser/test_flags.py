@@ -191,7 +191,6 @@ def test_the_playground_says_how_to_write_an_attribute(tenant, reader):
 def test_a_number_flag_declares_its_type(tenant, reader):
     tenant.create_flag("limit", 30, 10)
     ana = reader(tenant.name).open("flags/limit/edit")
-    ana.main.locator("summary", has_text="Variations").click()
     ana.main.get_by_label("Number type").select_option("float")
     ana.press("Review and save")
     expect(ana.review).to_contain_text("from integers to floats")
@@ -241,7 +240,6 @@ def test_a_segment_and_an_override_show_in_the_playground(tenant, reader):
     expect(ana.main.locator(".verdict")).to_have_text("sara gets off")
 
     ana.open("flags/search?user=sara&company=other")
-    ana.main.get_by_text("Is there an override?").click()
     ana.press("Add an override")
     ana.main.locator("#override [name=subject]").fill("other")
     ana.press("Review")
@@ -310,8 +308,8 @@ def test_numbers_are_never_changed_silently(tenant, reader):
     ana.main.locator(".clauses .chips input").fill("1,500")
     ana.page.keyboard.press("Enter")
     expect(ana.main.locator("#effect")).to_contain_text("“1,500” is not a number")
-    for kind, on, off in [("number", "9007199254740993", "0"), ("json", "[9007199254740993]", "[]")]:
-        form = {"key": "big", "type": kind, "on": on, "off": off}
+    for kind in ["number", "json"]:
+        form = {"key": "big", "type": kind, "on": "9007199254740993", "off": "0", "on.json": "[9007199254740993]", "off.json": "[]"}
         assert ana.page.request.post(f"{ana.root}/do/flag-create", form=form).status == 400
 
 

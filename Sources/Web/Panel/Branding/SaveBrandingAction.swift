@@ -40,7 +40,8 @@ struct SaveBrandingAction: PanelAction {
                 self.say(
                     "Write the colour in hexadecimal, such as #0a7d3c.",
                     "Escribe el color en hexadecimal, como #0a7d3c."
-                )
+                ),
+                field: "colour"
             )
         }
         return colour.text
@@ -58,7 +59,8 @@ struct SaveBrandingAction: PanelAction {
                 self.say(
                     "The logo must be an SVG, PNG, JPEG or WebP file of up to \(size) KB. For a larger one, enter its https URL.",
                     "El logotipo debe ser un archivo SVG, PNG, JPEG o WebP de hasta \(size) KB. Si es más grande, escribe su URL https."
-                )
+                ),
+                field: "logo"
             )
         }
         return logo.url

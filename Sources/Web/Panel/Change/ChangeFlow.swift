@@ -74,6 +74,7 @@ struct ChangeFlow: PanelView {
             return review.step()
         }
         if let timeProblem { return review.step(timeProblem: timeProblem) }
+        if self.context.wantsFragment, let mistake = review.typingMistake { throw mistake }
         if let objection = review.objection { return review.step(objection: objection) }
         guard let request, run.plan != nil else {
             return await self.commit(change, run.writes, form)

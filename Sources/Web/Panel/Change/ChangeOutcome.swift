@@ -10,7 +10,6 @@ struct ChangeOutcome: PanelView {
 
     /// With JavaScript, `data-done` becomes a message on the next page, unless there is a result.
     func saved(_ change: PanelChange, at revision: Revision) -> ChangeStep {
-        let name = self.format.revision(revision)
         let destination = change.destination?(revision)
         let next = self.say("Continue", "Continuar")
         let button: HTML =
@@ -20,7 +19,7 @@ struct ChangeOutcome: PanelView {
             title: change.title,
             contents: """
                 <div data-done\(if: change.result != nil, " data-stay")>\
-                \(self.say("Saved as \(name).", "Guardado como \(name).")) \(change.undo?(revision) ?? "")</div>
+                \(self.say("Saved.", "Guardado.")) \(change.undo?(revision) ?? "")</div>
                 \(change.result ?? "")<div class="acts">\(button)</div>
                 """
         )
@@ -84,7 +83,8 @@ struct ChangeOutcome: PanelView {
         return ChangeStep(
             title: change.title,
             status: 409,
-            contents: "\(self.renewalNotice)<div class=\"acts\">\(back)</div>"
+            contents:
+                "<div data-problem>\(self.renewalNotice)</div><div class=\"acts\">\(back)</div>"
         )
     }
 
@@ -111,12 +111,14 @@ struct ChangeOutcome: PanelView {
         )
     }
 
+    /// With JavaScript, `data-problem` moves into the form, to the input that it names.
     private func problem(_ failure: PanelFailure, _ text: HTML) -> ChangeStep {
         ChangeStep(
             title: failure.title,
             status: failure.status.httpStatus,
             contents: """
-                <div data-effect>\(HTML.notice(.bad, text))</div>
+                <div data-effect data-problem="\(failure.field)"\(if: failure.status.code == .alreadyExists, " data-taken")>\
+                \(HTML.notice(.bad, text))</div>
                 <div class="acts">\(self.backButton(self.say("Back", "Volver")))</div>
                 """
         )

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaCrypto
+internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Markup
@@ -59,8 +60,13 @@ struct ChangeReview: PanelView {
                 "No se guardó nada: la diferencia cambió desde que la viste. Revísala de nuevo."
             )
         }
+        return self.typingMistake?.message
+    }
+
+    /// The error of a confirmation that was not typed as asked.
+    var typingMistake: InputError? {
         guard let name = self.change.confirmation, self.form["_typed"] != name else { return nil }
-        return self.prompt(name)
+        return InputError(self.prompt(name), code: .aborted, field: "_typed")
     }
 
     func step(objection: String = "", timeProblem: PanelFailure? = nil) -> ChangeStep {
@@ -90,12 +96,7 @@ struct ChangeReview: PanelView {
                 <form method="post" action="\(self.context.address.link)">
                 \(self.form.carried)\(HTML.hidden([("_seen", self.fingerprint)]))
                 \(if: !objection.isEmpty, .notice(.warn, "\(objection)"))
-                <div data-effect>\(self.difference)
-                \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")
-                \(each: self.notes, { self.html($0) })
-                \(ReachView(context: self.context).effect(of: self.run))\(self.sentences)
-                \(each: FlagCautions(context: self.context, run: self.run).all, { .notice(.warn, "\($0)") })
-                \(self.warnings)</div>
+                <div data-effect>\(self.effects)</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
                 \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
                 \(if: self.isSchedulable, ScheduleField(context: self.context).html(self.form, problem: timeProblem?.detail))
@@ -105,6 +106,20 @@ struct ChangeReview: PanelView {
                 <div class="acts">\(back)\(if: !self.run.writes.isEmpty, button)</div></form>
                 """
         )
+    }
+
+    /// The harm first, and then the details.
+    private var effects: HTML {
+        let reach = ReachView(context: self.context).effect(of: self.run)
+        // A long difference would push the affected users out of view.
+        let isLong = self.difference.text.utf8.count > PanelLimits.differenceLettersMax
+        return """
+            \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")
+            \(each: self.notes, { self.html($0) })
+            \(each: FlagCautions(context: self.context, run: self.run).all, { .notice(.warn, "\($0)") })
+            \(self.warnings)
+            \(isLong ? [reach, self.difference] : [self.difference, reach])\(self.sentences)
+            """
     }
 
     private var warnings: HTML {

@@ -14,17 +14,23 @@ struct DifferenceView: PanelView {
         var isList = false
 
         var html: HTML {
-            guard !self.isList else {
-                return """
-                    \(each: self.removed, { "<del data-sign=\"−\">\($0)</del> " })\
-                    \(each: self.added, { "<ins data-sign=\"+\">\($0)</ins> " })
-                    """
+            let (minus, plus): (HTML, HTML) =
+                self.isList ? (" data-sign=\"−\"", " data-sign=\"+\"") : ("", "")
+            let removed: HTML = "\(each: self.removed, { "<del\(minus)>\($0)</del> " })"
+            let added: HTML = "\(each: self.added, { "<ins\(plus)>\($0)</ins> " })"
+            guard !self.hasSentences else {
+                return "<span class=\"stack\">\(removed)\(added)</span>"
             }
-            let hasBoth = !self.removed.isEmpty && !self.added.isEmpty
-            return """
-                \(each: self.removed, { "<del>\($0)</del> " })\(if: hasBoth, "\(icon: .right) ")\
-                \(each: self.added, { "<ins>\($0)</ins> " })
-                """
+            let hasBoth = !self.isList && !self.removed.isEmpty && !self.added.isEmpty
+            return "\(removed)\(if: hasBoth, "\(icon: .right) ")\(added)"
+        }
+
+        /// Whether the texts would run together unless each has its own line.
+        private var hasSentences: Bool {
+            let hasSeveral = self.removed.count > 1 || self.added.count > 1
+            return (self.removed + self.added).contains {
+                $0.count > 40 || hasSeveral && $0.contains(" ")
+            }
         }
     }
 
@@ -43,7 +49,7 @@ struct DifferenceView: PanelView {
     func rows(_ before: Value, _ after: Value) -> [Row] {
         let words = FieldWords(context: self.context)
         let (old, new) = (before.fields, after.fields)
-        return Set(old.keys).union(new.keys).subtracting(Self.unsaid).sorted().flatMap {
+        let rows: [Row] = Set(old.keys).union(new.keys).subtracting(Self.unsaid).sorted().flatMap {
             name -> [Row] in
             let (was, now) = (old[name] ?? .null, new[name] ?? .null)
             guard was != now, name != "archived" || before != .null else { return [] }
@@ -67,6 +73,17 @@ struct DifferenceView: PanelView {
                     )
                 ]
         }
+        let (was, now) = (self.typeOfFlag(old), self.typeOfFlag(new))
+        guard was != now else { return rows }
+        return [Row(label: self.say("Type", "Tipo"), removed: was, added: now)] + rows
+    }
+
+    /// The name of the type of a flag's document; none for any other document.
+    private func typeOfFlag(_ fields: [String: Value]) -> [String] {
+        guard case .array(let variations) = fields["variations"],
+            let kind = variations.first?.fields["value"]?.kind
+        else { return [] }
+        return [self.flagWords.name(of: kind)]
     }
 
     /// A line for each field, as a history shows them.

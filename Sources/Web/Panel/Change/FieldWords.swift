@@ -92,7 +92,8 @@ struct FieldWords: PanelView {
             return target.values.map { "\(target.attribute) \($0): \(target.variation)".trimmed }
         case "variations":
             let variation = try Variation(document: value)
-            return ["\(variation.name) = \(variation.value.json)"]
+            return ValueText.leaves(variation.value, path: variation.name)
+        case "schema": return ValueText.leaves(value, path: "")
         case "environment_roles":
             let exception = try EnvironmentRole(document: value)
             return ["\(exception.environment): \(exception.role.rawValue)"]

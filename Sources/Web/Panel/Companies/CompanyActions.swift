@@ -48,7 +48,8 @@ struct SaveCompanyAction: PanelAction {
                 self.say(
                     "Two attributes have the same name. Remove one.",
                     "Dos atributos tienen el mismo nombre. Quita uno."
-                )
+                ),
+                field: "attribute"
             )
         }
         try company.validate()

@@ -9,15 +9,35 @@ struct InputError: Error {
 
     let code: StatusCode
 
-    init(_ message: String, code: StatusCode = .invalidArgument) {
+    /// The name of the input, or a path through repeated ones: `rules[1]/serve`; empty if unknown.
+    let field: String
+
+    init(_ message: String, code: StatusCode = .invalidArgument, field: String = "") {
         self.message = message
         self.code = code
+        self.field = field
+    }
+}
+
+extension PanelView {
+    /// Reads an input, so that an error stands at it.
+    func reading<Item>(_ field: String, _ read: () throws -> Item) throws -> Item {
+        do {
+            return try read()
+        } catch let error as InputError {
+            let path = error.field.isEmpty ? field : "\(field)/\(error.field)"
+            throw InputError(error.message, code: error.code, field: path)
+        } catch let error as FlagsError {
+            throw error.within(field)
+        }
     }
 }
 
 /// Why a page or a change failed, for the reader.
 struct PanelFailure {
     let status: Status
+    /// The input that caused it, as in `InputError`.
+    let field: String
     private let language: Language
     /// Whether the message is already in the reader's language.
     private let isTranslated: Bool
@@ -25,6 +45,7 @@ struct PanelFailure {
     init(_ error: any Error, language: Language) {
         self.language = language
         self.isTranslated = error is InputError
+        self.field = (error as? InputError)?.field ?? (error as? FlagsError)?.member ?? ""
         self.status =
             switch error {
             case let status as Status: status
@@ -54,14 +75,22 @@ struct PanelFailure {
 
     /// The cause.
     var detail: HTML {
-        self.isTranslated
-            ? "\(self.status.message)" : .message(self.status.phrase, in: self.language)
+        self.isTranslated ? "\(self.status.message)" : .message(self.cause, in: self.language)
+    }
+
+    /// The message, without the account that a refusal names first: it is the reader's own.
+    private var cause: Phrase {
+        let phrase = self.status.phrase
+        guard self.status.code == .permissionDenied, phrase.english.contains(" is refused: "),
+            let text = phrase[self.language], let colon = text.firstRange(of: ": ")
+        else { return phrase }
+        return .verbatim(String(text[colon.upperBound...]))
     }
 
     /// What stands in place of a page.
     var contents: HTML {
         """
-        <div class="empty"><h1>\(self.title)</h1><p>\(self.detail)</p>
+        <div class="empty"><h1>\(self.title)</h1><p data-problem>\(self.detail)</p>
         <p class="acts"><a class="button" href="\(PanelAddress.home)">\
         \(self.language.either("Go to the start page", "Ir al inicio"))</a></p></div>
         """

@@ -12,16 +12,23 @@ struct FlagEditAction: PanelAction {
     func change(_ form: PanelForm) throws -> PanelChange {
         let flag = try self.flag(named: form["key"])
         var draft = flag.definition
-        draft.rollout = try self.percentage(form["rollout"])
-        if form.has("whole") {
-            let fields = FlagFields(context: self.context, flag: flag)
-            try fields.readAbout(form, into: &draft)
-            try self.readVariations(form, into: &draft)
+        let fields = FlagFields(context: self.context, flag: flag)
+        if form.has("schema") {
+            draft.labels.schema = try ValueFields(context: self.context).schema(in: form)
+        }
+        if form.has("whole") { try fields.readAbout(form, into: &draft) }
+        // Without the right to change them, the other inputs are disabled, and are not sent.
+        if form.has("off_variation") {
+            try self.readVariations(form, kind: flag.kind, into: &draft)
             try fields.readSchedule(form, into: &draft)
             try self.readTargeting(form, into: &draft)
             let lists = Audience.lists.map(\.name) + ["values", "target.values"]
             self.directory.resolve(&draft, from: flag.definition, literal: form.quoted(lists))
         }
+        if form.has("rollout") {
+            draft.rollout = try self.reading("rollout") { try self.percentage(form["rollout"]) }
+        }
+        if form.has("turn_on") { (draft.enabled, draft.status) = (true, .active) }
         var change = try self.change(
             of: flag,
             to: form.merge(draft, with: flag.definition, by: flag.updatedBy),
@@ -41,15 +48,26 @@ struct FlagEditAction: PanelAction {
         return change
     }
 
-    private func readVariations(_ form: PanelForm, into flag: inout FlagDefinition) throws {
+    private func readVariations(
+        _ form: PanelForm,
+        kind: Value.Kind,
+        into flag: inout FlagDefinition
+    ) throws {
         flag.numberType = form["number_type"]
-        let isText = flag.variations.first?.value.kind == .string
-        flag.variations = try form.groups("variation").map { row in
-            let value =
-                isText
-                ? .string(ValueText.string(row["value"]))
-                : try ValueText.json(row["value"])
-            return Variation(name: row.exact("variation"), value: value)
+        let rows = form.groups("variation")
+        let inputs = rows.enumerated().map { index, row in
+            (
+                field: "value[\(index)]",
+                text: kind == .string ? ValueText.string(row["value"]) : row.exact("value")
+            )
+        }
+        let values = try ValueFields(context: self.context).values(
+            inputs,
+            kind: kind,
+            schema: flag.labels.schema
+        )
+        flag.variations = zip(rows, values).map {
+            Variation(name: $0.exact("variation"), value: $1)
         }
     }
 
@@ -74,7 +92,7 @@ struct FlagEditAction: PanelAction {
             flag.targeting.weightsHashing = hashing
         }
         flag.offVariation = form.exact("off_variation")
-        switch try self.serve("rest", form) {
+        switch try self.reading("rest", { try self.serve("rest", form) }) {
         case .variation(let name): (flag.onVariation, flag.targeting.weights) = (name, [])
         case .split(let split):
             (flag.onVariation, flag.targeting.weights) = (form.exact("on_variation"), split.weights)
@@ -84,13 +102,15 @@ struct FlagEditAction: PanelAction {
     private func rules(_ form: PanelForm) throws -> [Rule] {
         let taken = Set(form.all("rule"))
         var free = (1...).lazy.map { "rule-\($0)" }.filter { !taken.contains($0) }.makeIterator()
-        return try form.groups("rule").map { rule in
-            Rule(
-                id: rule["rule"].isEmpty ? free.next() ?? "" : rule["rule"],
-                description: rule.exact("rule.description"),
-                clauses: try RuleFields(context: self.context).clauses(of: rule),
-                serve: try self.serve("serve", rule)
-            )
+        return try form.groups("rule").enumerated().map { index, rule in
+            try self.reading("rules[\(index)]") {
+                Rule(
+                    id: rule["rule"].isEmpty ? free.next() ?? "" : rule["rule"],
+                    description: rule.exact("rule.description"),
+                    clauses: try RuleFields(context: self.context).clauses(of: rule),
+                    serve: try self.reading("serve") { try self.serve("serve", rule) }
+                )
+            }
         }
     }
 
@@ -115,6 +135,7 @@ struct FlagEditAction: PanelAction {
     /// `nil` if the form has no such field.
     private func hashing(_ name: String, _ form: PanelForm) throws -> Hashing? {
         guard form.has(name) else { return nil }
-        return form[name].isEmpty ? Hashing() : try Hashing(document: ValueText.json(form[name]))
+        guard !form[name].isEmpty else { return Hashing() }
+        return try self.reading(name) { try Hashing(document: ValueText.json(form.exact(name))) }
     }
 }

@@ -12,7 +12,7 @@ struct FlagEditorPage: PanelPage {
     }
 
     var title: String { self.say("Edit \(self.flag.key)", "Editar \(self.flag.key)") }
-    var scripts: [String] { ["edit.js"] }
+    var scripts: [String] { ["edit.js", "values.js"] }
 
     var contents: HTML {
         let (flag, fields) = (self.flag, FlagFields(context: self.context, flag: self.flag))
@@ -22,14 +22,18 @@ struct FlagEditorPage: PanelPage {
                 [.rules, .rollout].contains(step)
                 || self.context.parameter("step") == String(step.rawValue)
             return
-                "<li data-step=\"\(step.rawValue)\">\(steps.details(step, title: steps.name(step), isOpen: isOpen, fields.fields(of: step)))</li>"
+                "<li data-step=\"\(step.rawValue)\">\(steps.details(step, title: steps.name(step), isOpen: isOpen, self.guarded(fields.fields(of: step))))</li>"
         }
+        let values = flag.variations.map { ValueText.variation($0.name, among: flag.variations) }
+        let schema = ValueFields(context: self.context).schemaField(flag.labels.schema)
+        let variations: HTML =
+            "\(self.guarded(fields.variations))\(if: flag.kind == .object, self.guarded(schema, by: .prepare))"
         let hidden = [
             ("key", flag.key.rawValue), ("whole", "1"), ("on_variation", flag.onVariation),
         ]
         return """
             \(self.flagCrumbs(flag.key))
-            <div class="head"><div><h1>\(self.say("Edit targeting", "Editar la segmentación"))</h1><p class="any">\(self.say(
+            <div class="head"><div><h1>\(self.title)</h1><p class="any">\(self.say(
                 "Evaluated top to bottom. The first match decides.",
                 "Se evalúa de arriba abajo. La primera coincidencia decide."
             ))</p></div></div>
@@ -37,8 +41,9 @@ struct FlagEditorPage: PanelPage {
             <div class="flagcols"><form method="post" action="\(self.link(to: FlagEditAction.self))" data-edit data-preview="effect">
             \(HTML.hidden(hidden))\(PanelForm.base(flag.definition))
             <ol class="ladder editing">\(rows)
-            \(self.extra(.split, self.say("Variations", "Variaciones"), self.flagWords.some(flag.variations.map(\.name)), fields.variations))
-            \(self.extra(.info, self.say("Name, owner, tags", "Nombre y etiquetas"), flag.name, fields.about))</ol>
+            \(self.extra(.split, self.say("Variations", "Variaciones"), self.flagWords.some(values), variations, isOpen: flag.kind != .bool))
+            \(self.extra(.info, self.say("Name, owner, tags", "Nombre y etiquetas"), flag.name, self.guarded(fields.about, by: .prepare)))
+            \(self.extra(.sets, self.say("Advanced", "Avanzado"), self.say("How users are assigned to percentages", "Cómo se asignan los usuarios a los porcentajes"), self.guarded(fields.advanced)))</ol>
             \(self.saveBar(needs: .prepare))</form>
             <section class="why effect" aria-labelledby="effect-title"><h2 id="effect-title">\(self.say("Effect of your changes", "Efecto de tus cambios"))</h2>
             <div id="effect" role="status"><p>\(self.say("No changes yet.", "Aún no hay cambios."))</p>\(TestUsers(context: self.context).results(of: flag))</div>
@@ -47,7 +52,7 @@ struct FlagEditorPage: PanelPage {
     }
 
     private var rights: HTML {
-        guard self.context.may(.prepare) else { return self.readOnlyNotice(.prepare) }
+        guard self.context.may(.prepare) else { return self.readOnlyNotice(self.flag.rightToEdit) }
         guard self.flag.status != .draft, let advice = self.whoMay(.release) else { return "" }
         let text = self.say(
             "You can change the name, owner and tags, but not who gets the flag.",
@@ -56,11 +61,22 @@ struct FlagEditorPage: PanelPage {
         return .notice(.lock, "<b>\(text)</b> \(advice)")
     }
 
+    /// Inputs that are disabled without a right; by default that to change the flag's targeting.
+    private func guarded(_ fields: HTML, by right: AccessAction? = nil) -> HTML {
+        self.context.may(right ?? self.flag.rightToEdit)
+            ? fields : "<fieldset class=\"locked\" disabled>\(fields)</fieldset>"
+    }
+
     /// A part that is no step of the evaluation.
-    private func extra(_ icon: PanelIcon, _ title: String, _ summary: String, _ body: HTML) -> HTML
-    {
+    private func extra(
+        _ icon: PanelIcon,
+        _ title: String,
+        _ summary: String,
+        _ body: HTML,
+        isOpen: Bool = false
+    ) -> HTML {
         """
-        <li class="extra"><details><summary><span class="no">\(icon: icon)</span><span class="q"><b>\(title)</b>\
+        <li class="extra"><details\(if: isOpen, " open")><summary><span class="no">\(icon: icon)</span><span class="q"><b>\(title)</b>\
         <span>\(summary)</span></span>\(icon: .down)</summary><div class="edit">\(body)</div></details></li>
         """
     }

@@ -15,7 +15,7 @@ struct FlagFields: PanelView {
         case .schedule:
             """
             <div class="row">\(self.moment("start_date", self.flag.start))\(self.moment("end_date", self.flag.end))</div>
-            <p class="any">\(self.label("time_zone")): \(self.format.zone.name)</p>
+            <p class="any">\(self.label("time_zone")): \(self.format.zone.name)</p>\(self.startNotice)
             """
         case .prerequisites: self.prerequisites
         case .overrides:
@@ -39,18 +39,55 @@ struct FlagFields: PanelView {
                 )
             )
         case .rollout:
+            "\(self.slider)\(self.serve("rest", self.flag.targeting.weights.isEmpty ? self.flag.onVariation : "", self.flag.targeting.weights))"
+        }
+    }
+
+    /// Says what a start date does to this flag, and offers to turn on one that is off.
+    private var startNotice: HTML {
+        let live = self.say(
+            "Outside these dates everybody gets \(self.flag.offVariation). To make a change later instead, choose “At…” in the review.",
+            "Fuera de estas fechas todos reciben \(self.flag.offVariation). Para hacer un cambio después, elige «Más tarde…» en la revisión."
+        )
+        guard !self.flag.isOn else { return "<p class=\"any\">\(live)</p>" }
+        guard !self.flag.isArchived, ![.completed, .rolledBack].contains(self.flag.status) else {
+            return ""
+        }
+        let advice = self.whoMay(.release)
+        return .notice(
+            .info,
             """
-            \(self.slider)\(self.serve("rest", self.flag.targeting.weights.isEmpty ? self.flag.onVariation : "", self.flag.targeting.weights))\
+            <p>\(self.say(
+                "This flag is off: it will not start on a date until you turn it on.",
+                "Este flag está apagado: no comenzará en una fecha mientras no lo enciendas."
+            ))</p><p><label><input type="checkbox" name="turn_on"\(if: advice != nil, " disabled")> \(self.say(
+                "Turn it on in the same save. With a start date, nobody gets it before then.",
+                "Encenderlo al guardar. Con una fecha de inicio, nadie lo recibe antes."
+            ))</label> \(advice ?? "")</p>
+            """
+        )
+    }
+
+    /// The inputs that decide which users fall into a percentage.
+    var advanced: HTML {
+        let warning = self.say(
+            "Another hashing reshuffles users: some who have the flag lose it, and others get it.",
+            "Otro hashing redistribuye a los usuarios: algunos pierden el flag y otros lo reciben."
+        )
+        let hashings: HTML = """
+            \(HTML.notice(.warn, "\(warning)"))\
             \(self.hashing(self.label("hashing"), "hashing", self.flag.targeting.hashing))\
             \(self.hashing(self.label("weights_hashing"), "weights_hashing", self.flag.targeting.weightsHashing))
             """
-        }
+        return
+            "\(ValueFields(context: self.context).bucketing(of: self.flag))\(if: self.hasChangeSets, hashings)"
     }
 
     var slider: HTML {
         let (value, label) = (self.flag.rollout.description, self.label("rollout_percentage"))
         let isFixed =
             self.flag.release != nil || self.flag.experiment != nil || self.flag.isArchived
+            || !self.context.may(self.flag.rightToEdit)
         return """
             <div class="slide"><label for="rollout">\(label)</label>\
             <input class="scripted" type="range" min="0" max="100" value="\(value)" aria-label="\(label)"\(if: isFixed, " disabled")>\
@@ -65,28 +102,21 @@ struct FlagFields: PanelView {
     }
 
     var variations: HTML {
-        let rows = self.flag.variations.map { variation in
-            if case .string(let text) = variation.value {
-                (variation.name, ValueText.line(text))
-            } else {
-                (variation.name, variation.value.json)
-            }
-        }
         let list = self.repeated(
-            rows,
-            blank: ("", ""),
+            self.flag.variations.map { ($0.name, Optional($0.value)) },
+            blank: ("", nil),
             id: "new-variation",
             add: self.say("Variation", "Variación")
         ) { name, value in
-            "\(HTML.field(self.label("name"), "variation", name, "required"))\(HTML.field(self.say("Value", "Valor"), "value", value, "class=\"code\""))"
+            """
+            \(HTML.field(self.label("name"), "variation", name, "required"))\
+            \(ValueFields(context: self.context).field(self.say("Value", "Valor"), "value", value, kind: self.flag.kind))
+            """
         }
         return """
-            \(list)<p class="any">\(self.say(
-                "Save a new variation before you serve it. A variation that is served cannot be renamed or removed.",
-                "Guarda una variación nueva antes de usarla. Una variación en uso no se puede renombrar ni quitar."
-            ))</p>
+            \(list)
             \(self.variation(self.label("off_variation"), "off_variation", self.flag.offVariation))
-            \(if: self.flag.variations.first?.value.kind == .number, self.numberTypeChoice(self.flag.numberType))
+            \(if: self.flag.kind == .number, self.numberTypeChoice(self.flag.numberType))
             """
     }
 
@@ -118,7 +148,10 @@ struct FlagFields: PanelView {
 
     private func moment(_ name: String, in form: PanelForm) throws -> Timestamp? {
         let text = form[name] == form["\(name).shown"] ? form["\(name).exact"] : form[name]
-        return text.isEmpty ? nil : try WrittenTime(parsing: text).moment(in: self.format.zone)
+        guard !text.isEmpty else { return nil }
+        return try self.reading(name) {
+            try WrittenTime(parsing: text).moment(in: self.format.zone)
+        }
     }
 
     /// The input shows minutes, so the exact moment travels beside it.
@@ -185,7 +218,7 @@ struct FlagFields: PanelView {
             case .split(let split):
                 """
                 \(self.serve("serve", "", split.weights))\(HTML.hidden([("serve.by", split.bucketBy)]))\
-                \(self.hashing(self.label("weights_hashing"), "serve.hashing", split.hashing))
+                \(if: !split.hashing.isEmpty, self.hashing(self.label("weights_hashing"), "serve.hashing", split.hashing))
                 """
             }
         return RuleFields(context: self.context).rule(
@@ -197,14 +230,18 @@ struct FlagFields: PanelView {
         )
     }
 
-    /// A hashing as JSON; nothing for Bandera's own.
+    /// A hashing as JSON; empty for Bandera's own.
     private func hashing(_ label: String, _ name: String, _ hashing: Hashing) -> HTML {
-        guard !hashing.isEmpty else { return "" }
         let hint = self.say(
             "A change moves users. Leave it empty for Bandera's own hashing.",
             "Un cambio mueve a los usuarios. Déjalo vacío para usar el hashing propio de Bandera."
         )
-        return .field(label, name, hashing.document.json, "class=\"code\"", hint: hint)
+        return ValueFields(context: self.context).json(
+            label,
+            name,
+            hashing.isEmpty ? nil : hashing.document,
+            hint: hint
+        )
     }
 
     /// One variation, or a split; the order of its weights decides who gets what, so it is kept.
@@ -219,7 +256,7 @@ struct FlagFields: PanelView {
             }
         let inputs = shares.map { variation, share -> HTML in
             """
-            \(HTML.hidden([("\(name).variation", variation)]))<label>\(FlagWords.variation(variation, of: self.flag))\
+            \(HTML.hidden([("\(name).variation", variation)]))<label>\(FlagWords.badge(variation, of: self.flag))\
             <input name="\(name).weight" type="number" min="0" max="100" step="any" value="\(share)"> %</label>
             """
         }

@@ -43,8 +43,22 @@ struct FlagNotices: PanelView {
             "<p>Para volver a usar este flag, restaura una revisión de su historial o elige Más, Reabrir.</p>"
         )
         return """
-            <div id="notices">\(measured ?? "")\(unstarted ?? "")\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
+            <div id="notices">\(measured ?? "")\(unstarted ?? "")\(self.overdue)\(if: self.flag.release != nil, .notice(.steps, owned))\(if: isProposed, .notice(.people, proposed))\
             \(if: self.flag.status == .rolledBack && !self.flag.isArchived, .notice(.undo, rolledBack))</div>
             """
+    }
+
+    private var overdue: HTML {
+        guard let end = self.flag.labels.temporaryUntil, end <= self.context.now,
+            !self.flag.isArchived
+        else { return "" }
+        let day = self.format.day(end)
+        return .notice(
+            .clock,
+            self.tell(
+                "<p><b>Overdue.</b> This flag was temporary until \(day). Remove it from the code and archive it, or give it a later date.</p>",
+                "<p><b>Vencido.</b> Este flag era temporal hasta el \(day). Quítalo del código y archívalo, o ponle una fecha posterior.</p>"
+            )
+        )
     }
 }

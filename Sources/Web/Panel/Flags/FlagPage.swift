@@ -26,7 +26,7 @@ struct FlagPage: PanelPage {
     }
 
     var title: String { self.flag.key.rawValue }
-    var scripts: [String] { ["charts.js"] }
+    var scripts: [String] { ["charts.js", "copy.js"] }
 
     var contents: HTML {
         let reach = self.store.reach(of: self.flag, in: self.environment)
@@ -40,7 +40,8 @@ struct FlagPage: PanelPage {
                 "evaluated top to bottom, the first match decides",
                 "se evalúa de arriba abajo, la primera coincidencia decide"
             ))</small></h2>
-            \(self.ladder)</div>
+            \(FlagLadder(context: self.context, flag: self.flag, decisive: self.why?.decisiveStep).html)
+            \(FlagFacts(context: self.context, flag: self.flag).html)</div>
             \(self.question)</div>
             \(self.usage?.html ?? "")
             \(CodeReferencesSection(context: self.context, flag: self.flag).html)
@@ -66,7 +67,7 @@ struct FlagPage: PanelPage {
         let steps = FlagSteps(context: self.context, flag: flag.definition)
         var sentence: HTML = "\(steps.summary(.schedule)). "
         sentence =
-            "\(sentence)\(self.say("Everybody gets", "Todos reciben")) <b>\(flag.offVariation)</b>."
+            "\(sentence)\(self.say("Everybody gets", "Todos reciben")) <b>\(ValueText.variation(flag.offVariation, among: flag.variations))</b>."
         if isServed {
             let others = [.prerequisites, .overrides, .targets, .rules].filter {
                 !steps.lines($0, namesMax: 1).isEmpty
@@ -81,6 +82,13 @@ struct FlagPage: PanelPage {
                 "On for <b>\(share)</b> of \(whom): \(estimate).",
                 "Encendido para el <b>\(share)</b> de \(whom): \(estimate)."
             )
+            if !flag.targeting.weights.isEmpty {
+                let split = words.shares(flag.targeting.weights)
+                sentence = self.tell(
+                    "Split for <b>\(share)</b> of \(whom): \(split).",
+                    "Repartido para el <b>\(share)</b> de \(whom): \(split)."
+                )
+            }
         } else if flag.isArchived {
             sentence = self.tell(
                 "Archived. Applications use their default.",
@@ -90,59 +98,31 @@ struct FlagPage: PanelPage {
         let owner =
             flag.labels.owner.isEmpty
             ? "" : self.say("Owner: ", "Responsable: ") + flag.labels.owner
-        let notes = ([flag.name, flag.description, owner] + flag.labels.tags).filter { !$0.isEmpty }
+        let type = self.say("Type: ", "Tipo: ") + FlagFacts(context: self.context, flag: flag).type
+        let notes = ([flag.name, flag.description, type, owner] + flag.labels.tags).filter {
+            !$0.isEmpty
+        }
         let across: HTML =
             "<a class=\"button\" href=\"\(self.link(.flags, self.title, "environments"))\">\(icon: .globe)\(self.say("Environments", "Entornos"))</a>"
         let links: HTML = """
-            <a class="button" href="\(self.link(.flags, self.title, "edit"))">\(icon: .edit)\(self.say("Edit", "Editar"))</a>
+            <a class="button" href="\(self.link(.flags, self.title, "edit"))"\(if: !self.context.may(.prepare), self.needs(flag.rightToEdit))>\(icon: .edit)\(self.say("Edit", "Editar"))</a>
             \(if: self.store.environments(of: self.environment.organization).count > 1, across)
             \(if: flag.release == nil && flag.experiment == nil, ReleaseStartPage.link(self.context, flag: self.title))
             """
         return """
             <section class="now \(isServed ? "good" : flag.status == .rolledBack ? "bad" : "")" aria-labelledby="key">\
             \(icon: FlagWords.icon(flag))
-            <div><h1 id="key">\(self.title)</h1><p>\(sentence)</p><small>\(notes.joined(separator: " · "))</small></div>
+            <div><div class="keyed"><h1 id="key">\(self.title)</h1>\(self.copyButton)</div><p>\(sentence)</p><small>\(notes.joined(separator: " · "))</small></div>
             <div class="acts">\(if: !flag.isArchived, links)\(FlagLifecycleAction(context: self.context).menu(for: flag))
             <span class="lit">\(flag.isOn ? self.say("On", "Encendido") : self.say("Off", "Apagado")) \
             \(self.flagSwitch(flag, self.needs(.release)))</span></div></section>
             """
     }
 
-    private var ladder: HTML {
-        let steps = FlagSteps(context: self.context, flag: self.flag.definition)
-        let off = FlagWords.variation(self.flag.offVariation, of: self.flag)
-        let rows = FlagSteps.Step.allCases.map { step -> HTML in
-            let edit = self.link(
-                .flags,
-                self.title,
-                "edit",
-                query: [("step", String(step.rawValue))]
-            )
-            let body: HTML =
-                switch step {
-                case .overrides: FlagOverrideAction(context: self.context).list(of: self.flag)
-                case .rollout: self.slider
-                default:
-                    """
-                    <ul class="rules">\(each: steps.lines(step), { "<li>\($0)</li>" })</ul>
-                    <a class="link" href="\(edit)">\(icon: .edit)\(self.say("Edit", "Editar"))</a>
-                    """
-                }
-            let isGate = [.schedule, .prerequisites, .audience].contains(step)
-            return """
-                <li data-step="\(step.rawValue)" id="step-\(step.rawValue)"\(if: self.why?.decisiveStep == step, " class=\"decides\"")>\
-                \(steps.details(step, title: steps.question(step), isOpen: step == .rollout, then: isGate ? "no: \(off)" : "", body))</li>
-                """
-        }
-        return "<ol class=\"ladder\">\(rows)</ol>"
-    }
-
-    private var slider: HTML {
+    private var copyButton: HTML {
         """
-        <form method="post" action="\(self.link(to: FlagEditAction.self))" data-edit data-preview="touch">
-        \(HTML.hidden([("key", self.title)]))\(PanelForm.base(self.flag.definition))
-        \(FlagFields(context: self.context, flag: self.flag).slider)<div id="touch" role="status"></div>
-        \(self.saveBar(needs: self.flag.status == .draft ? .prepare : .release))</form>
+        <button class="link scripted" type="button" data-copied="\(self.say("Copied", "Copiada"))">\
+        \(icon: .copy)\(self.say("Copy key", "Copiar clave"))</button>
         """
     }
 

@@ -61,19 +61,32 @@ struct FlagSteps: PanelView {
                 "\(FieldWords(context: self.context).label(name)): \(words.some(flag.audience[keyPath: path], of: NameKind(field: name), max: namesMax))"
             }
         case .rules: return flag.targeting.rules.map(words.rule)
-        case .rollout:
-            let split =
-                words.shares(flag.targeting.weights) + words.note(flag.targeting.weightsHashing)
-            let rest =
-                flag.rollout.share < 1
-                ? self.say(", the others ", ", los demás ") + flag.offVariation : ""
-            let share = words.percent(flag.rollout) + words.note(flag.targeting.hashing)
-            guard !flag.targeting.weights.isEmpty else {
-                return ["\(share) \(self.say("get", "recibe")) \(flag.onVariation)\(rest)"]
-            }
-            guard flag.rollout.share < 1 else { return [self.say("Split: ", "Reparto: ") + split] }
-            return ["\(share) \(self.say("are split", "se reparte")) (\(split))\(rest)"]
+        case .rollout: return [self.rollout]
         }
+    }
+
+    /// `25 % get on, the others off`.
+    private var rollout: String {
+        let (flag, words) = (self.flag, self.flagWords)
+        func portion(_ share: String, _ name: String) -> String {
+            "\(share) \(self.say("get", "recibe")) \(ValueText.variation(name, among: flag.variations))"
+        }
+        let share = words.percent(flag.rollout) + words.note(flag.targeting.hashing)
+        let off = ValueText.variation(flag.offVariation, among: flag.variations)
+        let isPartial = flag.rollout.share < 1
+        guard !flag.targeting.weights.isEmpty else {
+            return portion(share, flag.onVariation)
+                + (isPartial ? self.say(", the others \(off)", ", los demás \(off)") : "")
+        }
+        let portions = flag.targeting.weights.map {
+            portion(words.percent(RolloutPercentage(thousandths: $0.weight) ?? .all), $0.variation)
+        }
+        let split = portions.joined(separator: ", ") + words.note(flag.targeting.weightsHashing)
+        guard isPartial else { return split }
+        return self.say(
+            "\(share) take part; of these, \(split). The others get \(off)",
+            "Participa el \(share); de ellos, \(split). Los demás reciben \(off)"
+        )
     }
 
     /// A step in one line.
@@ -93,10 +106,17 @@ struct FlagSteps: PanelView {
     }
 
     /// A step that unfolds.
-    func details(_ step: Step, title: String, isOpen: Bool, then: HTML = "", _ body: HTML) -> HTML {
+    func details(
+        _ step: Step,
+        title: String,
+        summary: String? = nil,
+        isOpen: Bool,
+        then: HTML = "",
+        _ body: HTML
+    ) -> HTML {
         """
         <details\(if: isOpen, " open")><summary><span class="no">\(step.rawValue)</span><span class="q"><b>\(title)</b>\
-        <span data-words="step">\(self.summary(step))</span></span><span class="then">\(then)</span>\(icon: .down)</summary>
+        <span data-words="step">\(summary ?? self.summary(step))</span></span><span class="then">\(then)</span>\(icon: .down)</summary>
         <div class="edit">\(body)</div></details>
         """
     }

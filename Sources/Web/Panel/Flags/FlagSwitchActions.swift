@@ -27,13 +27,7 @@ struct FlagSwitchAction: PanelAction {
     /// Turning on also activates a flag that is a draft, or paused.
     func definition(of flag: Flag, isOn: Bool) throws -> FlagDefinition {
         guard !isOn || flag.status != .rolledBack else {
-            throw InputError(
-                self.say(
-                    "\(flag.key) was rolled back. On its page, restore a revision from the history, or reopen it as a draft.",
-                    "\(flag.key) fue revertido. En su página, restaura una revisión del historial o reábrelo como borrador."
-                ),
-                code: .failedPrecondition
-            )
+            throw InputError(self.rollbackAdvice(flag), code: .failedPrecondition)
         }
         var definition = flag.definition
         definition.enabled = isOn

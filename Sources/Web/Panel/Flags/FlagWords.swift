@@ -37,14 +37,26 @@ struct FlagWords: PanelView {
         "<a href=\"\(self.link(.flags, key.rawValue))\">\(key.rawValue)</a>"
     }
 
-    /// The name of a variation; its square is full unless it is the off variation.
+    /// A variation with its value; its square is full unless it is the off variation.
     static func variation(_ name: String, of flag: Flag) -> HTML {
-        self.badge(name, of: flag)
+        let badge = self.badge(name, of: flag)
+        guard let value = ValueText.value(of: name, among: flag.variations) else { return badge }
+        return "<span class=\"valued\">\(badge) <code>\(value)</code></span>"
     }
 
     /// The name of a variation alone.
     static func badge(_ name: String, of flag: Flag) -> HTML {
         "<span class=\"var\(if: name != flag.offVariation, " on")\">\(name)</span>"
+    }
+
+    /// The type of a flag whose values are of a kind.
+    func name(of kind: Value.Kind) -> String {
+        switch kind {
+        case .bool: self.say("On / off", "Sí / no")
+        case .string: self.say("Text", "Texto")
+        case .number: self.say("Number", "Número")
+        case .object: "JSON"
+        }
     }
 
     func percent(_ rollout: RolloutPercentage) -> String {

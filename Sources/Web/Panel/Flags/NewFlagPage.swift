@@ -10,13 +10,10 @@ struct NewFlagPage: PanelPage {
 
     init(_ context: PanelContext) { self.context = context }
 
-    var scripts: [String] { ["edit.js"] }
+    var scripts: [String] { ["edit.js", "values.js"] }
 
     var contents: HTML {
-        let types = [
-            ("boolean", self.say("On / off", "Sí / no")), ("string", self.say("Text", "Texto")),
-            ("number", self.say("Number", "Número")), ("json", "JSON"),
-        ]
+        let types = FlagCreateAction.kinds.map { ($0.name, self.flagWords.name(of: $0.kind)) }
         let clients = [
             ("server", self.say("Servers only", "Solo servidores")),
             ("all", self.say("Browsers and mobile apps too", "También navegadores y apps")),
@@ -56,17 +53,29 @@ struct NewFlagPage: PanelPage {
             placeholder="\(self.say("Loyalty points at checkout", "Puntos de lealtad al pagar"))"></label>
             \(HTML.field(self.say("Key", "Clave"), "key", "", "class=\"code\" required spellcheck=\"false\"", hint: keyHint))
             \(self.choice(self.say("Type", "Tipo"), "type", types))
-            <div class="row" data-unless="boolean">\(HTML.field(self.say("Value when on", "Valor encendido"), "on"))\
-            \(HTML.field(self.say("Value when off", "Valor apagado"), "off"))</div>
-            <div data-if="number">\(self.numberTypeChoice(""))</div>
+            \(self.values)
             \(self.choice(self.say("Available to", "Disponible para"), "clients", clients, "<small data-if=\"all\">\(exposed)</small>"))
             \(self.choice(self.say("Lifetime", "Duración"), "life", lives, until))
             <div class="choose"><label for="owner">\(self.say("Owner", "Responsable"))</label>\
             <div><input id="owner" name="owner" autocomplete="off" data-suggest="person" value="\(self.person(self.context.caller.actor))"></div></div>
             \(if: hasOthers, self.choice(self.say("Create in", "Crear en"), "places", places))
             \(self.choice(self.say("Start as", "Empezar como"), "start", starts, next))
+            <details class="data"><summary>\(self.say("Advanced", "Avanzado"))</summary>\(ValueFields(context: self.context).bucketing(of: nil))</details>
             <div class="acts"><button class="button go"\(self.needs(.prepare))>\(self.say("Create flag…", "Crear flag…"))</button>
             <a class="button" href="\(self.link(.flags))">\(self.say("Cancel", "Cancelar"))</a></div></form>
+            """
+    }
+
+    private var values: HTML {
+        let fields = ValueFields(context: self.context)
+        let (on, off) = (
+            self.say("Value when on", "Valor encendido"),
+            self.say("Value when off", "Valor apagado")
+        )
+        return """
+            <div class="row" data-unless="boolean" data-plain>\(HTML.field(on, "on"))\(HTML.field(off, "off"))</div>
+            <div data-if="number">\(self.numberTypeChoice(""))</div>
+            <div data-if="json">\(fields.json(on, "on.json", nil))\(fields.json(off, "off.json", nil))\(fields.schemaField(.null))</div>
             """
     }
 
@@ -88,6 +97,10 @@ struct NewFlagPage: PanelPage {
 struct FlagCreateAction: PanelAction {
     static let name = "flag-create"
     static let right = AccessAction.prepare
+    /// The types of flags, by their names in the form.
+    static let kinds: [(name: String, kind: Value.Kind)] = [
+        ("boolean", .bool), ("string", .string), ("number", .number), ("json", .object),
+    ]
     let context: PanelContext
 
     func change(_ form: PanelForm) throws -> PanelChange {
@@ -95,15 +108,11 @@ struct FlagCreateAction: PanelAction {
         var definition = FlagDefinition(key: FlagKey(key), name: form["name"])
         definition.clientSide = form["clients"] == "all"
         definition.labels.owner = form["owner"]
+        (definition.salt, definition.bucketBy) = (form["salt"], form["bucket_by"])
+        try self.readValues(form, into: &definition)
         if form["life"] == "temporary" {
-            definition.labels.temporaryUntil = try WrittenTime(parsing: form["until"]).moment(
-                in: self.format.zone
-            )
-        }
-        if form["type"] == "number" { definition.numberType = form["number_type"] }
-        if form["type"] != "boolean" {
-            definition.variations = try ["on", "off"].map {
-                Variation(name: $0, value: try self.value(form.exact($0), type: form["type"]))
+            definition.labels.temporaryUntil = try self.reading("until") {
+                try WrittenTime(parsing: form["until"]).moment(in: self.format.zone)
             }
         }
         let (flag, isEverywhere) = (try definition.validated(), form["places"] == "every")
@@ -130,20 +139,16 @@ struct FlagCreateAction: PanelAction {
         )
     }
 
-    private func value(_ text: String, type: String) throws -> Value {
-        let value = type == "json" ? try ValueText.json(text) : ValueText.value(text)
-        switch (type, value) {
-        case ("string", _): return .string(text)
-        case ("number", .number), ("json", .object), ("json", .array): return value
-        case ("number", _):
-            throw self.notANumber(text)
-        default:
-            throw InputError(
-                self.say(
-                    "“\(text)” is not a JSON object or array.",
-                    "«\(text)» no es un objeto ni una lista JSON."
-                )
-            )
+    private func readValues(_ form: PanelForm, into flag: inout FlagDefinition) throws {
+        guard let kind = Self.kinds.first(where: { $0.name == form["type"] })?.kind, kind != .bool
+        else { return }
+        let (fields, names) = (ValueFields(context: self.context), ["on", "off"])
+        if kind == .number { flag.numberType = form["number_type"] }
+        if kind == .object { flag.labels.schema = try fields.schema(in: form) }
+        let inputs = names.map { kind == .object ? "\($0).json" : $0 }.map {
+            (field: $0, text: form.exact($0))
         }
+        let values = try fields.values(inputs, kind: kind, schema: flag.labels.schema)
+        flag.variations = zip(names, values).map { Variation(name: $0, value: $1) }
     }
 }

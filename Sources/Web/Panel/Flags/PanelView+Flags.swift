@@ -63,10 +63,20 @@ extension PanelView {
     /// - Parameter needs: the attributes for the right to release, which a list looks up once.
     func flagSwitch(_ flag: Flag, _ needs: HTML) -> HTML {
         guard !flag.isArchived, flag.status != .completed else { return "" }
+        let needs =
+            flag.status == .rolledBack ? HTML.disabled(because: self.rollbackAdvice(flag)) : needs
         return """
             <button class="switch" form="switch" role="switch" aria-checked="\(String(flag.isOn))" \
             aria-label="\(flag.key.rawValue)" name="switch" value="\(flag.isOn ? "off" : "on") \(flag.key.rawValue)"\(needs)></button>
             """
+    }
+
+    /// Why a flag that was rolled back cannot be turned on.
+    func rollbackAdvice(_ flag: Flag) -> String {
+        self.say(
+            "\(flag.key) was rolled back. On its page, restore a revision from the history, or reopen it as a draft.",
+            "\(flag.key) fue revertido. En su página, restaura una revisión del historial o reábrelo como borrador."
+        )
     }
 
     /// The way back to the list, and to a flag.
@@ -109,6 +119,12 @@ extension PanelView {
 extension Flag {
     /// Whether its targeting applies, apart from its dates.
     var isOn: Bool { self.enabled && self.status == .active && !self.isArchived }
+
+    /// The kind of all its values.
+    var kind: Value.Kind { self.variations.first?.value.kind ?? .bool }
+
+    /// The right to change who gets which value.
+    var rightToEdit: AccessAction { self.status == .draft ? .prepare : .release }
 }
 
 extension PanelForm {

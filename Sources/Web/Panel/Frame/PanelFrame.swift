@@ -66,7 +66,7 @@ struct PanelFrame: PanelView {
             theme: self.context.visit.theme,
             brand: brand,
             // Naming the imports of panel.js saves a round trip.
-            scripts: ["dom.js", "live.js", "forms.js", "panel.js"] + scripts
+            scripts: ["dom.js", "live.js", "problems.js", "forms.js", "panel.js"] + scripts
         )
         let body: HTML = """
             <a class="skip" href="#main">\(self.say("Skip to the content", "Ir al contenido"))</a>

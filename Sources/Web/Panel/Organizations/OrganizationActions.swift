@@ -153,7 +153,8 @@ extension PanelView {
             self.say(
                 "This time zone is unknown. Use an IANA name, such as America/Mexico_City.",
                 "Esa zona horaria no existe. Usa un nombre IANA, como America/Mexico_City."
-            )
+            ),
+            field: "time_zone"
         )
     }
 }

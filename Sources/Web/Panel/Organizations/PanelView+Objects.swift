@@ -27,7 +27,8 @@ extension PanelView {
                 self.say(
                     "The ID \(id) is taken. Choose another one.",
                     "El ID \(id) ya existe. Elige otro."
-                )
+                ),
+                field: "id"
             )
         }
         return nil
@@ -104,7 +105,8 @@ extension PanelView {
             self.say(
                 "\(label): enter a whole number, such as 2.",
                 "\(label): escribe un número entero, como 2."
-            )
+            ),
+            field: name
         )
     }
 }

@@ -45,7 +45,7 @@ struct ReachView: PanelView {
         let served = Int((reach.served.users * 100).rounded())
         let outside = min(100 - served, Int((reach.outside.users * 100).rounded()))
         return """
-            <figure class="reach"><svg aria-hidden="true"><rect class="c" width="100%" height="100%"/>\
+            <figure class="reach\(if: reach.served.users == 0, " idle")"><svg aria-hidden="true"><rect class="c" width="100%" height="100%"/>\
             <rect class="b" width="\(100 - outside)%" height="100%"/><rect class="a" width="\(served)%" height="100%"/></svg>
             <figcaption><span class="key a">\(self.say("have it", "lo tienen")) <b>\(served) %</b></span>\
             <span class="key b">\(self.say("do not have it", "no lo tienen")) <b>\(100 - served - outside) %</b></span>\

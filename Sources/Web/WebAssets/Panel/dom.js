@@ -52,7 +52,11 @@ export function say(message) {
   const box = $('#said')
   const top = document.activeElement?.closest('dialog[open]')
   if (top) {
-    const notice = $('[data-message]', top) ?? top.appendChild(document.createElement('p'))
+    const notice = $('[data-message]', top) ?? document.createElement('p')
+    // The buttons are the part that is always in view.
+    const footer = $$('.acts', top).pop()
+    if (footer) footer.prepend(notice)
+    else top.append(notice)
     notice.setAttribute('role', 'alert')
     notice.dataset.message = ''
     return notice.replaceChildren(message)
@@ -82,7 +86,7 @@ function key(node) {
 
 /**
  * Makes a node equal to a fresh one with the fewest changes, so that focus, scroll position and
- * typed text stay. Leaves alone: open dialogs, edited forms, and elements with `data-keep`.
+ * typed text stay. Leaves alone: open dialogs, edited forms, refused inputs, and elements with `data-keep`.
  * @param {Node} node
  * @param {Node} fresh
  * @param {boolean} [keepsOrder] whether the rows of a `data-steady` list stay in their places
@@ -92,7 +96,7 @@ export function morph(node, fresh, keepsOrder) {
     if (node.nodeValue !== fresh.nodeValue) node.nodeValue = fresh.nodeValue
     return
   }
-  if (node.isEqualNode(fresh) || node.matches('dialog[open], [data-previewed]')) return
+  if (node.isEqualNode(fresh) || node.matches('dialog[open], [data-previewed], [aria-invalid]')) return
   if (node.matches('[data-dirty]')) {
     const [was, now] = [node, fresh].map((form) => $('[name=_base]', form)?.getAttribute('value'))
     node.classList.toggle('outdated', was !== now)

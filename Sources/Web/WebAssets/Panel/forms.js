@@ -1,12 +1,15 @@
 // Shows the steps of a change in a dialog. Without this module, each step is a page.
 import { $, $$, complain, dialog, fields, on, parse, say } from './dom.js'
 import { show } from './live.js'
+import { clear, hasInputs, locate, refuse } from './problems.js'
 
 /**
  * The form that began the change.
  * @type {HTMLFormElement | undefined}
  */
 let origin
+/** The reason that was typed into its review, which survives going back to the form. */
+let reason = ''
 
 /**
  * Posts a form, and returns the next step.
@@ -47,10 +50,13 @@ async function follow(response, form) {
   return ''
 }
 
-/** @param {HTMLElement} step */
-function advance(step) {
+/** @type {(step: HTMLElement, form: HTMLFormElement) => unknown} */
+function advance(step, form) {
+  const problem = $('[data-problem]', step)
+  if (problem && form.isConnected && (hasInputs(form) || form.closest('dialog'))) return refuse(form, problem).focus()
   const done = $('[data-done]', step)
   if (done) {
+    reason = ''
     origin?.reset()
     for (const open of document.querySelectorAll('dialog')) open.close()
   }
@@ -58,6 +64,8 @@ function advance(step) {
     const review = dialog('review')
     review.replaceChildren(step)
     if (!review.open) review.showModal()
+    const field = /** @type {HTMLInputElement | null} */ ($('[name=_reason]:not([type=hidden])', step))
+    if (field && !field.value) field.value = reason
     const refused = $('[aria-invalid]', step)
     if (refused) return refused.focus()
     return ($('[name=_typed], [name=_reason]:not([type=hidden])', step) ?? $('h2', step))?.focus({ preventScroll: true })
@@ -74,22 +82,25 @@ on('submit', 'form[method=post][action*="/do/"]', async (/** @type {HTMLFormElem
   event.preventDefault()
   // An emergency rollback never waits for another request, and can be repeated without harm.
   if (document.body.classList.contains('busy') && !$('.full', form)) return
-  if (!form.closest('#review')) origin = form
+  if (!form.closest('#review') && origin !== form) [origin, reason] = [form, '']
   document.body.classList.add('busy')
   const slow = setTimeout(() => $('progress[value]', form) || complain('slow'), 3000)
   event.submitter?.classList.add('sending')
   try {
     const step = await post(form, event.submitter)
     for (const message of $$('#said, [data-message]')) if (message.textContent === $('#said')?.dataset.slow) message.replaceChildren()
-    advance(step)
-  } catch (reason) {
-    complain(typeof reason === 'string' ? reason : 'unanswered')
+    clear(form)
+    advance(step, form)
+  } catch (cause) {
+    complain(typeof cause === 'string' ? cause : 'unanswered')
   } finally {
     clearTimeout(slow)
     event.submitter?.classList.remove('sending')
     document.body.classList.remove('busy')
   }
 })
+
+on('input', '#review [name=_reason]', (/** @type {HTMLInputElement} */ field) => (reason = field.value))
 
 on('close', 'dialog', (/** @type {HTMLDialogElement} */ closed) => {
   if (closed.open) return
@@ -99,17 +110,22 @@ on('close', 'dialog', (/** @type {HTMLDialogElement} */ closed) => {
   closed.querySelector('form')?.reset()
 })
 
-// An editor shows the effect of its draft in the element that `data-preview` names.
+// An editor shows the effect of its draft in the element that `data-preview` names, and mistakes in JSON at once.
 let draft = 0
-on('input', 'form[data-edit]', (/** @type {HTMLFormElement} */ form) => {
-  form.dataset.dirty = ''
+on('input', 'form[data-edit], form:has([data-json])', (/** @type {HTMLFormElement} */ form, event) => {
+  if (form.matches('[data-edit]')) form.dataset.dirty = ''
   const target = document.getElementById(form.dataset.preview ?? '')
+  const isJSON = event.target instanceof Element && event.target.matches('[data-json]')
   clearTimeout(draft)
   const own = (draft = setTimeout(async () => {
-    const step = target && (await post(form, null).catch(() => null))
-    if (!step || own !== draft || !form.hasAttribute('data-dirty')) return
-    target.setAttribute('data-previewed', '')
-    target.replaceChildren($('[data-effect]', step) ?? '')
+    const step = (target || isJSON) && (await post(form, null).catch(() => null))
+    if (!step || own !== draft || form.matches('[data-edit]:not([data-dirty])')) return
+    const problem = $('[data-problem]', step)
+    const field = problem && locate(form, problem)
+    if (!problem || (isJSON && $('[data-json][aria-invalid]', form))) clear(form)
+    if (problem && isJSON && field?.matches('[data-json]') && field.value) refuse(form, problem)
+    target?.setAttribute('data-previewed', '')
+    target?.replaceChildren($('[data-effect]', step) ?? '')
     form.dispatchEvent(new Event('panel:preview', { bubbles: true }))
   }, 150))
 })
@@ -125,6 +141,7 @@ on('input', '#review :is([name=_when], [name=_at])', async (/** @type {HTMLInput
 })
 
 on('reset', 'form', (form) => {
+  clear(form)
   delete form.dataset.dirty
   document.getElementById(form.dataset.preview ?? '')?.removeAttribute('data-previewed')
   setTimeout(show)
