@@ -94,6 +94,8 @@ extension MethodCall {
         case .write(let write): !write.isDryRun
         case .change(let request): !request.terms.isDryRun
         case .promote(let request): !request.terms.isDryRun
+        case .saveReleasePlan(let request): !request.isDryRun
+        case .removeReleasePlan(let request): !request.isDryRun
         case .cloneFlag(let request): !request.terms.isDryRun
         case .apply(let request): !request.terms.isDryRun
         case .undo(let request): !request.terms.isDryRun

@@ -29,11 +29,12 @@ def report(tenant, key, size, event="conversion", **percentages):
 def test_an_experiment_from_its_plan_to_a_release(tenant, reader):
     tenant.create_flag("checkout")
     ana = reader(tenant.name, tenant.member("ana", "release_manager")).open("experiments/new")
-    ana.main.get_by_label("Flag").fill("checkout")
-    ana.press("Continue")
+    ana.check("experiment-flag")
+    ana.main.get_by_role("link", name="checkout").click()
     ana.page.wait_for_selector("body.connected #effect")
     ana.main.get_by_label("Current value").fill("12")
     expect(ana.main.locator("#effect")).to_contain_text("write it like 2%")
+    ana.main.get_by_text("For statisticians", exact=True).click()
     fields = {"hypothesis": AWKWARD, "baseline": "12%", "traffic": "2000", "days": "0", "guardrail": "error_rate", "limit": "5pp"}
     for name, value in (fields | {"window": "1s"}).items():
         ana.main.locator(f"[name={name}]").fill(value)
@@ -50,11 +51,13 @@ def test_an_experiment_from_its_plan_to_a_release(tenant, reader):
     report(tenant, "checkout", 1500, "error", off=4, on=4)
     expect(ana.main.locator("h1")).to_contain_text("You can decide now")
     expect(ana.main.locator(".forest circle")).to_have_count(2)
+    expect(ana.main.locator("h1")).to_contain_text("“New version” is better")
+    expect(ana.main.locator(".crowd").first).to_contain_text("1,500 people")
     ana.check("experiment")
     ana.page.pdf(path=SHOTS / "experiment.pdf", prefer_css_page_size=True)
     expect(ana.main.get_by_text("p, Welch")).to_be_visible()
 
-    ana.main.get_by_role("link", name="Release “on”").click()
+    ana.main.get_by_role("link", name="Release “New version”").click()
     ana.page.wait_for_selector("body.connected .guards")
     ana.press("Review and start")
     expect(ana.review).to_contain_text("at most 5 points above")
@@ -119,6 +122,7 @@ def test_a_guardrail_pauses_a_release(tenant, reader):
     ana.confirm()
     report(tenant, "search", 500, "error", off=3, on=30)
     expect(ana.main.locator(".guarded .log")).to_contain_text("Se pausó el lanzamiento")
+    expect(ana.main.locator(".meters .bad")).to_contain_text("ahora +27 puntos")
     ana.check("state-guardrail")
     ana.open("alerts").main.get_by_role("link", name="Un guardrail pausó el lanzamiento de search").click()
     expect(ana.main.locator(".now")).to_contain_text("Se midió 30 %")

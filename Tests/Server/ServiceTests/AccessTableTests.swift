@@ -18,7 +18,7 @@ struct AccessTableTests {
         let reads: Set<ClientMethod> = [
             .getFlag, .listFlags, .staleFlags, .segments, .rules, .history, .audit, .verifyHistory,
             .watch, .codeScans, .codeReferences, .removalList,
-            .releases, .proposals, .waitForRelease, .experiments,
+            .releases, .proposals, .waitForRelease, .experiments, .releasePlans, .fitReleasePlan,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
             .compareEnvironments, .changeSets, .inbox, .exportFile,
         ]
@@ -26,7 +26,8 @@ struct AccessTableTests {
         let developer = viewer.union([
             .write, .scanKeys, .change, .promote, .cloneFlag, .undo, .apply,
         ])
-        let administrator = developer.union([.callCounts])
+        let releaseManager = developer.union([.saveReleasePlan, .removeReleasePlan])
+        let administrator = releaseManager.union([.callCounts])
         return [
             .clientSDK: everybody.union([.reportUsage]),
             .serverSDK: everybody.union(
@@ -37,7 +38,7 @@ struct AccessTableTests {
             ),
             .viewer: viewer,
             .developer: developer,
-            .releaseManager: developer,
+            .releaseManager: releaseManager,
             .organizationAdmin: administrator,
             .superAdmin: Set(ClientMethod.allCases),
         ]
@@ -294,6 +295,17 @@ struct AccessTableTests {
                 flags: [key.rawValue],
                 terms: ChangeTerms()
             ).encode()
+        case .releasePlans: ReleasePlansRequest(organization: organization).encode()
+        case .fitReleasePlan:
+            FitReleasePlanRequest(environment: environment, key: key, name: "quick").encode()
+        case .saveReleasePlan:
+            SaveReleasePlanRequest(
+                organization: organization,
+                name: "p",
+                plan: ReleasePlan(steps: [ReleaseStep(rollout: .all)])
+            ).encode()
+        case .removeReleasePlan:
+            RemoveReleasePlanRequest(organization: organization, name: "p").encode()
         case .cloneFlag:
             CloneFlagRequest(
                 organization: organization,

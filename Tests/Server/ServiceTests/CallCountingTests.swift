@@ -16,6 +16,7 @@ import Testing
 
     @Test func onlyReadsOfPeopleAreCounted() throws {
         let uncounted: Set<ClientMethod> = [
+            .saveReleasePlan, .removeReleasePlan,
             .whoAmI, .topology, .evaluate, .evaluateAll, .watch, .write, .administer, .reportUsage,
             .change, .promote, .cloneFlag, .undo, .apply, .transfer,
         ]

@@ -88,6 +88,7 @@ struct CallerViewTests {
             ("segment", .readFlags, { $0.segment($1, "beta") != nil }),
             ("segments", .readFlags, { !$0.segments(in: $1).isEmpty }),
             ("releases", .readReleases, { !$0.releases(in: $1).isEmpty }),
+            ("release plans", .readReleases, { !$0.releasePlans(in: $1).isEmpty }),
             ("alerts", .readReleases, { !$0.alerts(in: $1, includeAcknowledged: true).isEmpty }),
             ("alert", .readReleases, { $0.alert(self.alerts[$1] ?? .zero) != nil }),
             ("change sets", .readReleases, { !$0.changeSets(in: $1).isEmpty }),

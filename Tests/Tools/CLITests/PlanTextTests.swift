@@ -1,4 +1,5 @@
 import Flags
+import Service
 import Testing
 
 @testable import CLI

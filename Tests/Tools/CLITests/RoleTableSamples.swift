@@ -193,6 +193,9 @@ struct RoleTableSamples {
         "release list": Self.releases, "release show": Self.releases,
         "experiment list": Self.experiments, "experiment show": Self.experiments,
         "release preview": Self.get,
+        "release plan list": {
+            [.releasePlans(ReleasePlansRequest(organization: $0.organization))]
+        },
         "release wait": {
             [.waitForRelease(ReleaseWaitRequest(environment: $0, key: FlagKey("f")))]
         },
@@ -246,6 +249,17 @@ struct RoleTableSamples {
         },
         "flag override remove": Self.write {
             .removeOverride($0, Self.live, .user, subject: "u")
+        },
+        "release plan save": {
+            let plan = ReleasePlan(steps: [ReleaseStep(rollout: .all)])
+            return [
+                .saveReleasePlan(
+                    SaveReleasePlanRequest(organization: $0.organization, name: "p", plan: plan)
+                )
+            ]
+        },
+        "release plan remove": {
+            [.removeReleasePlan(RemoveReleasePlanRequest(organization: $0.organization, name: "p"))]
         },
         "release start": Self.write {
             .startRelease($0, Self.live, ReleasePlan(steps: [ReleaseStep(rollout: .all)]))

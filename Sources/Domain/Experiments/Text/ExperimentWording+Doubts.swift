@@ -96,8 +96,8 @@ extension ExperimentWording {
 
     private func failingVariation(_ result: GuardrailResult) -> String {
         self.say(
-            "The variation \"\(result.variation)\" alone clearly exceeds the limit, with \(self.errors(result)).",
-            "La variación \"\(result.variation)\" por sí sola supera el límite con claridad, con \(self.errors(result))."
+            "The variation \(self.quoted(variation: result.variation)) alone clearly exceeds the limit, with \(self.errors(result)).",
+            "La variación \(self.quoted(variation: result.variation)) por sí sola supera el límite con claridad, con \(self.errors(result))."
         )
     }
 
@@ -135,7 +135,8 @@ extension ExperimentWording {
         let subject =
             result.variation.isEmpty
             ? self.say("the feature", "la funcionalidad")
-            : self.say("the variation", "la variación") + " \"\(result.variation)\""
+            : self.say("the variation", "la variación")
+                + " \(self.quoted(variation: result.variation))"
         return self.say(
             "Since the last minute of the release, \(subject) has \(self.errors(result))",
             "Desde el último minuto del lanzamiento, \(subject) tiene \(self.errors(result))"

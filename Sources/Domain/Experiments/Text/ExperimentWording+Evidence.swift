@@ -75,7 +75,8 @@ extension ExperimentWording {
         }
         // The arm of a release holds all variations that the rollout serves.
         let name =
-            isRelease ? self.say("the feature", "la funcionalidad") : "\"\(result.variation)\""
+            isRelease
+            ? self.say("the feature", "la funcionalidad") : self.quoted(variation: result.variation)
         let value = self.value(result.value, of: metric)
         var text =
             result.value == nil

@@ -8,12 +8,12 @@ extension ExperimentWording {
                 + "\(self.count(quality.droppedEvents)). \(self.dropCauses(plan))"
         }
         return self.say(
-            "Check that the application evaluates the flag with an SDK that reports exposures, and that its contexts have \"\(plan.unit)\". ",
-            "Verifica que la aplicación evalúe el flag con un SDK que reporte exposiciones y que sus contextos tengan \"\(plan.unit)\". "
+            "Check that the application evaluates the flag with an SDK that reports exposures, and that its contexts have \(self.quoted(plan.unit)). ",
+            "Verifica que la aplicación evalúe el flag con un SDK que reporte exposiciones y que sus contextos tengan \(self.quoted(plan.unit)). "
         )
             + self.say(
-                "A batch is ignored if its \"start\" is before the experiment or step began.",
-                "Un lote se ignora si su \"start\" es anterior al inicio del experimento o del paso."
+                "A batch is ignored if its \(self.quoted("start")) is before the experiment or step began.",
+                "Un lote se ignora si su \(self.quoted("start")) es anterior al inicio del experimento o del paso."
             ) + " " + self.crashAdvice
     }
 
@@ -26,8 +26,8 @@ extension ExperimentWording {
 
     func dropCauses(_ plan: ExperimentPlan) -> String {
         self.say(
-            "Events are dropped if the context lacks \"\(plan.unit)\", the variant is invalid, or a limit is reached.",
-            "Se descartan eventos si falta \"\(plan.unit)\" en el contexto, la variante no es válida o se alcanza un límite."
+            "Events are dropped if the context lacks \(self.quoted(plan.unit)), the variant is invalid, or a limit is reached.",
+            "Se descartan eventos si falta \(self.quoted(plan.unit)) en el contexto, la variante no es válida o se alcanza un límite."
         )
     }
 
@@ -88,7 +88,7 @@ extension ExperimentWording {
     }
 
     private func names(_ arms: [ArmResult]) -> String {
-        arms.map { "\"\($0.variation)\"" }.joined(separator: ", ")
+        arms.map { self.quoted(variation: $0.variation) }.joined(separator: ", ")
     }
 }
 

@@ -64,10 +64,21 @@ extension ExperimentWording {
                 "Los grupos se superponen. No confíes en los resultados."
             )
         case .guardrailBreached: self.say("A guardrail was breached.", "Se incumplió un guardrail.")
-        case .ship: self.say("\"\(leader)\" is better.", "\"\(leader)\" es mejor.") + decide
-        case .promising: self.say("\"\(leader)\" is ahead.", "\"\(leader)\" lleva ventaja.") + wait
+        case .ship:
+            self.say(
+                "\(self.quoted(variation: leader)) is better.",
+                "\(self.quoted(variation: leader)) es mejor."
+            ) + decide
+        case .promising:
+            self.say(
+                "\(self.quoted(variation: leader)) is ahead.",
+                "\(self.quoted(variation: leader)) lleva ventaja."
+            ) + wait
         case .keepControl:
-            self.say("The control \"\(control)\" is better.", "El control \"\(control)\" es mejor.")
+            self.say(
+                "The control \(self.quoted(variation: control)) is better.",
+                "El control \(self.quoted(variation: control)) es mejor."
+            )
                 + decide
         case .inconclusive:
             self.say(
@@ -76,8 +87,8 @@ extension ExperimentWording {
             )
         case .keepMeasuring where !leader.isEmpty:
             self.say(
-                "\"\(leader)\" is probably the best.",
-                "\"\(leader)\" es probablemente la mejor."
+                "\(self.quoted(variation: leader)) is probably the best.",
+                "\(self.quoted(variation: leader)) es probablemente la mejor."
             )
         case .keepMeasuring where experiment.lacksComparison:
             self.say(
@@ -213,8 +224,8 @@ extension ExperimentWording {
             return nil
         }
         return self.say(
-            "The data do not support \"\(winner)\" as the winner. ",
-            "Los datos no respaldan a \"\(winner)\" como ganadora. "
+            "The data do not support \(self.quoted(variation: winner)) as the winner. ",
+            "Los datos no respaldan a \(self.quoted(variation: winner)) como ganadora. "
         ) + self.headline(experiment)
     }
 
@@ -234,7 +245,8 @@ extension ExperimentWording {
             )
         }
         let values = [arm, control].map {
-            self.value($0.value, of: goal) + self.say(" with ", " con ") + "\"\($0.variation)\""
+            self.value($0.value, of: goal) + self.say(" with ", " con ")
+                + self.quoted(variation: $0.variation)
         }
         let range = [difference.estimate, difference.lower, difference.upper].map {
             self.difference($0, of: goal)

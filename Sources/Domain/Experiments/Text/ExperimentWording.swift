@@ -10,13 +10,31 @@ package struct ExperimentWording: Sendable {
 
     private let language: Language
     private let format: NumberFormat
+    /// `nil` for the terms of statistics and straight quotes, as on the command line.
+    private let terms: PlainTerms?
 
     package init(
         _ language: Language,
+        terms: PlainTerms? = nil,
         number: @escaping NumberFormat = { NumberText.text($0, decimals: $1) }
     ) {
         self.language = language
         self.format = number
+        self.terms = terms
+    }
+
+    /// The name of a variation for people.
+    package func name(ofVariation name: String) -> String {
+        self.terms?.name(ofVariation: name, in: self.language) ?? name
+    }
+
+    /// The same in quotes.
+    package func quoted(variation: String) -> String {
+        self.quoted(self.name(ofVariation: variation))
+    }
+
+    func quoted(_ text: String) -> String {
+        self.terms == nil ? "\"\(text)\"" : self.language.either("“\(text)”", "«\(text)»")
     }
 
     /// Such as "error rate" or "mean order_value", in lower case.
@@ -135,7 +153,8 @@ package struct ExperimentWording: Sendable {
         }
     }
 
-    func units(_ count: some BinaryInteger) -> String {
+    /// Such as "4,000 units", or "4,000 people".
+    package func units(_ count: some BinaryInteger) -> String {
         self.count(count)
             + (count == 1 ? self.say(" unit", " unidad") : self.say(" units", " unidades"))
     }
@@ -144,7 +163,7 @@ package struct ExperimentWording: Sendable {
         self.count(count) + self.say(" day", " día") + (count == 1 ? "" : "s")
     }
 
-    func say(_ english: String, _ spanish: String) -> String {
-        self.language.either(english, spanish)
+    func say(_ english: WordingText, _ spanish: WordingText) -> String {
+        (self.language == .english ? english : spanish).text(with: self.terms)
     }
 }

@@ -438,3 +438,30 @@ extension TestNotificationResponse: JSONAnswer {
         json.endObject()
     }
 }
+
+extension ReleasePlansResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("release_plans", self.releasePlans)
+        json.endObject()
+    }
+}
+
+extension NamedReleasePlan: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("name", self.name)
+        json.member("plan", self.plan.document)
+        if self.isBuiltIn { json.member("built_in", self.isBuiltIn) }
+        json.endObject()
+    }
+}
+
+extension FitReleasePlanResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("flag_revision", self.flagRevision.rawValue)
+        json.member("plan", self.plan.document)
+        json.endObject()
+    }
+}

@@ -236,6 +236,26 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``TestNotificationRequest`` → ``TestNotificationResponse``.
     case testNotification = "bandera.v1.Notifications/Test"
+    /// The built-in release plans, and then the saved ones by name.
+    ///
+    /// ``ReleasePlansRequest`` → ``ReleasePlansResponse``.
+    case releasePlans = "bandera.v1.ReleasePlans/List"
+    /// The steps that a release plan has for one flag.
+    ///
+    /// Send `plan` to start the release.
+    ///
+    /// ``FitReleasePlanRequest`` → ``FitReleasePlanResponse``.
+    case fitReleasePlan = "bandera.v1.ReleasePlans/Fit"
+    /// Save a release plan, or replace the one with this name.
+    ///
+    /// ``SaveReleasePlanRequest`` → ``WriteResponse``.
+    case saveReleasePlan = "bandera.v1.ReleasePlans/Save"
+    /// Remove a saved release plan.
+    ///
+    /// Releases that use it continue.
+    ///
+    /// ``RemoveReleasePlanRequest`` → ``WriteResponse``.
+    case removeReleasePlan = "bandera.v1.ReleasePlans/Remove"
 
     /// What it is called with.
     package var request: any MethodRequest.Type {
@@ -292,6 +312,10 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .readBackup: ReadBackupRequest.self
         case .notifications: NotificationsRequest.self
         case .testNotification: TestNotificationRequest.self
+        case .releasePlans: ReleasePlansRequest.self
+        case .fitReleasePlan: FitReleasePlanRequest.self
+        case .saveReleasePlan: SaveReleasePlanRequest.self
+        case .removeReleasePlan: RemoveReleasePlanRequest.self
         }
     }
 
@@ -299,7 +323,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     package var isWrite: Bool {
         switch self {
         case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .apply,
-            .testNotification:
+            .testNotification, .saveReleasePlan, .removeReleasePlan:
             true
         default: false
         }
@@ -360,6 +384,10 @@ package enum MethodCall: Hashable, Sendable {
     case readBackup(ReadBackupRequest)
     case notifications(NotificationsRequest)
     case testNotification(TestNotificationRequest)
+    case releasePlans(ReleasePlansRequest)
+    case fitReleasePlan(FitReleasePlanRequest)
+    case saveReleasePlan(SaveReleasePlanRequest)
+    case removeReleasePlan(RemoveReleasePlanRequest)
 
     /// Reads the request of a method.
     package init(_ method: ClientMethod, _ body: [UInt8]) throws(WireError) {
@@ -416,6 +444,11 @@ package enum MethodCall: Hashable, Sendable {
         case .readBackup: self = .readBackup(try ReadBackupRequest.decode(body))
         case .notifications: self = .notifications(try NotificationsRequest.decode(body))
         case .testNotification: self = .testNotification(try TestNotificationRequest.decode(body))
+        case .releasePlans: self = .releasePlans(try ReleasePlansRequest.decode(body))
+        case .fitReleasePlan: self = .fitReleasePlan(try FitReleasePlanRequest.decode(body))
+        case .saveReleasePlan: self = .saveReleasePlan(try SaveReleasePlanRequest.decode(body))
+        case .removeReleasePlan:
+            self = .removeReleasePlan(try RemoveReleasePlanRequest.decode(body))
         }
     }
 
@@ -474,6 +507,10 @@ package enum MethodCall: Hashable, Sendable {
         case .readBackup(let request): request
         case .notifications(let request): request
         case .testNotification(let request): request
+        case .releasePlans(let request): request
+        case .fitReleasePlan(let request): request
+        case .saveReleasePlan(let request): request
+        case .removeReleasePlan(let request): request
         }
     }
 
@@ -532,6 +569,10 @@ package enum MethodCall: Hashable, Sendable {
         case .readBackup(let request): request.question(own: own)
         case .notifications(let request): request.question(own: own)
         case .testNotification(let request): request.question(own: own)
+        case .releasePlans(let request): request.question(own: own)
+        case .fitReleasePlan(let request): request.question(own: own)
+        case .saveReleasePlan(let request): request.question(own: own)
+        case .removeReleasePlan(let request): request.question(own: own)
         }
     }
 }
@@ -1323,3 +1364,47 @@ extension TestNotificationRequest: MethodRequest {
 }
 
 extension TestNotificationRequest: JSONRequest {}
+
+extension ReleasePlansRequest: MethodRequest {
+    package typealias Answer = ReleasePlansResponse
+    package static let method = ClientMethod.releasePlans
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension ReleasePlansRequest: JSONRequest {}
+
+extension FitReleasePlanRequest: MethodRequest {
+    package typealias Answer = FitReleasePlanResponse
+    package static let method = ClientMethod.fitReleasePlan
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readReleases, self.environment)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension FitReleasePlanRequest: JSONRequest {}
+
+extension SaveReleasePlanRequest: MethodRequest {
+    package typealias Answer = WriteResponse
+    package static let method = ClientMethod.saveReleasePlan
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.release, organization: self.organization)
+    }
+}
+
+extension SaveReleasePlanRequest: JSONRequest {}
+
+extension RemoveReleasePlanRequest: MethodRequest {
+    package typealias Answer = WriteResponse
+    package static let method = ClientMethod.removeReleasePlan
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.release, organization: self.organization)
+    }
+}
+
+extension RemoveReleasePlanRequest: JSONRequest {}

@@ -36,6 +36,7 @@ extension Caller {
     package func read(by call: MethodCall, at format: UInt32) -> CallCount? {
         guard self.authority.role.isHuman, format >= FormatLevel.epochs else { return nil }
         switch call {
+        case .saveReleasePlan, .removeReleasePlan: return nil
         case .write, .administer, .reportUsage: return nil
         case .change, .promote, .cloneFlag, .undo, .transfer: return nil
         case .apply(let request) where !request.comparesOnly: return nil

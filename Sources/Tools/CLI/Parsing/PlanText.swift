@@ -1,46 +1,4 @@
-internal import BanderaReleases
 internal import Flags
-
-extension ReleasePlan {
-    /// Stands for everybody in a list of a step.
-    static let everybody = "*"
-
-    /// Whether only the flag's own audience completes the plan.
-    var dependsOnAudience: Bool {
-        self.steps.contains { $0.regions == [Self.everybody] || $0.audience != nil }
-    }
-
-    /// The plan as the cluster takes it: there, a step replaces the whole audience.
-    ///
-    /// A step that was typed changes only the kinds that it names; one of a file names all.
-    func completed(for flag: Flags.Flag, isTyped: Bool) -> ReleasePlan {
-        var flag = flag
-        var plan = self
-        for index in plan.steps.indices {
-            var step = plan.steps[index]
-            let opensRegions = step.regions == [Self.everybody]
-            if isTyped, let named = step.audience {
-                var whole = flag.audience
-                whole.plans = Self.list(named.plans, else: whole.plans)
-                whole.roles = Self.list(named.roles, else: whole.roles)
-                whole.companies = Self.list(named.companies, else: whole.companies)
-                step.audience = whole
-            }
-            if opensRegions {
-                step.audience = step.audience ?? flag.audience
-                step.audience?.regions = []
-                step.regions = []
-            }
-            StepEffect(step).apply(to: &flag)
-            plan.steps[index] = step
-        }
-        return plan
-    }
-
-    private static func list(_ names: [String], else present: [String]) -> [String] {
-        names.isEmpty ? present : names == [Self.everybody] ? [] : names
-    }
-}
 
 /// Release plans as people write them on a command line: `5%:30m, 25%:1h:approvals=1, 100%`.
 enum PlanText {

@@ -26,6 +26,21 @@ enum ReleaseRendering {
         return Document(table: table, json: response)
     }
 
+    /// Named release plans, a row each.
+    static func document(_ response: ReleasePlansResponse) -> Document {
+        let table = Table(
+            [.words("NAME"), .words("KIND"), .words("STEPS"), .words("GUARDRAILS")],
+            rows: response.releasePlans.map { named in
+                [
+                    named.name, named.isBuiltIn ? "built-in" : "saved",
+                    named.plan.steps.map(PlanText.text).joined(separator: ", "),
+                    named.plan.guardrails.map(\.text).joined(separator: "; "),
+                ]
+            }
+        )
+        return Document(table: table, json: response)
+    }
+
     /// A release with a row for each step.
     ///
     /// `evaluations` counts all that were ever reported for the flag. `measured` has the results

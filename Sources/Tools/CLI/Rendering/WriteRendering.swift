@@ -23,7 +23,7 @@ enum WriteRendering {
 
     /// What was done, in the past tense.
     static func sentence(_ answer: WriteAnswer) -> String {
-        let (kind, name) = (answer.kind == ChangeSet.kind ? "change set" : answer.kind, answer.name)
+        let (kind, name) = (String(answer.kind.map { $0 == "_" ? " " : $0 }), answer.name)
         let object =
             ["release", "experiment"].contains(kind)
             ? "the \(kind) of flag \(name)" : "\(kind) \(name)"

@@ -63,8 +63,8 @@ struct APIRoute: Sendable {
         }
     }
 
-    /// Whether it takes the options of a single write; those of a change set are among its own parameters.
-    var takesOptions: Bool { self.verb != .get && self.names?.contains("digest") != true }
+    /// Whether it takes the options of a single write; change sets and methods have them among their own parameters.
+    var takesOptions: Bool { self.verb != .get && self.names?.contains("dry_run") != true }
 
     /// Reads the text of a body.
     func value(_ body: [UInt8]) throws(FlagsError) -> Value {

@@ -5242,6 +5242,107 @@ enum APIDocuments {
         }
         }
         },
+        "/environments/{organization}/{environment}/flags/{key}/release-plans/{name}": {
+        "get": {
+        "operationId": "fitReleasePlan",
+        "summary": "The steps that a release plan has for one flag",
+        "description": "The steps that a release plan has for one flag. Send `plan` to start the release.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "key",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The key of the flag."
+        },
+        {
+        "name": "name",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The name of the release plan."
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
         "/environments/{organization}/{environment}/flags/{key}/release/wait": {
         "get": {
         "operationId": "waitForRelease",
@@ -11345,6 +11446,269 @@ enum APIDocuments {
         }
         }
         },
+        "/organizations/{organization}/release-plans": {
+        "get": {
+        "operationId": "releasePlans",
+        "summary": "The built-in release plans, and then the saved ones by name",
+        "description": "The built-in release plans, and then the saved ones by name.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/organizations/{organization}/release-plans/{name}": {
+        "put": {
+        "operationId": "saveReleasePlan",
+        "summary": "Save a release plan, or replace the one with this name",
+        "description": "Save a release plan, or replace the one with this name.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "name",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The name, in any language."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "properties": {
+        "plan": {
+        "$ref": "#/components/schemas/ReleasePlan"
+        },
+        "reason": {
+        "type": "string",
+        "description": "The reason, for the history."
+        },
+        "dry_run": {
+        "type": "boolean",
+        "description": "Only check the change."
+        }
+        },
+        "required": [
+        "plan"
+        ],
+        "additionalProperties": false
+        }
+        }
+        }
+        }
+        },
+        "delete": {
+        "operationId": "removeReleasePlan",
+        "summary": "Remove a saved release plan",
+        "description": "Remove a saved release plan. Releases that use it continue.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "name",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The name of the release plan."
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The reason, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Only check the change."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
         "/organizations/{organization}/tokens": {
         "get": {
         "operationId": "listTokens",
@@ -13415,6 +13779,7 @@ enum APIDocuments {
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/emergency-rollback</code></summary><p>Switch a flag off at once, whatever it is doing.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/evaluation</code></summary><p>Evaluates one flag, in the region that is asked for when it can be reached.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>region</code></td><td>body</td><td>Where to evaluate. Empty = on the node that is asked.</td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>explain</code></td><td>body</td><td>Say how it came about.</td></tr><tr><td><code>as_of</code></td><td>body</td><td>With flags and segments as they were at this revision. 0 = now.</td></tr><tr><td><code>time</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/history</code></summary><p>The last changes of a flag, newest first.</p><table><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this revision. 0 = from the newest on.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release-plans/{name}</code></summary><p>The steps that a release plan has for one flag. Send `plan` to start the release.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release/wait</code></summary><p>Waits until a release reaches a state. Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.</p><table><tr><td><code>for</code></td><td>query</td><td>The state to wait for; `completed` by default.</td></tr><tr><td><code>release</code></td><td>query</td><td>The revision that started or proposed the release. 0 = the latest release of the flag.</td></tr><tr><td><code>timeout</code></td><td>query</td><td>How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/restore</code></summary><p>Restore a flag to what it was at a revision, also an archived one.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
@@ -13472,6 +13837,9 @@ enum APIDocuments {
         <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Create or change a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization that sells it.</td></tr><tr><td><code>id</code></td><td>body</td><td>For example `ENTERPRISE`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>description</code></td><td>body</td><td>For people; may have several lines.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Remove a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/promotions</code></summary><p>Bring flags from one environment to another, with the segments and prerequisites that they need.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr><tr><td><code>from</code></td><td>body, required</td><td>The source environment, without the organization.</td></tr><tr><td><code>to</code></td><td>body, required</td><td></td></tr><tr><td><code>flags</code></td><td>body, required</td><td></td></tr><tr><td><code>include</code></td><td>body</td><td>Also carry enabled, status, rollout_percentage or overrides.</td></tr><tr><td><code>exclude</code></td><td>body</td><td>Further fields to leave as they are in the target.</td></tr><tr><td><code>replace_segments</code></td><td>body</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td></td></tr><tr><td><code>dry_run</code></td><td>body</td><td></td></tr><tr><td><code>proposal</code></td><td>body</td><td></td></tr><tr><td><code>at</code></td><td>body</td><td></td></tr><tr><td><code>digest</code></td><td>body</td><td></td></tr><tr><td><code>listed</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/release-plans</code></summary><p>The built-in release plans, and then the saved ones by name.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/release-plans/{name}</code></summary><p>Save a release plan, or replace the one with this name.</p><table><tr><td><code>plan</code></td><td>body, required</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td>The reason, for the history.</td></tr><tr><td><code>dry_run</code></td><td>body</td><td>Only check the change.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/release-plans/{name}</code></summary><p>Remove a saved release plan. Releases that use it continue.</p><table><tr><td><code>reason</code></td><td>query</td><td>The reason, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Only check the change.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/tokens</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/tokens</code></summary><p>Create a token. Its secret is in this answer and nowhere else.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body, required</td><td></td></tr><tr><td><code>role</code></td><td>body</td><td></td></tr><tr><td><code>environment</code></td><td>body</td><td>The only one where it is valid. SDKs must have one.</td></tr><tr><td><code>member</code></td><td>body</td><td></td></tr><tr><td><code>expires_at</code></td><td>body</td><td></td></tr><tr><td><code>context_key</code></td><td>body</td><td></td></tr><tr><td><code>scopes</code></td><td>body</td><td>Limits the token to tasks, such as `release`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/tokens/{id}</code></summary><p>Organizations with what belongs to them.</p></details>

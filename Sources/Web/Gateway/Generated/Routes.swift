@@ -12,14 +12,14 @@ extension APIRoute {
         .listPlans, .getPlan, .getCompany, .getMember, .getToken, .listCompanys, .listMembers,
         .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .experiments,
         .proposals, .alerts, .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform,
-        .changeSets, .inbox, .notifications, .putOrganization, .putEnvironment, .putPlan,
-        .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember, .removeMember,
-        .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
-        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
-        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
-        .erasePerson, .putCodeScan, .removeCodeScan, .startExperiment, .stopExperiment,
-        .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode, .replaceNode,
-        .transferNode,
+        .changeSets, .inbox, .notifications, .releasePlans, .fitReleasePlan, .saveReleasePlan,
+        .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
+        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
+        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
+        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
+        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .putCodeScan,
+        .removeCodeScan, .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal,
+        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -35,7 +35,7 @@ extension APIRoute {
 
     /// Parameters that are true or false.
     static let switches: Set<String> = [
-        "access", "approve", "explain", "include_acknowledged", "include_archived",
+        "access", "approve", "dry_run", "explain", "include_acknowledged", "include_archived",
         "include_finished", "linearizable", "newest_first", "scheduled", "without_companies",
     ]
 
@@ -907,6 +907,76 @@ extension APIRoute {
         .read(
             NotificationsRequest(atLeast: try reader.revision("at_least")),
             MethodCall.notifications
+        )
+    }
+
+    private static let releasePlans = APIRoute(
+        .get,
+        [.word("organizations"), .name("organization"), .word("release-plans")],
+        body: .none,
+        names: ["organization", "at_least"]
+    ) { reader throws(FlagsError) in
+        .read(
+            ReleasePlansRequest(
+                organization: try reader.text("organization"),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.releasePlans
+        )
+    }
+
+    private static let fitReleasePlan = APIRoute(
+        .get,
+        [
+            .word("environments"), .pair("environment"), .word("flags"), .name("key"),
+            .word("release-plans"), .name("name"),
+        ],
+        body: .none,
+        names: ["environment", "key", "name", "at_least"]
+    ) { reader throws(FlagsError) in
+        .read(
+            FitReleasePlanRequest(
+                environment: try reader.environment("environment"),
+                key: try FlagKey(reader.text("key")),
+                name: try reader.text("name"),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.fitReleasePlan
+        )
+    }
+
+    private static let saveReleasePlan = APIRoute(
+        .put,
+        [.word("organizations"), .name("organization"), .word("release-plans"), .name("name")],
+        body: .members,
+        names: ["organization", "name", "plan", "reason", "dry_run"]
+    ) { reader throws(FlagsError) in
+        .read(
+            SaveReleasePlanRequest(
+                organization: try reader.text("organization"),
+                name: try reader.text("name"),
+                plan: try reader.item("plan"),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false)
+            ),
+            MethodCall.saveReleasePlan
+        )
+    }
+
+    private static let removeReleasePlan = APIRoute(
+        .delete,
+        [.word("organizations"), .name("organization"), .word("release-plans"), .name("name")],
+        body: .none,
+        names: ["organization", "name", "reason", "dry_run"]
+    ) { reader throws(FlagsError) in
+        .read(
+            RemoveReleasePlanRequest(
+                organization: try reader.text("organization"),
+                name: try reader.text("name"),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false)
+            ),
+            MethodCall.removeReleasePlan
         )
     }
 

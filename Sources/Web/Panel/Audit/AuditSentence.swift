@@ -66,6 +66,11 @@ struct AuditSentence: PanelView {
             let all = self.store.proposals(in: self.row.place)
             return all.first { $0.id.description == self.row.subject }?.subject ?? self.row.subject
         }
+        if self.row.kind == NamedReleasePlan.kind,
+            case .string(let name) = self.after.fields["name"] ?? self.before.fields["name"]
+        {
+            return name
+        }
         guard [.release, .alert, .proposal, .experiment].contains(self.kind) else {
             return self.row.subject
         }

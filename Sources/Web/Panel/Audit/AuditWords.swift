@@ -10,6 +10,10 @@ enum AuditWords {
         ("segment", ("Segments", "Segmentos"), ("the segment", "el segmento")),
         ("release", ("Releases", "Lanzamientos"), ("the release of", "el lanzamiento de")),
         (
+            "release_plan", ("Release plans", "Planes de lanzamiento"),
+            ("the release plan", "el plan de lanzamiento")
+        ),
+        (
             "experiment", ("Experiments and guardrails", "Experimentos y guardrails"),
             ("the experiment on", "el experimento de")
         ),

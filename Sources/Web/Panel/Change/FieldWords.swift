@@ -83,6 +83,8 @@ struct FieldWords: PanelView {
                 return [words.clauses([])]
             }
             return [words.clauses(try clauses.map { try Clause(document: $0) })]
+        case "plan":
+            return [ReleaseWords(context: self.context).plan(try ReleasePlan(document: value))]
         case "overrides": return [words.override(try Override(document: value))]
         case "prerequisites": return [words.prerequisite(try Prerequisite(document: value))]
         case "weights": return [words.shares([try WeightedVariation(document: value)])]

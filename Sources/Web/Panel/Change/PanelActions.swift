@@ -8,6 +8,7 @@ enum PanelActions {
             FlagRestoreAction.self, SegmentSaveAction.self, SegmentRemoveAction.self,
             ReleaseStartAction.self, ReleaseControlAction.self, ProposalDecideAction.self,
             EmergencyRollbackAction.self, AlertAcknowledgeAction.self,
+            ReleasePlanSaveAction.self, ReleasePlanRemoveAction.self,
             ExperimentStartAction.self, ExperimentStopAction.self,
             FlagPromoteAction.self, FlagCloneAction.self, ProposalCommentAction.self,
             ChangeSetCancelAction.self, ChangeUndoAction.self,

@@ -7,14 +7,16 @@ struct ArmsView: PanelView {
     let context: PanelContext
     let experiment: Experiment
 
+    private var wording: ExperimentWording { self.wording(for: self.experiment.plan) }
     private var arms: [ArmResult] { self.experiment.result?.goal ?? [] }
 
     var html: HTML {
         guard let goal = self.experiment.plan.goal, self.arms.contains(where: { $0.units > 0 })
         else { return "" }
+        let crowd = self.wording.units(1_000)
         let legend = self.say(
-            "Each picture stands for 1,000 units. Green and red mark a reliable difference from the control group.",
-            "Cada imagen representa 1000 unidades. El verde y el rojo marcan una diferencia confiable frente al grupo de control."
+            "Each picture stands for \(crowd). Green and red mark a reliable difference from the control group.",
+            "Cada imagen representa \(crowd). El verde y el rojo marcan una diferencia confiable frente al grupo de control."
         )
         return """
             <div class="crowds">\(each: self.arms.enumerated(), { self.figure($0.element, at: $0.offset, goal) })</div>
@@ -23,7 +25,11 @@ struct ArmsView: PanelView {
     }
 
     private func figure(_ arm: ArmResult, at index: Int, _ goal: FlagMetric) -> HTML {
-        var notes = [self.count(arm.units, ("unit", "units"), ("unidad", "unidades"))]
+        var notes = [self.wording.units(arm.units)]
+        let name = self.wording.name(ofVariation: arm.variation)
+        if name != arm.variation {
+            notes.append(self.say("variation ", "variación ") + arm.variation)
+        }
         if self.experiment.plan.bandit != nil, let chance = arm.chanceToWin {
             notes.append(
                 self.say("chance to be the best: ", "probabilidad de ser la mejor: ")
@@ -33,7 +39,7 @@ struct ArmsView: PanelView {
         let value =
             arm.value.map { self.wording.value($0, of: goal) } ?? self.say("unknown", "sin datos")
         return """
-            <figure class="crowd"><figcaption><b>\(arm.variation)</b>\(if: index == 0, " (control)")
+            <figure class="crowd"><figcaption><b>\(name)</b>\(if: index == 0, " (control)")
             <p><strong class="num">\(value)</strong> \(self.wording.name(goal))</p>
             <small>\(notes.joined(separator: " · "))</small></figcaption>
             \(if: goal.aggregation == .share && arm.value != nil, self.crowd(arm, id: "crowd-\(index)"))</figure>

@@ -43,7 +43,7 @@ struct ConfidenceChart {
         }
         let count = self.points.count
         let marks = self.points.enumerated().map { index, point -> HTML in
-            let x = "\(Double(120 + 880 * (2 * index + 1) / (2 * max(7, count))) / 10)%"
+            let x = "\(Double(120 + 880 * (2 * index + 1) / (2 * count)) / 10)%"
             let isLabelled = (count - 1 - index).isMultiple(of: (count - 1) / Self.labelsMax + 1)
             return """
                 <g class="\(point.tone)"><line class="range" x1="\(x)" x2="\(x)" y1="\(y(point.lift.lower))" y2="\(y(point.lift.upper))"/>\

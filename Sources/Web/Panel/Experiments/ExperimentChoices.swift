@@ -10,6 +10,8 @@ struct ExperimentChoices: PanelView {
     let context: PanelContext
     let experiment: Experiment
 
+    private var wording: ExperimentWording { self.wording(for: self.experiment.plan) }
+
     /// The variation that the results recommend, if any.
     private var recommended: String? {
         switch self.experiment.result?.recommendation {
@@ -51,10 +53,11 @@ struct ExperimentChoices: PanelView {
     }
 
     private func choices(_ name: String) -> HTML {
+        let quoted = self.wording.quoted(variation: name)
         let label: HTML =
             name == self.experiment.control
-            ? "\(icon: .undo)\(self.say("Keep “\(name)”…", "Conservar «\(name)»…"))"
-            : "\(icon: .check)\(self.say("“\(name)” for everybody…", "«\(name)» para todos…"))"
+            ? "\(icon: .undo)\(self.say("Keep \(quoted)…", "Conservar \(quoted)…"))"
+            : "\(icon: .check)\(self.say("\(quoted) for everybody…", "\(quoted) para todos…"))"
         let offersRelease =
             name == self.experiment.result?.leader && self.experiment.result?.isReliable == true
             && self.canRelease(name)
@@ -71,10 +74,11 @@ struct ExperimentChoices: PanelView {
     }
 
     private func release(_ name: String) -> HTML {
+        let quoted = self.wording.quoted(variation: name)
         let query = [("experiment", self.experiment.id.description), ("variation", name)]
         return """
             <li><a class="button" href="\(self.link(.releases, "new", query: query))"\(self.needs(.release))>\
-            \(icon: .steps)\(self.say("Release “\(name)”…", "Lanzar «\(name)»…"))</a>\
+            \(icon: .steps)\(self.say("Release \(quoted)…", "Lanzar \(quoted)…"))</a>\
             <small>\(self.say("step by step, with guardrails", "paso a paso, con guardrails"))</small></li>
             """
     }
@@ -107,9 +111,10 @@ struct ExperimentStopAction: PanelAction {
             let advice = ExperimentChoices(context: self.context, experiment: analyzed).advice(
                 on: winner
             )
+            let quoted = self.wording(for: experiment.plan).quoted(variation: winner)
             effect = self.say(
-                "The audience gets “\(winner)” at once (\(advice)).",
-                "La audiencia recibe «\(winner)» de inmediato (\(advice))."
+                "The audience gets \(quoted) at once (\(advice)).",
+                "La audiencia recibe \(quoted) de inmediato (\(advice))."
             )
         }
         return PanelChange(

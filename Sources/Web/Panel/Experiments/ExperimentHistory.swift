@@ -1,3 +1,4 @@
+internal import Experiments
 internal import Flags
 internal import Markup
 
@@ -6,6 +7,7 @@ struct ExperimentHistory: PanelView {
     let context: PanelContext
     let experiment: Experiment
 
+    private var wording: ExperimentWording { self.wording(for: self.experiment.plan) }
     private var names: [String] { self.experiment.plan.variations.map(\.variation) }
 
     var title: String {
@@ -17,7 +19,14 @@ struct ExperimentHistory: PanelView {
     var html: HTML {
         guard self.experiment.plan.bandit == nil else { return self.traffic }
         let charts = self.names.dropFirst().compactMap(self.chart)
-        guard !charts.isEmpty else { return "" }
+        guard !charts.isEmpty else {
+            let hasResult = self.experiment.result?.goal.contains { $0.lift != nil } == true
+            let soon = self.say(
+                "So far there is one measurement, shown above. From the next full day on, a chart shows how the range narrows.",
+                "Por ahora hay una sola medición, la de arriba. Desde el próximo día completo, una gráfica muestra cómo se estrecha el rango."
+            )
+            return "\(if: hasResult && self.experiment.isRunning, "<p>\(soon)</p>")"
+        }
         let legend = self.say(
             "Each day adds a bar. Gray is undecided, green is better than the control group, and red is worse.",
             "Cada día agrega una barra. Gris es sin definir, verde es mejor que el grupo de control y rojo es peor."
@@ -27,9 +36,9 @@ struct ExperimentHistory: PanelView {
 
     private func chart(_ name: String) -> HTML? {
         let chart = ConfidenceChart(self.experiment, variation: name, format: self.format)
-        guard !chart.points.isEmpty else { return nil }
-        let control = self.experiment.control
-        let label = self.say("“\(name)” against “\(control)”", "«\(name)» frente a «\(control)»")
+        guard chart.points.count > 1 else { return nil }
+        let label = [name, self.experiment.control].map { self.wording.quoted(variation: $0) }
+            .joined(separator: self.say(" against ", " frente a "))
         let table = self.figures(
             label,
             [

@@ -19,12 +19,22 @@ struct ExperimentPage: PanelPage {
             + self.experiment.flag.rawValue
     }
     var style: String { "experiment" }
+    private var wording: ExperimentWording { self.wording(for: self.experiment.plan) }
 
     var contents: HTML {
         let (context, experiment) = (self.context, self.experiment)
         let plan = ExperimentPlanView(context: context, plan: experiment.plan)
         let guardrails = GuardrailsView(context: context)
         let history = ExperimentHistory(context: context, experiment: experiment)
+        let intervals = self.section(
+            "intervals",
+            self.say("Change against the control group", "Cambio frente al grupo de control"),
+            IntervalsView(context: context, experiment: experiment).html
+        )
+        let columns: [HTML] = [
+            self.section("trust", self.say("Can it be trusted?", "¿Es confiable?"), self.trust),
+            "\(intervals)\(self.section("guardrails", "Guardrails", guardrails.states(of: experiment)))",
+        ]
         return """
             \(self.head)
             <section class="now \(experiment.icon.rawValue)" aria-labelledby="verdict">\(icon: experiment.icon)
@@ -32,10 +42,8 @@ struct ExperimentPage: PanelPage {
             <small>\(plan.progress(of: experiment))</small></div></section>
             \(ExperimentChoices(context: context, experiment: experiment).html)
             \(ArmsView(context: context, experiment: experiment).html)
-            <div class="cols">\(self.section("trust", self.say("Can it be trusted?", "¿Es confiable?"), self.trust))
-            \(self.section("intervals", self.say("Change against the control group", "Cambio frente al grupo de control"), IntervalsView(context: context, experiment: experiment).html))
-            \(self.section("guardrails", "Guardrails", guardrails.states(of: experiment)))
-            \(if: !experiment.isRelease, self.section("plan", "Plan", plan.html))</div>
+            <div class="cols">\(each: columns.filter { !$0.text.isEmpty }, { "<div>\($0)</div>" })</div>
+            \(if: !experiment.isRelease, self.section("plan", "Plan", plan.html))
             \(self.section("days", history.title, history.html))
             \(self.section("decisions", guardrails.decisionsTitle, guardrails.decisions(of: experiment)))
             \(StatisticsView(context: context, experiment: experiment).html)

@@ -7,9 +7,15 @@ struct ExperimentPlanView: PanelView {
     let context: PanelContext
     let plan: ExperimentPlan
 
+    private var wording: ExperimentWording { self.wording(for: self.plan) }
+
     var html: HTML {
         let plan = self.plan
         let guardrails = plan.guardrails.map { self.wording.rule($0, isRelease: false) }
+        let units = [
+            "targetingKey": self.say("person", "persona"),
+            "company": self.say("company", "empresa"),
+        ]
         let rows: [(String, String?)] =
             [
                 (self.say("Hypothesis", "Hipótesis"), plan.hypothesis),
@@ -19,16 +25,23 @@ struct ExperimentPlanView: PanelView {
                 ),
                 (
                     self.say("Variations, control first", "Variaciones, primero el control"),
-                    self.flagWords.shares(plan.variations)
+                    self.flagWords.shares(
+                        plan.variations.map {
+                            WeightedVariation(
+                                variation: self.wording.name(ofVariation: $0.variation),
+                                weight: $0.weight
+                            )
+                        }
+                    )
                 ),
                 (
                     self.say("Share of the audience", "Parte de la audiencia"),
                     plan.share.map(self.flagWords.percent)
                 ),
-                (self.say("Unit", "Unidad"), plan.unit),
+                (self.say("Divided by", "Se reparte por"), units[plan.unit] ?? plan.unit),
                 (
-                    self.say("Planned units", "Unidades planeadas"),
-                    plan.plannedUnits > 0 ? self.format.whole(plan.plannedUnits) : nil
+                    self.say("Planned size", "Tamaño planeado"),
+                    plan.plannedUnits > 0 ? self.wording.units(plan.plannedUnits) : nil
                 ),
                 (
                     self.say("Minimum days", "Días mínimos"),
@@ -72,13 +85,16 @@ struct ExperimentPlanView: PanelView {
         {
             let planned = self.format.whole(self.plan.plannedUnits)
             parts.append(
-                self.count(units, ("unit", "units"), ("unidad", "unidades"))
+                self.wording.units(units)
                     + (self.plan.plannedUnits > 0
                         ? self.say(" of \(planned) planned", " de \(planned) planeadas") : "")
             )
         }
         if !experiment.winner.isEmpty {
-            parts.append(self.say("Chosen: ", "Elegida: ") + experiment.winner)
+            parts.append(
+                self.say("Chosen: ", "Elegida: ")
+                    + self.wording.name(ofVariation: experiment.winner)
+            )
         }
         return parts.joined(separator: " · ")
     }

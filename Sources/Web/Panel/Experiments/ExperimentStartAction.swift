@@ -42,7 +42,9 @@ struct ExperimentStartAction: PanelAction {
             variations: try self.arms(form),
             unit: form["unit"],
             share: try self.percentage(form["share"]),
-            goal: try fields.metric(form["goal"]),
+            goal: try fields.metric(
+                form[form["goal"] == GoalChoices.other ? "other_goal" : "goal"]
+            ),
             guardrails: try fields.read(form),
             group: form["group"],
             holdout: form["holdout"],

@@ -56,7 +56,7 @@ struct ExperimentsPage: PanelPage {
         """
         <li id="experiment-\(experiment.id.description)" class="\(experiment.icon.rawValue)">\(icon: experiment.icon)
         <div><p><b><a href="\(self.link(toExperiment: experiment.id))">\(experiment.flag.rawValue)</a></b>\
-        \(self.wording.headline(experiment))</p>
+        \(self.wording(for: experiment.plan).headline(experiment))</p>
         <small>\(ExperimentPlanView(context: self.context, plan: experiment.plan).progress(of: experiment))</small></div></li>
         """
     }

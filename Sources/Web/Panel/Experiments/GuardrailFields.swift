@@ -29,7 +29,7 @@ struct GuardrailFields: PanelView {
             <fieldset class="guards"><legend class="field">Guardrails</legend><small>\(hint)</small>\(rows)</fieldset>
             <label><input type="checkbox" name="servers_only"\(if: self.serversOnly, " checked")> \
             \(self.say("Count only reports of servers, not of web pages and apps", "Contar solo reportes de servidores, no de páginas web ni apps"))</label>
-            \(HTML.datalist("metrics", [FlagMetric.errorRate, .latency, .conversion, .feedback].map(\.text)))
+            \(HTML.datalist("metrics", [FlagMetric.errorRate, .latency, .conversion, .feedback].map(\.text) + self.earlierMetrics.map(\.guardrailText)))
             """
     }
 
@@ -79,7 +79,7 @@ struct GuardrailFields: PanelView {
         }
     }
 
-    static var examples: String {
+    private static var examples: String {
         [
             FlagMetric.conversion, .errorRate, .latency,
             FlagMetric(event: "order_value", aggregation: .sum),

@@ -15,20 +15,14 @@ struct GuardrailsView: PanelView {
 
     /// Each guardrail with its evidence in the current phase.
     func states(of experiment: Experiment) -> HTML {
+        let wording = self.wording(for: experiment.plan)
         let rows = (experiment.result?.guardrails ?? []).map { result -> HTML in
-            let icon: PanelIcon =
-                switch result.status {
-                case .passed: .good
-                case .breached: .bad
-                case .predicted: .warn
-                case .undecided, .unknown: .clock
-                case .notApplicable: result.lacksControl ? .warn : .info
-                }
             return .check(
-                icon,
-                self.wording.rule(result.guardrail, isRelease: experiment.isRelease),
-                detail: self.wording.evidence(result, isRelease: experiment.isRelease),
-                answer: self.wording.name(result.status)
+                result.icon,
+                wording.rule(result.guardrail, isRelease: experiment.isRelease),
+                detail: wording.evidence(result, isRelease: experiment.isRelease),
+                answer: result.status == .unknown
+                    ? self.say("too early to say", "aún no se sabe") : wording.name(result.status)
             )
         }
         return .checks(rows)
@@ -38,14 +32,16 @@ struct GuardrailsView: PanelView {
     func decisions(of experiment: Experiment, limit: Int = ExperimentLimits.decisionsMax) -> HTML {
         let rows = experiment.decisions.filter { $0.cause != .periodEnded }.suffix(limit).reversed()
             .map { decision -> HTML in
-                "<li>\(self.format.time(decision.time))<span>\(self.wording.sentence(decision, of: experiment))</span></li>"
+                "<li>\(self.format.time(decision.time))<span>\(self.wording(for: experiment.plan).sentence(decision, of: experiment))</span></li>"
             }
         return "\(if: !rows.isEmpty, "<ol class=\"log latest\">\(rows)</ol>")"
     }
 
     /// What the step of a guarded release still needs from its guardrails; `nil` if it needs nothing.
     func missing(for experiment: Experiment?) -> String? {
-        guard let result = experiment?.result else { return self.say("unknown", "no se sabe") }
+        guard let result = experiment?.result else {
+            return self.say("no data yet", "aún sin datos")
+        }
         return switch result.recommendation {
         case .ship: nil
         case .guardrailBreached: self.wording.name(.breached)
@@ -56,11 +52,11 @@ struct GuardrailsView: PanelView {
         }
     }
 
-    /// The part of a running release.
+    /// The evidence and the decisions of a running release.
     func summary(of experiment: Experiment) -> HTML {
         let decisions = self.decisions(of: experiment, limit: 3)
         return """
-            <div class="guarded"><h3>\(self.say("Guardrails in this step", "Guardrails en este paso"))</h3>\(self.states(of: experiment))
+            <div class="guarded"><details class="fold"><summary>\(self.say("Evidence of the guardrails", "Evidencia de los guardrails"))</summary>\(self.states(of: experiment))</details>
             \(if: !decisions.text.isEmpty, "<h3>\(self.decisionsTitle)</h3>\(decisions)")
             <p class="after">\(self.reportLink(experiment.id))</p></div>
             """
@@ -68,6 +64,19 @@ struct GuardrailsView: PanelView {
 
     func reportLink(_ id: Revision) -> HTML {
         "<a href=\"\(self.link(toExperiment: id))\">\(self.say("Full report", "Informe completo"))</a>"
+    }
+}
+
+extension GuardrailResult {
+    /// The icon of its status; its name is also a color.
+    var icon: PanelIcon {
+        switch self.status {
+        case .passed: .good
+        case .breached: .bad
+        case .predicted: .warn
+        case .undecided, .unknown: .clock
+        case .notApplicable: self.lacksControl ? .warn : .info
+        }
     }
 }
 

@@ -15,6 +15,8 @@ struct IntervalsView: PanelView {
     let context: PanelContext
     let experiment: Experiment
 
+    private var wording: ExperimentWording { self.wording(for: self.experiment.plan) }
+
     var html: HTML {
         let rows = self.goalRows + (self.experiment.result?.guardrails.compactMap(self.row) ?? [])
         guard rows.contains(where: { $0.change != nil }) else { return "" }
@@ -71,7 +73,8 @@ struct IntervalsView: PanelView {
             variation: result.variation,
             change: change,
             tone: result.status == .breached ? "worse" : "",
-            finding: self.wording.name(result.status)
+            finding: result.status == .unknown
+                ? self.say("too early to say", "aún no se sabe") : self.wording.name(result.status)
         )
     }
 
@@ -84,7 +87,7 @@ struct IntervalsView: PanelView {
             """
         }
         return """
-            <tr><th scope="row">\(self.wording.name(row.metric))<small>\(row.variation)</small></th>\
+            <tr><th scope="row">\(self.wording.name(row.metric))<small>\(self.wording.name(ofVariation: row.variation))</small></th>\
             <td><svg class="\(row.tone)" aria-hidden="true">\(bar ?? "")<line class="zero" x1="\(x(0))" x2="\(x(0))" y2="100%"/></svg>\
             <small class="num">\(self.format.interval(row.change) { self.format.change($0) })</small></td>\
             <td class="r">\(row.finding)</td></tr>

@@ -7,8 +7,12 @@ internal import Service
 
 extension PanelView {
     /// The sentences that the panel shares with the command line, with the reader's number format.
-    var wording: ExperimentWording {
-        ExperimentWording(self.format.language) { [format = self.format] in
+    var wording: ExperimentWording { self.wording(for: nil) }
+
+    /// The same with everyday words for the units and variations of a plan.
+    func wording(for plan: ExperimentPlan?) -> ExperimentWording {
+        let terms = plan.map { PlainTerms($0) } ?? PlainTerms()
+        return ExperimentWording(self.format.language, terms: terms) { [format = self.format] in
             format.decimal($0, digits: $1)
         }
     }

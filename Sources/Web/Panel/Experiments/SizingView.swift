@@ -33,8 +33,8 @@ struct SizingView: PanelView {
         guard deviation != nil || goal.aggregation == .share else {
             throw InputError(
                 self.say(
-                    "To estimate the length for this goal, enter its standard deviation between units.",
-                    "Para estimar la duración con este objetivo, indica su desviación estándar entre unidades."
+                    "To estimate the length for this goal, enter its standard deviation under “For statisticians”.",
+                    "Para estimar la duración con este objetivo, indica su desviación estándar en «Para especialistas en estadística»."
                 )
             )
         }
@@ -49,7 +49,10 @@ struct SizingView: PanelView {
             },
             alpha: plan.significanceLevel
         )
-        let sentence = self.wording.sentence(sizing, of: goal).replacing(" %", with: "\u{A0}%")
+        let sentence = self.wording(for: plan).sentence(sizing, of: goal).replacing(
+            " %",
+            with: "\u{A0}%"
+        )
         guard sizing.isFeasible else { throw InputError(sentence) }
         return (
             sizing.units, "<p>\(sentence)</p>\(if: !sizing.weeks.isEmpty, self.table(sizing.weeks))"
@@ -60,7 +63,7 @@ struct SizingView: PanelView {
         let power = self.say("Chance to detect", "Prob. de detectar")
         return self.figures(
             power,
-            [self.say("Week", "Semana"), self.say("Units", "Unidades"), power],
+            [self.say("Week", "Semana"), self.say("Participants", "Participantes"), power],
             weeks.map {
                 [
                     self.format.whole($0.number), self.format.whole($0.units),

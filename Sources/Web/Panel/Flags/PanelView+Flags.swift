@@ -87,11 +87,6 @@ extension PanelView {
         """
     }
 
-    /// The keys of the flags that changed last, as the suggestions `flag-keys`.
-    var flagSuggestions: HTML {
-        .datalist("flag-keys", FlagFilter(self.context).keys.lazy.map(\.rawValue))
-    }
-
     func notANumber(_ text: String) -> InputError {
         InputError(
             self.say(

@@ -15,27 +15,7 @@ struct ReleaseStartAction: PanelAction {
             try form.has("experiment")
             ? ExperimentStopAction(context: self.context).handover(form)
             : ([], self.flag(named: form["key"]))
-        let plan = ReleasePlan(
-            steps: try self.steps(form, for: flag),
-            guardrails: try GuardrailFields(context: self.context).read(form),
-            serversOnly: form.has("servers_only")
-        )
-        guard let last = plan.steps.last else {
-            throw InputError(
-                self.say(
-                    "Name at least one step or region.",
-                    "Indica al menos un paso o una región."
-                )
-            )
-        }
-        guard last.approvals == 0 else {
-            throw InputError(
-                self.say(
-                    "A step takes effect first and then waits. To have the last step approved, put the approvals into the step before it.",
-                    "Un paso primero se aplica y luego espera. Para aprobar el último paso, pon las aprobaciones en el paso anterior."
-                )
-            )
-        }
+        let plan = try ReleasePlanFields(context: self.context).read(form, for: flag)
         var writes = try self.writes(
             starting: .startRelease(self.environment, flag.key, plan),
             of: flag
@@ -69,7 +49,12 @@ struct ReleaseStartAction: PanelAction {
             of: flag,
             isOn: true
         )
-        definition.rollout = .none
+        // A first step without a percentage keeps that of the flag.
+        if case .startRelease(_, _, let plan) = start, plan.steps.first?.rollout == nil {
+            definition.rollout = flag.rollout
+        } else {
+            definition.rollout = .none
+        }
         guard self.hasChangeSets || self.store.environment(self.environment)?.approvals ?? 0 == 0
         else {
             throw InputError(
@@ -81,55 +66,6 @@ struct ReleaseStartAction: PanelAction {
             )
         }
         return try self.writes(making: flag, definition) + [WriteRequest(command: start)]
-    }
-
-    private func steps(_ form: PanelForm, for flag: Flag) throws -> [ReleaseStep] {
-        switch form["plan"] {
-        case "custom":
-            let rows = form.groups("rollout").filter { row in
-                ["rollout", "hold", "approvals", "evaluations"].contains { !row[$0].isEmpty }
-            }
-            return try rows.map(self.step)
-        case "regions":
-            let regions = form["regions"].split { ",; ".contains($0) }
-            return regions.enumerated().map { index, region in
-                var step = ReleaseStep(
-                    percent: 100,
-                    minutes: index == regions.count - 1 ? 0 : 1_440
-                )
-                // A wave adds to the regions of the audience, so the first step replaces them instead.
-                if index == 0, !flag.audience.regions.isEmpty {
-                    step.audience = flag.audience
-                    step.audience?.regions = [String(region)]
-                } else {
-                    step.regions = [String(region)]
-                }
-                return step
-            }
-        default:
-            // Steps below the current percentage would take the feature away from some users.
-            let plan: ReleasePlan = form["plan"] == "quick" ? .quick : .careful
-            return plan.steps.filter { !flag.isOn || $0.rollout ?? flag.rollout >= flag.rollout }
-        }
-    }
-
-    private func step(_ row: PanelForm) throws -> ReleaseStep {
-        var step = ReleaseStep(rollout: try self.percentage(row["rollout"]))
-        let milliseconds = try self.milliseconds(row["hold"])
-        guard let approvals = UInt32("0" + row["approvals"]),
-            let evaluations = UInt64("0" + row["evaluations"])
-        else {
-            throw InputError(
-                self.say(
-                    "Write approvals and evaluations with digits only.",
-                    "Escribe las aprobaciones y las evaluaciones solo con dígitos."
-                )
-            )
-        }
-        (step.holdMilliseconds, step.approvals, step.evaluationsMin) = (
-            milliseconds, approvals, evaluations
-        )
-        return step
     }
 }
 
@@ -146,27 +82,5 @@ extension PanelView {
             )
         }
         return milliseconds
-    }
-}
-
-extension ReleasePlan {
-    static let careful = ReleasePlan(steps: [
-        ReleaseStep(percent: 5, minutes: 1_440),
-        ReleaseStep(percent: 25, minutes: 1_440, approvals: 1),
-        ReleaseStep(percent: 50, minutes: 2_880), ReleaseStep(percent: 100),
-    ])
-    static let quick = ReleasePlan(steps: [
-        ReleaseStep(percent: 10, minutes: 30), ReleaseStep(percent: 50, minutes: 60),
-        ReleaseStep(percent: 100),
-    ])
-}
-
-extension ReleaseStep {
-    fileprivate init(percent: UInt32, minutes: Int64 = 0, approvals: UInt32 = 0) {
-        self.init(
-            rollout: RolloutPercentage(thousandths: percent * 1_000),
-            holdMilliseconds: minutes * 60_000,
-            approvals: approvals
-        )
     }
 }

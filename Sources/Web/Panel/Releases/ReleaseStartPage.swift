@@ -1,7 +1,10 @@
+internal import BanderaClientProtocol
+internal import Experiments
 internal import Flags
 internal import Markup
+internal import Service
 
-/// The form that starts a release.
+/// The form that starts a release; it first asks for the flag, on which the steps depend.
 struct ReleaseStartPage: PanelPage {
     let context: PanelContext
 
@@ -23,63 +26,73 @@ struct ReleaseStartPage: PanelPage {
         UInt64(self.context.parameter("experiment")).flatMap { self.storedExperiment(Revision($0)) }
     }
 
-    private var subject: HTML {
+    /// The flag as the release finds it; `nil` if none is chosen.
+    private func chosenFlag() throws -> Flag? {
+        guard self.experiment != nil else { return try FlagQuestion.flag(in: self.context) }
+        let form = PanelForm(self.subject.map { (name: $0.0, bytes: Array($0.1.utf8)) })
+        return try ExperimentStopAction(context: self.context).handover(form).flag
+    }
+
+    /// The fields that name the flag or the experiment.
+    private var subject: [(String, String)] {
+        guard let experiment = self.experiment else {
+            return [("key", self.context.parameter("flag").trimmed)]
+        }
+        return [
+            ("experiment", experiment.id.description),
+            ("variation", self.context.parameter("variation")),
+        ]
+    }
+
+    private var question: FlagQuestion {
+        FlagQuestion(
+            context: self.context,
+            title: self.title,
+            purpose: self.say(
+                "A release gives a flag to more users step by step, and waits for time or approvals in between.",
+                "Un lanzamiento entrega un flag a más usuarios paso a paso, y entre pasos espera tiempo o aprobaciones."
+            )
+        )
+    }
+
+    private func notices(_ flag: Flag) -> HTML {
         guard let experiment = self.experiment else {
             return
-                "\(HTML.field("Flag", "key", self.context.parameter("flag"), "required list=\"flag-keys\" class=\"code\""))\(self.flagSuggestions)"
+                "\(self.question.notices(flag))\(FlagNotices(context: self.context, flag: flag).html)"
         }
-        let (key, name) = (experiment.flag.rawValue, self.context.parameter("variation"))
+        let key = flag.key.rawValue
+        let name = self.wording(for: experiment.plan).name(ofVariation: flag.onVariation)
         let text = self.tell(
             "This stops the experiment on <b>\(key)</b> and releases <b>\(name)</b>. Users are assigned anew, so some lose it until a later step.",
             "Esto detiene el experimento de <b>\(key)</b> y lanza <b>\(name)</b>. Los usuarios se reparten de nuevo: algunos la pierden hasta un paso posterior."
         )
-        return
-            "\(HTML.hidden([("experiment", experiment.id.description), ("variation", name)]))\(HTML.notice(.split, text))"
+        return .notice(.split, text)
     }
 
     var contents: HTML {
-        let words = ReleaseWords(context: self.context)
-        let plans = [
-            ("careful", self.say("Careful", "Con cuidado"), words.plan(.careful)),
-            ("quick", self.say("Quick", "Rápido"), words.plan(.quick)),
-            (
-                "regions", self.say("By region", "Por región"),
-                self.say(
-                    "One region per day, each at 100 %",
-                    "Una región por día, cada una al 100 %"
-                )
-            ),
-            (
-                "custom", self.say("Custom", "Personalizado"),
-                self.say("Your own steps", "Tus propios pasos")
-            ),
-        ].map { value, name, text -> HTML in
-            "<label><input type=\"radio\" name=\"plan\" value=\"\(value)\"\(if: value == "careful", " checked")><span><b>\(name)</b><small>\(text)</small></span></label>"
+        do {
+            return try self.chosenFlag().map(self.form) ?? self.question.html()
+        } catch {
+            return self.question.html(refusal: error)
         }
-        let steps = self.repeated(
-            [("10", "1h"), ("50", "1d"), ("100", "")],
-            blank: ("", ""),
-            id: "new-step",
-            add: self.say("Step", "Paso")
-        ) { rollout, hold in
-            """
-            \(HTML.field(self.say("Percentage", "Porcentaje"), "rollout", rollout, "inputmode=\"decimal\""))\
-            \(HTML.field(self.say("Then wait", "Luego esperar"), "hold", hold, "placeholder=\"30m, 2h, 1d\""))\
-            \(HTML.field(self.say("Approvals", "Aprobaciones"), "approvals", "", "inputmode=\"numeric\""))\
-            \(HTML.field(self.say("Evaluations", "Evaluaciones"), "evaluations", "", "inputmode=\"numeric\""))
-            """
-        }
+    }
+
+    private func form(_ flag: Flag) -> HTML {
+        let cards = ReleasePlanCards(self.context, flag: flag)
+        let guardrails = GuardrailFields(
+            context: self.context,
+            isRelease: true,
+            serversOnly: self.experiment?.plan.serversOnly == true
+        )
         return """
             <form class="fast" method="post" action="\(self.link(to: ReleaseStartAction.self))" data-edit>
-            <h1>\(self.title)</h1>\(self.readOnlyNotice(.release))
-            \(self.subject)
-            <fieldset class="plans"><legend class="field">\(self.say("How", "Cómo"))</legend>\(plans)</fieldset>
-            <div data-if="regions">\(HTML.field(self.say("Regions, in order", "Regiones, en orden"), "regions", "", "placeholder=\"AR, CO, MX\""))</div>
-            <div data-if="custom">\(steps)</div>
-            \(GuardrailFields(context: self.context, isRelease: true, serversOnly: self.experiment?.plan.serversOnly == true).html(self.experiment?.plan.guardrails ?? []))
+            \(self.flagCrumbs(flag.key))<h1>\(self.title)</h1>\(self.readOnlyNotice(.release))
+            \(HTML.hidden(self.subject))\(self.notices(flag))\(cards.html)\(ReleasePlanFields(context: self.context).html(for: flag))
+            \(guardrails.html(self.experiment?.plan.guardrails ?? []))
             \(if: self.hasChangeSets, ScheduleField(context: self.context).html())
             <div class="acts"><button class="button go"\(self.needs(.release))>\(self.say("Review and start…", "Revisar e iniciar…"))</button>
-            <a class="button" href="\(self.link(.releases))">\(self.say("Cancel", "Cancelar"))</a></div></form>
+            <a class="button" href="\(self.link(.releases))">\(self.say("Cancel", "Cancelar"))</a></div>
+            \(ReleasePlanSaveAction(context: self.context).fields)</form>\(cards.dialogs)
             """
     }
 }

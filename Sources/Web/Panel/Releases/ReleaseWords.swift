@@ -12,9 +12,8 @@ struct ReleaseWords: PanelView {
         let audience = step.audience.map(self.flagWords.audience).map {
             $0.isEmpty ? [self.say("everybody", "todos")] : $0
         }
-        let parts =
-            [step.rollout.map(self.flagWords.percent) ?? "", self.flagWords.some(step.regions)]
-            + (audience ?? [])
+        let waves = self.flagWords.audience(Audience(regions: step.regions))
+        let parts = [step.rollout.map(self.flagWords.percent) ?? ""] + waves + (audience ?? [])
         let text = parts.filter { !$0.isEmpty }.joined(separator: ", ")
         return text.isEmpty ? self.say("No change", "Sin cambio") : text
     }

@@ -28,7 +28,10 @@ struct ReleasesPage: PanelPage {
         let coming = ComingChanges(self.context)
         let waiting: HTML =
             "\(proposals.open)\(ApprovalInbox(context: self.context).html)\(coming.html)"
-        guard !self.releases.isEmpty || !coming.sets.isEmpty else {
+        let pagination = Pagination(self.context, total: self.releases.count)
+        let shown = Array(self.releases[pagination.range])
+        let timeline = ReleaseTimeline(self.context, releases: shown, coming: coming.sets)
+        guard !timeline.isEmpty else {
             let text = self.say(
                 "A release raises the percentage of a flag step by step, and waits for time or approvals in between.",
                 "Un lanzamiento sube el porcentaje de un flag paso a paso, y entre pasos espera tiempo o aprobaciones."
@@ -38,12 +41,10 @@ struct ReleasesPage: PanelPage {
                 \(self.empty(self.say("No releases yet", "Aún no hay lanzamientos"), text, action: start))\(proposals.decided)
                 """
         }
-        let pagination = Pagination(self.context, total: self.releases.count)
-        let shown = Array(self.releases[pagination.range])
         return """
             <div class="head"><h1>\(self.title)</h1>\(start)</div>\(waiting)
             \(each: shown.filter(\.isUnfinished), { RunningRelease(self.context, $0, measurements: self.measurements)?.html ?? "" })
-            \(ReleaseTimeline(context: self.context, releases: shown, coming: coming.sets).html)
+            \(timeline.html)
             \(if: !self.releases.isEmpty, pagination.footer(csv: "releases"))\(proposals.decided)
             """
     }

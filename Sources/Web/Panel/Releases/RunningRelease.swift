@@ -40,7 +40,7 @@ struct RunningRelease: PanelView {
             \(self.say("Started by", "Iniciado por")) \(self.person(release.startedBy)), \(self.format.time(release.startedAt)).</p></header>
             <ol class="stairs">\(each: release.shares.enumerated(), { self.stair($0.offset, share: $0.element) })</ol>
             <div class="cols"><div><h3>\(self.say("This step waits for", "Este paso espera"))</h3><ul class="waits">\(self.waits)</ul></div>
-            <div><h3>\(self.say("Usage of the flag so far", "Uso del flag hasta ahora"))</h3><ul class="waits">\(self.results)</ul></div></div>
+            <div>\(self.figures)</div></div>
             \(self.measurement.map(GuardrailsView(context: self.context).summary) ?? "")
             \(self.controls)</section>
             """
@@ -129,6 +129,21 @@ struct RunningRelease: PanelView {
             )
         }
         return lines
+    }
+
+    /// Guardrails and the flag's usage count different reports, so only one of them is shown.
+    private var figures: HTML {
+        guard self.release.isGuarded else {
+            let title = self.say("Usage of the flag so far", "Uso del flag hasta ahora")
+            return "<h3>\(title)</h3><ul class=\"waits\">\(self.results)</ul>"
+        }
+        let meters = GuardrailMeters(
+            context: self.context,
+            guardrails: self.release.plan.guardrails,
+            measurement: self.measurement
+        )
+        return
+            "<h3>\(self.say("Guardrails in this step", "Guardrails en este paso"))</h3>\(meters.html)"
     }
 
     private var results: [HTML] {

@@ -81,7 +81,13 @@ struct AnalyticsPage: PanelPage {
         let drawer = UsageCharts(self.context, window: self.usage.window)
         let step = self.format.duration(milliseconds: self.usage.window.stepMilliseconds)
         let legends: [(UsageMeasure, String)] = [
-            (.evaluations, self.say("in steps of \(step)", "en pasos de \(step)")),
+            (
+                .evaluations,
+                self.say(
+                    "in total; each point counts \(step)",
+                    "en total; cada punto cuenta \(step)"
+                )
+            ),
             (.errors, self.say("of evaluations", "de las evaluaciones")),
             (.latency, self.say("reported by applications", "según las aplicaciones")),
             (

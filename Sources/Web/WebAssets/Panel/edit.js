@@ -30,7 +30,8 @@ function draw(area) {
     area.after(box)
   }
   const kind = kindOf(area)
-  const entries = lines(area).map((value) => entry(kind, value))
+  // In a step of a release, * stands for everybody.
+  const entries = lines(area).map((value) => (value === '*' && area.closest('.stages') ? undefined : entry(kind, value)))
   const state = JSON.stringify([kind, area.value, entries.map(Boolean)])
   if (box.dataset.keep === state) return
   box.dataset.keep = state

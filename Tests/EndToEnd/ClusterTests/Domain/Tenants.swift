@@ -150,6 +150,18 @@ enum EveryMethod {
             _ = try await client.call(
                 UndoRequest(organization: owner, id: Revision(1), terms: ChangeTerms())
             )
+        case .releasePlans: _ = try await client.call(ReleasePlansRequest(organization: owner))
+        case .fitReleasePlan:
+            _ = try await client.call(
+                FitReleasePlanRequest(environment: place, key: FlagKey(subject), name: "quick")
+            )
+        case .saveReleasePlan:
+            let plan = ReleasePlan(steps: [ReleaseStep(rollout: .all)])
+            _ = try await client.call(
+                SaveReleasePlanRequest(organization: owner, name: "p", plan: plan)
+            )
+        case .removeReleasePlan:
+            _ = try await client.call(RemoveReleasePlanRequest(organization: owner, name: "p"))
         case .compareEnvironments:
             _ = try await client.call(CompareRequest(environment: place, other: "other"))
         case .apply:

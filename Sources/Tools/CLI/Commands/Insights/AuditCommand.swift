@@ -73,7 +73,8 @@ struct AuditCommand: AsyncParsableCommand {
     @OptionGroup var connection: ConnectionOptions
 
     private static let kinds =
-        ["flag", ChangeSet.kind] + ObjectHistoryRow.Kind.allCases.map(\.rawValue)
+        ["flag", ChangeSet.kind, NamedReleasePlan.kind]
+        + ObjectHistoryRow.Kind.allCases.map(\.rawValue)
     private static let pause = Duration.seconds(2)
 
     func run() async throws {

@@ -1,7 +1,9 @@
 internal import ArgumentParser
 internal import BanderaClient
+internal import BanderaClientProtocol
 internal import Declarative
 internal import Flags
+internal import Service
 
 /// The plan of a release: on the command line, or in a file.
 struct PlanOptions: ParsableArguments {
@@ -27,7 +29,7 @@ struct PlanOptions: ParsableArguments {
 
     /// The plan, checked.
     func checked() throws(CommandFailure) -> ReleasePlan {
-        var plan: ReleasePlan
+        let plan: ReleasePlan
         switch (self.steps, self.file) {
         case (let steps?, nil): plan = try PlanText.plan(steps)
         case (nil, let file?):
@@ -39,6 +41,12 @@ struct PlanOptions: ParsableArguments {
             )
         case (.some, .some): throw .usage(Texts.cannotCombine("--steps", "--file"))
         }
+        return try self.addingGuardrails(to: plan)
+    }
+
+    /// The plan with the guardrails of the options, checked.
+    fileprivate func addingGuardrails(to plan: ReleasePlan) throws(CommandFailure) -> ReleasePlan {
+        var plan = plan
         plan.guardrails += try self.guardrails.checked()
         if self.guardrails.serversOnly { plan.serversOnly = true }
         do throws(FlagsError) {
@@ -47,5 +55,51 @@ struct PlanOptions: ParsableArguments {
         } catch {
             throw .usage(error.message)
         }
+    }
+}
+
+/// The plan of one flag's release: a named plan, or explicit steps.
+struct FlagPlanOptions: ParsableArguments {
+    @Option(
+        name: .customLong("plan"),
+        help: ArgumentHelp(
+            "A saved release plan, or careful or quick. Steps that the flag has passed become one "
+                + "step at its current percentage. See 'bandera release plan list'.",
+            valueName: "name"
+        )
+    )
+    var name: String?
+
+    @OptionGroup var explicit: PlanOptions
+
+    /// The explicit steps, checked; `nil` for a named plan.
+    func checked() throws(CommandFailure) -> ReleasePlan? {
+        guard self.name != nil else { return try self.explicit.checked() }
+        guard self.explicit.steps == nil, self.explicit.file == nil else {
+            throw .usage(
+                Texts.cannotCombine("--plan", self.explicit.file == nil ? "--steps" : "--file")
+            )
+        }
+        return nil
+    }
+
+    /// The steps for a flag, and the revision of the flag if they depend on it.
+    ///
+    /// - Parameter explicit: the result of `checked()`.
+    func steps(
+        _ explicit: ReleasePlan?,
+        for key: FlagKey,
+        in environment: EnvironmentID,
+        _ session: ClusterSession
+    ) async throws -> (plan: ReleasePlan, basis: Revision?) {
+        guard let explicit else {
+            let fitted = try await session.client.call(
+                FitReleasePlanRequest(environment: environment, key: key, name: self.name ?? "")
+            )
+            return (try self.explicit.addingGuardrails(to: fitted.plan), fitted.flagRevision)
+        }
+        guard explicit.dependsOnAudience else { return (explicit, nil) }
+        let flag = try await session.client.getFlag(key, in: environment).flag
+        return (explicit.completed(for: flag, isTyped: self.explicit.file == nil), flag.revision)
     }
 }

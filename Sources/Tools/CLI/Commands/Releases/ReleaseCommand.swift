@@ -13,7 +13,7 @@ struct ReleaseCommand: AsyncParsableCommand {
             ReleaseControlCommand<ReleaseControls.Pause>.self,
             ReleaseControlCommand<ReleaseControls.Resume>.self,
             ReleaseControlCommand<ReleaseControls.Skip>.self,
-            ReleaseControlCommand<ReleaseControls.Abort>.self,
+            ReleaseControlCommand<ReleaseControls.Abort>.self, ReleasePlanCommand.self,
         ]
     )
 }

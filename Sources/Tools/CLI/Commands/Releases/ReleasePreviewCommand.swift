@@ -16,30 +16,24 @@ struct ReleasePreviewCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var flag: FlagArgument
-    @OptionGroup var plan: PlanOptions
+    @OptionGroup var plan: FlagPlanOptions
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
         let key = try self.flag.checked()
-        let plan = try self.connection.reading(self.plan.checked)
+        let explicit = try self.connection.reading(self.plan.checked)
         try await ClusterSession.run(
             self.connection,
             doing: Texts.cannot("preview", "a release of flag \(key)")
         ) { session in
             let environment = try session.settings.requiredEnvironment()
-            try await Self.answer(
-                plan,
-                isTyped: self.plan.file == nil,
-                of: key,
-                in: environment,
-                session
-            )
+            let (plan, _) = try await self.plan.steps(explicit, for: key, in: environment, session)
+            try await Self.answer(plan, of: key, in: environment, session)
         }
     }
 
     static func answer(
         _ plan: ReleasePlan,
-        isTyped: Bool,
         of key: FlagKey,
         in environment: EnvironmentID,
         _ session: ClusterSession
@@ -47,8 +41,7 @@ struct ReleasePreviewCommand: AsyncParsableCommand {
         let flag = try await session.client.getFlag(key, in: environment).flag
         // The first step's time begins when the flag does.
         let now = SystemClock.now
-        let preview = plan.completed(for: flag, isTyped: isTyped)
-            .preview(from: flag, startingAt: max(now, flag.start ?? now))
+        let preview = plan.preview(from: flag, startingAt: max(now, flag.start ?? now))
         let answer = ReleasePreviewAnswer(
             environment: environment,
             key: flag.key,

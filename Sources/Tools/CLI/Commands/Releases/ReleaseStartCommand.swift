@@ -15,6 +15,7 @@ struct ReleaseStartCommand: AsyncParsableCommand {
               bandera release start new_search --steps '5%:30m, 25%:1h:approvals=1, 100%'
               bandera release start new_search \\
                 --steps 'regions=MX:100%:1d, regions=CO+AR:1d, regions=*'
+              bandera release start new_search --plan careful
 
             With guardrails, a step also waits until they pass, and a breach stops the release:
 
@@ -28,7 +29,7 @@ struct ReleaseStartCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var flag: FlagArgument
-    @OptionGroup var plan: PlanOptions
+    @OptionGroup var plan: FlagPlanOptions
 
     @ArgumentParser.Flag(help: "Only show the steps and their earliest start times.")
     var preview = false
@@ -44,29 +45,28 @@ struct ReleaseStartCommand: AsyncParsableCommand {
 
     func run() async throws {
         let key = try self.flag.checked()
-        let plan = try self.connection.reading(self.plan.checked)
+        let explicit = try self.connection.reading(self.plan.checked)
         try await ClusterSession.run(
             self.connection,
             doing: Texts.cannot("start", "a release of flag \(key)")
         ) { session in
             let environment = try session.settings.requiredEnvironment()
+            let (plan, basis) = try await self.plan.steps(
+                explicit,
+                for: key,
+                in: environment,
+                session
+            )
             if self.preview {
-                try await ReleasePreviewCommand.answer(
-                    plan,
-                    isTyped: self.plan.file == nil,
-                    of: key,
-                    in: environment,
-                    session
-                )
+                try await ReleasePreviewCommand.answer(plan, of: key, in: environment, session)
                 return
             }
-            let (steps, basis) = try await self.completed(plan, for: key, in: environment, session)
             var mutation = Mutation(
                 "start",
                 "release",
                 key.rawValue,
                 in: environment,
-                .startRelease(environment, key, steps)
+                .startRelease(environment, key, plan)
             )
             mutation.basis = basis
             if session.format == .table, !plan.guardrails.isEmpty {
@@ -79,7 +79,7 @@ struct ReleaseStartCommand: AsyncParsableCommand {
             }
             let terms = self.change.terms
             guard self.turnOn,
-                let first = try await self.turningOn(key, in: environment, for: steps, session)
+                let first = try await self.turningOn(key, in: environment, for: plan, session)
             else {
                 try await mutation.run(in: session, on: terms)
                 return
@@ -109,17 +109,5 @@ extension ReleaseStartCommand {
         // A first step without a percentage keeps that of the flag.
         if plan.steps.first?.rollout != nil { patch.rollout = RolloutPercentage.none }
         return .updateFlag(environment, key, patch)
-    }
-
-    /// The plan with whole audiences, and the revision of the flag that completed it.
-    private func completed(
-        _ plan: ReleasePlan,
-        for key: FlagKey,
-        in environment: EnvironmentID,
-        _ session: ClusterSession
-    ) async throws -> (ReleasePlan, Revision?) {
-        guard plan.dependsOnAudience else { return (plan, nil) }
-        let flag = try await session.client.getFlag(key, in: environment).flag
-        return (plan.completed(for: flag, isTyped: self.plan.file == nil), flag.revision)
     }
 }

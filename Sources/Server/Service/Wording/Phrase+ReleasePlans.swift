@@ -1,0 +1,45 @@
+package import Flags
+
+/// Named release plans.
+extension Phrase {
+    static let releasePlanName = Phrase(
+        en: "the name of the release plan",
+        es: "el nombre del plan de lanzamiento"
+    )
+    static let invalidReleasePlanName = Phrase(
+        en: "a release plan needs a name of 1 to {0} characters, without spaces at its ends",
+        es:
+            "un plan de lanzamiento necesita un nombre de 1 a {0} caracteres, sin espacios en los extremos"
+    )
+    package static let lastStepHasApprovals = Phrase(
+        en:
+            "a step takes effect first and then waits: to have the last step approved, put the approvals into the step before it",
+        es:
+            "un paso primero se aplica y luego espera: para aprobar el último paso, pon las aprobaciones en el paso anterior"
+    )
+    static let releasePlanTooLarge = Phrase(
+        en: "a saved release plan can have at most {0} KiB: use fewer steps or shorter lists",
+        es:
+            "un plan de lanzamiento guardado admite hasta {0} KiB: usa menos pasos o listas más cortas"
+    )
+    static let tooManyReleasePlans = Phrase(
+        en: "an organization can save at most {0} release plans: remove one first",
+        es: "una organización puede guardar hasta {0} planes de lanzamiento: elimina uno primero"
+    )
+    static let releasePlanBuiltIn = Phrase(
+        en: "the release plan {0} is built in and cannot be changed: choose another name",
+        es: "el plan de lanzamiento {0} es predefinido y no se puede cambiar: elige otro nombre"
+    )
+    static let noReleasePlan = Phrase(
+        en: "there is no release plan {0} in {1}",
+        es: "no existe el plan de lanzamiento {0} en {1}"
+    )
+    static let releasePlansOfNobody = Phrase(
+        en: "cannot list release plans: there is no organization {0}",
+        es: "no se pueden listar los planes de lanzamiento: no existe la organización {0}"
+    )
+    static let releasePlanPassed = Phrase(
+        en: "flag {0} is already at {1} %, so the release plan {2} has no step left",
+        es: "el flag {0} ya está al {1} %, así que al plan de lanzamiento {2} no le quedan pasos"
+    )
+}
