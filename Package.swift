@@ -97,8 +97,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Service",
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
-            BanderaUsage BanderaWire Declarative Experiments FlagStore Flags Ledger PeerProtocol
-            Raft Replica TimeZones
+            BanderaUsage BanderaWire Declarative Experiments FlagStore Flags Ledger Notifications
+            PeerProtocol Raft Replica TimeZones
             """
         ),
         library(
@@ -139,8 +139,8 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Panel",
             """
             BanderaClientProtocol BanderaCrypto BanderaReleases BanderaUsage BanderaValues
-            BanderaWire Declarative Drills Experiments FlagStore Flags Gateway Ledger Markup OpenID
-            Service Spreadsheets TimeZones WebAssets
+            BanderaWire Declarative Drills Experiments FlagStore Flags Gateway Ledger Markup
+            Notifications OpenID Service Spreadsheets TimeZones WebAssets
             """
         ),
     ],
@@ -182,7 +182,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
             BanderaReleases BanderaTLS BanderaUsage BanderaValues BanderaWire Declarative
             DrillRunner Drills Experiments FlagStore Flags LocalCluster Logging MCP Markup Node
-            Service ServiceLifecycle Spreadsheets TimeZones UnixSignals
+            Notifications Service ServiceLifecycle Spreadsheets TimeZones UnixSignals
             """,
             embeds: "drills"
         ),

@@ -9,6 +9,8 @@ package struct OutgoingRequest: Sendable {
     package var needsResponseBody = true
     /// For HTTP Basic authentication.
     package var credentials: (user: String, password: String)?
+    /// Set for a receiver that is not trusted: limits its addresses, and omits the body of the response.
+    package var destinations: DestinationPolicy?
 
     package init(_ url: RemoteURL) { self.url = url }
 }
@@ -21,6 +23,9 @@ package struct IncomingResponse: Sendable {
 
 /// Why a request got no response.
 package struct WebClientError: Error {
+    /// The message if a ``DestinationPolicy`` refuses the receiver.
+    package static let notAllowed = "the address is not allowed"
+
     package let message: String
     /// Whether a mail server has read the message and rejected it permanently.
     package let isContentRejected: Bool

@@ -14,6 +14,10 @@ extension WebClient {
         try handle.set(credentials: request.credentials)
         try handle.set(CURLOPT_COPYPOSTFIELDS, text: request.body)
         try handle.set(CURLOPT_HTTPHEADER, lines: request.headers.map { "\($0.name): \($0.value)" })
+        if let policy = request.destinations {
+            let status = try GuardedTransfer(policy, to: url).perform(handle)
+            return IncomingResponse(status: status, body: [])
+        }
         var body: [UInt8] = []
         let code = request.needsResponseBody ? handle.perform(into: &body) : handle.perform()
         guard code != CURLE_WRITE_ERROR else {

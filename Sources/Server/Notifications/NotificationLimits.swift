@@ -2,7 +2,7 @@
 package enum NotificationLimits {
     /// Channels in the configuration of a node.
     static let channelsMax = 64
-    static let nameBytesMax = 64
+    package static let nameBytesMax = 64
     static let recipientsMax = 50
     static let signingKeyBytesMin = 16
     /// Of a file with a secret.
@@ -34,9 +34,26 @@ package enum NotificationLimits {
     /// Older events are dropped.
     static let ageMax: Int64 = 86_400_000
     /// How often a cursor is stored that has only passed unwanted rows.
-    static let cursorInterval: Int64 = 60_000
+    package static let cursorInterval: Int64 = 60_000
     /// How often open incidents are sent to Alertmanager again.
     package static let refreshInterval: Int64 = 60_000
     /// After this time, Alertmanager resolves an alert that was not sent again.
     static let alertLifetime: Int64 = 3_600_000
+
+    /// Channels of one organization.
+    package static let tenantChannelsMax = 20
+    package static let tenantRecipientsMax = 20
+    static let tenantSecretBytesMax = 256
+    /// Entries in the log of one channel of an organization.
+    package static let tenantDeliveriesMax = 30
+    /// Events that a failing channel of an organization reads for one attempt.
+    package static let tenantRetryPageMax = 10
+    /// Test messages of one organization on one node, per minute.
+    package static let tenantTestsMax = 10
+    /// Channels of organizations that send at the same time: so many failing ones, and so many others.
+    package static let tenantSendersMax = 128
+    /// The same for one organization, both together.
+    package static let sendersPerTenantMax = 8
+    /// Entries of `allow` and of `deny`, each.
+    static let destinationRulesMax = 1_000
 }

@@ -2,6 +2,7 @@ package import BanderaClientProtocol
 package import BanderaWire
 package import FlagStore
 internal import Flags
+package import Notifications
 internal import PeerProtocol
 internal import Raft
 internal import Replica
@@ -10,6 +11,8 @@ internal import Replica
 package protocol ChannelSource: AnyObject, Sendable {
     /// Probable mistakes in the settings of one channel, or of all.
     func warnings(in store: FlagStore, about name: String?) -> [String]
+    /// The operator's settings for the channels of organizations.
+    var tenants: TenantSettings { get }
 }
 
 /// Channels, incidents and the delivery log.

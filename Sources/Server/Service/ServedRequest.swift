@@ -4,6 +4,7 @@ package import BanderaWire
 package import FlagStore
 package import Flags
 package import Ledger
+package import Notifications
 package import PeerProtocol
 package import Replica
 package import TimeZones
@@ -65,6 +66,8 @@ package enum NodeWork: Sendable {
     case diskUse
     /// Send a test message to the notification channel with this name.
     case testChannel(String)
+    /// The same for a channel of an organization.
+    case testTenantChannel(TenantChannel)
     /// Count what an SDK reports.
     case count(UsageReport)
     /// Store a one-time link to the panel for the caller.

@@ -102,6 +102,8 @@ schema = (
     # These change the whole cluster: nodes, certificates, tokens of super admins.
     .exclude(path_regex="^/(cluster|tokens)", method=["POST", "DELETE"])
     .exclude(operation_id=["removeOrganization", "removeEnvironment"])
+    # A node must not send messages to generated hosts.
+    .exclude(operation_id=["putChannel", "testChannel"])
     # Streams do not end.
     .exclude(path_regex="/events$")
 )

@@ -28,6 +28,7 @@ struct AccessTableTests {
         ])
         let releaseManager = developer.union([.saveReleasePlan, .removeReleasePlan])
         let administrator = releaseManager.union([.callCounts])
+            .union([.channels, .putChannel, .removeChannel, .testChannel])
         return [
             .clientSDK: everybody.union([.reportUsage]),
             .serverSDK: everybody.union(
@@ -272,6 +273,11 @@ struct AccessTableTests {
         case .signInLink: SignInLinkRequest().encode()
         case .notifications: NotificationsRequest().encode()
         case .testNotification: TestNotificationRequest(channel: "ops").encode()
+        case .channels: ChannelsRequest(organization: organization).encode()
+        case .putChannel:
+            PutChannelRequest(organization: organization, name: "ops", kind: "slack").encode()
+        case .removeChannel: RemoveChannelRequest(organization: organization, name: "ops").encode()
+        case .testChannel: TestChannelRequest(organization: organization, name: "ops").encode()
         case .whoAmI: WhoAmIRequest().encode()
         case .status: StatusRequest().encode()
         case .topology: TopologyRequest().encode()

@@ -315,6 +315,23 @@ struct RoleTableSamples {
         "notification status": { _ in [.notifications(NotificationsRequest())] },
         "notification log": { _ in [.notifications(NotificationsRequest())] },
         "notification test": { _ in [.testNotification(TestNotificationRequest(channel: "ops"))] },
+        "notification channel list": {
+            [.channels(ChannelsRequest(organization: $0.organization))]
+        },
+        "notification channel log": { [.channels(ChannelsRequest(organization: $0.organization))] },
+        "notification channel put": {
+            [
+                .putChannel(
+                    PutChannelRequest(organization: $0.organization, name: "ops", kind: "slack")
+                )
+            ]
+        },
+        "notification channel remove": {
+            [.removeChannel(RemoveChannelRequest(organization: $0.organization, name: "ops"))]
+        },
+        "notification channel test": {
+            [.testChannel(TestChannelRequest(organization: $0.organization, name: "ops"))]
+        },
         "cluster promote": Self.administer(.promote(1)),
         "cluster remove": Self.administer(.remove(1)),
         "cluster replace": Self.administer(.replace(1, with: 2)),

@@ -4,6 +4,7 @@
 
 #include <stdint.h>
 #include "bandera/client/v1/changes.pb-c.h"
+#include "bandera/client/v1/channels.pb-c.h"
 #include "bandera/client/v1/client.pb-c.h"
 #include "bandera/client/v1/copies.pb-c.h"
 #include "bandera/client/v1/notifications.pb-c.h"

@@ -201,6 +201,7 @@ extension ClientLoop {
             let folder = self.surroundings.dataFolder
             self.compute(call, for: "") { DiskUseResponse(measuring: folder) }
         case .testChannel(let name): try self.testChannel(name, for: call)
+        case .testTenantChannel(let channel): try self.test(channel, for: call)
         case .createSignInLink: try self.createSignInLink(for: call, caller)
         case .wait(let request, let milliseconds):
             try self.wait(for: request, milliseconds: milliseconds, call)

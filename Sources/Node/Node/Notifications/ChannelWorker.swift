@@ -55,26 +55,16 @@ struct ChannelWorker {
             let page = await self.host.events(
                 self.channel.filter,
                 after: self.progress.cursor,
-                through: revision
+                through: revision,
+                limit: NotificationLimits.pageMax
             )
         else { return }
-        var queue = page.items[...]
-        if let dropped = self.progress.dropExpired(&queue, now: self.host.now) {
-            self.host.report(dropped)
+        let (host, channel) = (self.host, self.channel)
+        let waiting = await self.progress.send(page, batchMax: channel.batchMax, on: host) {
+            await host.send($0, to: channel)
         }
-        // A short round saves often, and stops soon when another node takes over.
-        let end = ContinuousClock.now + .milliseconds(NotificationLimits.interval)
-        for _ in 0..<NotificationLimits.roundAttemptsMax {
-            guard let batch = EventBatch(queue.prefix(self.channel.batchMax)),
-                await self.attempt(batch)
-            else { break }
-            queue.removeFirst(batch.events.count)
-            if end < .now { break }
-        }
-        self.host.metrics.setOldest(queue.first?.time, of: self.channel.name)
-        guard queue.isEmpty else { return }
-        self.progress.skip(to: page.end)
-        if !page.hasMore { self.drained = revision }
+        self.host.metrics.setOldest(waiting?.time, of: channel.name)
+        if waiting == nil, !page.hasMore { self.drained = revision }
     }
 
     private mutating func reportLeaderLoss(_ cluster: ClusterObservation, isSender: Bool) async {
@@ -108,12 +98,46 @@ struct ChannelWorker {
         )
     }
 
-    /// - Returns: whether the batch needs no further attempt.
     private mutating func attempt(_ batch: EventBatch) async -> Bool {
         let failure = await self.host.send(batch, to: self.channel)
+        return self.progress.finish(batch, failure: failure, on: self.host)
+    }
+}
+
+extension ChannelProgress {
+    /// Makes one round of attempts.
+    ///
+    /// - Returns: the first event of the page that still waits.
+    mutating func send(
+        _ page: FeedPage<NotificationEvent>,
+        batchMax: Int,
+        on host: NotificationHost,
+        attempt: (EventBatch) async -> DeliveryFailure?
+    ) async -> NotificationEvent? {
+        var queue = page.items[...]
+        if let dropped = self.dropExpired(&queue, now: host.now) { host.report(dropped) }
+        // A short round saves often, and stops soon when another node takes over.
+        let end = ContinuousClock.now + .milliseconds(NotificationLimits.interval)
+        for _ in 0..<NotificationLimits.roundAttemptsMax {
+            guard let batch = EventBatch(queue.prefix(batchMax)) else { break }
+            let failure = await attempt(batch)
+            guard self.finish(batch, failure: failure, on: host) else { break }
+            queue.removeFirst(batch.events.count)
+            if end < .now { break }
+        }
+        if queue.isEmpty { self.skip(to: page.end) }
+        return queue.first
+    }
+
+    /// - Returns: whether the batch needs no further attempt.
+    fileprivate mutating func finish(
+        _ batch: EventBatch,
+        failure: DeliveryFailure?,
+        on host: NotificationHost
+    ) -> Bool {
         guard !Task.isCancelled else { return false }
-        let delivery = self.progress.attempted(batch, failure: failure, now: self.host.now)
-        self.host.report(delivery)
+        let delivery = self.attempted(batch, failure: failure, now: host.now)
+        host.report(delivery)
         return delivery.result != .failed
     }
 }

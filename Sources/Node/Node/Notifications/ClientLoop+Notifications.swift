@@ -37,10 +37,9 @@ extension ClientLoop {
         self.ask(pending) { .nodes($0) }
     }
 
-    func submit(_ change: NotificationChange, then proceed: @escaping (Bool) -> Void) {
+    func submit(notifying command: Command, then proceed: @escaping (Bool) -> Void) {
         guard self.hasNotifications else { return proceed(false) }
-        let write = WriteRequest(command: .cluster(ClusterCommand(.notifications(change))))
-        self.submitOwn(write, .background(proceed))
+        self.submitOwn(WriteRequest(command: command), .background(proceed))
     }
 
     func testChannel(_ name: String, for call: any ServiceCall) throws(Status) {
@@ -62,7 +61,19 @@ extension ClientLoop {
         ) {
             call.answer(TestNotificationResponse(delivery: $0, warnings: warnings))
         }
-        if let answer { notifier.test(channel, answer) }
+        if let answer { notifier.test(.configured(channel), answer) }
+    }
+
+    func test(_ channel: TenantChannel, for call: any ServiceCall) throws(Status) {
+        let notifier = self.surroundings.notifier
+        try notifier.tenantTestRate.admit(channel.organization, now: self.now)
+        let answer = self.awaitAnswer(
+            to: call,
+            about: channel.organization,
+            among: notifier.tenantTestCalls,
+            otherwise: Status(code: .unavailable, message: "too many tests are running; try again")
+        ) { call.answer(TestNotificationResponse(delivery: $0)) }
+        if let answer { notifier.test(.tenant(channel), answer) }
     }
 
     private func expiringCertificates(drill: String) -> [NodeIncident] {

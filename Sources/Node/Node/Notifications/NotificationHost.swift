@@ -15,6 +15,8 @@ internal import WebClient
 struct NotificationHost: Sendable {
     let loop: NIOLoopBound<ClientLoop>
     let node: ClientLoop.Surroundings
+    /// The organization whose channel it serves; empty for the operator's channels.
+    var organization = ""
 
     var id: UInt64 { self.node.local.id.rawValue }
     var now: Timestamp { self.node.time.now }
@@ -27,8 +29,34 @@ struct NotificationHost: Sendable {
         }
     }
 
+    /// The state that this node has applied; `nil` if the node stops.
+    func store() async -> FlagStore? {
+        await Self.wait(otherwise: nil) { done in
+            self.loop.eventLoop.execute { done(self.loop.value.store) }
+        }
+    }
+
     /// - Returns: whether the change is known to be committed.
     func write(_ change: NotificationChange) async -> Bool {
+        await self.write(command: .cluster(ClusterCommand(.notifications(change))))
+    }
+
+    /// - Returns: whether the change is known to be committed.
+    func write(_ change: ResourceChange) async -> Bool {
+        await self.write(command: .tenancy(TenancyCommand(kind: .changeResources(change))))
+    }
+
+    /// Adds progress to the log of an organization's channel.
+    ///
+    /// - Returns: whether it is committed, or the channel was removed.
+    func write(_ progress: NotificationProgress, of channel: TenantChannel) async -> Bool {
+        guard let store = await self.store() else { return false }
+        guard store.channel(channel.name, of: channel.organization)?.created == channel.created
+        else { return true }
+        return await self.write(ChannelLog(of: channel, in: store).recording(progress))
+    }
+
+    private func write(command: Command) async -> Bool {
         await Self.wait(otherwise: false) { done in
             self.loop.eventLoop.execute {
                 // A write that a leader took before it lost its quorum has no result until there is a new
@@ -36,7 +64,7 @@ struct NotificationHost: Sendable {
                 let timeout = self.loop.eventLoop.scheduleTask(
                     in: .milliseconds(NotificationLimits.writeTimeout)
                 ) { done(false) }
-                self.loop.value.submit(change) { isCommitted in
+                self.loop.value.submit(notifying: command) { isCommitted in
                     timeout.cancel()
                     done(isCommitted)
                 }
@@ -48,23 +76,28 @@ struct NotificationHost: Sendable {
     func events(
         _ filter: EventFilter,
         after cursor: UInt64,
-        through revision: Revision
+        through revision: Revision,
+        limit: Int
     ) async -> FeedPage<NotificationEvent>? {
-        let store: FlagStore? = await Self.wait(otherwise: nil) { done in
-            self.loop.eventLoop.execute { done(self.loop.value.store) }
+        guard let store = await self.store() else { return nil }
+        return await self.readHistory(of: store) { ledger in
+            try ledger.feed(kinds: filter.rowKinds, after: cursor, through: revision, limit: limit)
+            {
+                filter.event(of: $0, parts: $1)
+            }.withImpacts(store, ledger)
         }
-        guard let store else { return nil }
-        return await Self.wait(otherwise: nil) { done in
+    }
+
+    /// Reads the records once they hold what `store` does; `nil` if they cannot be read now.
+    func readHistory<Found: Sendable>(
+        of store: FlagStore,
+        _ find: @escaping @Sendable (Ledger) throws -> Found
+    ) async -> Found? {
+        await Self.wait(otherwise: nil) { (done: @escaping @Sendable (Found?) -> Void) in
             let read = LedgerThread.Read(atLeast: store.applied) { ledger in
                 guard let ledger else { return done(nil) }
                 do {
-                    let page = try ledger.feed(
-                        kinds: filter.rowKinds,
-                        after: cursor,
-                        through: revision,
-                        limit: NotificationLimits.pageMax
-                    ) { filter.event(of: $0, parts: $1) }
-                    done(page.withImpacts(store, ledger))
+                    done(try find(ledger))
                 } catch {
                     self.node.logger.error(
                         "cannot read the history for notifications",
@@ -106,13 +139,33 @@ struct NotificationHost: Sendable {
         }
     }
 
+    /// The same for a channel of an organization, under the operator's current settings.
+    func send(_ batch: EventBatch, to channel: TenantChannel) async -> DeliveryFailure? {
+        let tenants = self.node.notifier.tenants
+        guard let settings = try? channel.settings(tenants) else {
+            return channel.refusal(under: tenants)
+        }
+        return await self.send(batch, to: settings)
+    }
+
+    /// The host for the channels of an organization.
+    func serving(_ organization: String) -> NotificationHost {
+        NotificationHost(loop: self.loop, node: self.node, organization: organization)
+    }
+
     /// Counts and logs an attempt.
     func report(_ delivery: NotificationDelivery) {
-        self.metrics.count(delivery)
-        let metadata: Logger.Metadata = [
+        var metadata: Logger.Metadata = [
             "channel": "\(delivery.channel)", "id": "\(delivery.id)", "event": "\(delivery.event)",
             "count": .stringConvertible(delivery.count), "error": "\(delivery.error)",
         ]
+        guard self.organization.isEmpty else {
+            // A tenant's receiver is no fault of the cluster.
+            metadata["organization"] = "\(self.organization)"
+            metadata["result"] = "\(delivery.result.rawValue)"
+            return self.node.logger.debug("notification of an organization", metadata: metadata)
+        }
+        self.metrics.count(delivery)
         switch delivery.result {
         case .delivered: self.node.logger.debug("notification delivered", metadata: metadata)
         case .failed: self.node.logger.warning("notification failed", metadata: metadata)

@@ -13,20 +13,28 @@ internal import Synchronization
 /// Each channel has its own task, which gets the latest observation whenever it is idle. A slow receiver
 /// therefore delays no other channel.
 final class Notifier: Sendable {
-    private typealias Test = (channel: ChannelSettings, answer: AwaitedAnswer<NotificationDelivery>)
+    /// The channel of a test message.
+    enum TestTarget: Sendable {
+        case configured(ChannelSettings)
+        case tenant(TenantChannel)
+    }
+
+    private typealias Test = (target: TestTarget, answer: AwaitedAnswer<NotificationDelivery>)
     private typealias Observations = AsyncStream<ClusterObservation>
 
     let settings: Mutex<NotificationSettings>
     let metrics = NotificationMetrics()
     /// Limits the tests that run at the same time.
     let testCalls = WaitingCalls()
+    let tenantTestCalls = WaitingCalls()
+    let tenantTestRate = ChannelTestRate()
     private let tests = AsyncStream<Test>.makeStream()
 
     init(_ settings: NotificationSettings) { self.settings = Mutex(settings) }
 
     /// Sends a test message, and answers with the result.
-    func test(_ channel: ChannelSettings, _ answer: AwaitedAnswer<NotificationDelivery>) {
-        guard case .terminated = self.tests.continuation.yield((channel, answer)) else { return }
+    func test(_ target: TestTarget, _ answer: AwaitedAnswer<NotificationDelivery>) {
+        guard case .terminated = self.tests.continuation.yield((target, answer)) else { return }
         answer.fulfil { () throws(Status) in throw .answersStopped }
     }
 
@@ -36,11 +44,14 @@ final class Notifier: Sendable {
             let incidents = Observations.makeStream(bufferingPolicy: .bufferingNewest(1))
             group.addTask { await self.replicateChanges(incidents.stream, host) }
             group.addTask { await self.runTests(host) }
+            let tenants = Observations.makeStream(bufferingPolicy: .bufferingNewest(1))
+            group.addTask { await TenantDispatcher.run(tenants.stream, on: host) }
             var workers: [String: Observations.Continuation] = [:]
             repeat {
                 guard let observation = await host.observe() else { continue }
                 self.metrics.observe(observation)
                 incidents.continuation.yield(observation)
+                tenants.continuation.yield(observation)
                 for name in workers.keys where observation.settings[name] == nil {
                     workers.removeValue(forKey: name)?.finish()
                 }
@@ -78,37 +89,44 @@ final class Notifier: Sendable {
 
     private func runTests(_ host: NotificationHost) async {
         await withDiscardingTaskGroup { group in
-            for await (channel, answer) in self.tests.stream {
-                group.addTask {
-                    let id = "test-\(String(UInt64.random(in: 0...UInt64.max), radix: 16))"
-                    let batch = EventBatch(
-                        NotificationEvent(id: id, .test(node: host.id), at: host.now)
-                    )
-                    let failure = await host.send(batch, to: channel)
-                    let delivery = batch.delivery(
-                        to: channel.name,
-                        from: host.id,
-                        failure: failure,
-                        now: host.now
-                    )
-                    host.report(delivery)
-                    answer.fulfil { delivery }
-                    _ = await host.write(
-                        .progress(
-                            NotificationProgress(
-                                channel: channel.name,
-                                cursor: 0,
-                                deliveries: [delivery]
-                            )
-                        )
-                    )
-                }
+            for await (target, answer) in self.tests.stream {
+                group.addTask { await self.runTest(target, answer, host) }
             }
+        }
+    }
+
+    private func runTest(
+        _ target: TestTarget,
+        _ answer: AwaitedAnswer<NotificationDelivery>,
+        _ host: NotificationHost
+    ) async {
+        let id = "test-\(String(UInt64.random(in: 0...UInt64.max), radix: 16))"
+        let batch = EventBatch(NotificationEvent(id: id, .test(node: host.id), at: host.now))
+        func result(_ failure: DeliveryFailure?, of name: String) -> NotificationProgress {
+            let delivery = batch.delivery(to: name, from: host.id, failure: failure, now: host.now)
+            return NotificationProgress(channel: name, cursor: 0, deliveries: [delivery])
+        }
+        switch target {
+        case .configured(let channel):
+            let progress = result(await host.send(batch, to: channel), of: channel.name)
+            host.report(progress.deliveries[0])
+            answer.fulfil { progress.deliveries[0] }
+            _ = await host.write(.progress(progress))
+        case .tenant(let channel):
+            let progress = result(await host.send(batch, to: channel), of: channel.name)
+            host.serving(channel.organization).report(progress.deliveries[0])
+            // The second write follows a conflict with a delivery.
+            if await !host.write(progress, of: channel) {
+                _ = await host.write(progress, of: channel)
+            }
+            answer.fulfil { progress.deliveries[0] }
         }
     }
 }
 
 extension Notifier: ChannelSource {
+    var tenants: TenantSettings { self.settings.withLock { $0.tenants } }
+
     func warnings(in store: FlagStore, about name: String?) -> [String] {
         let channels = self.settings.withLock { $0.channels }.filter {
             name == nil || $0.name == name

@@ -396,27 +396,6 @@ extension TransferResponse: JSONAnswer {
     }
 }
 
-extension StartBackupResponse: JSONAnswer {
-    package func write(to json: inout JSONWriter) {
-        json.beginObject()
-        json.member("id", self.id)
-        json.member("cluster", self.cluster)
-        json.member("version", self.version)
-        json.member("started_at", self.startedAt)
-        json.endObject()
-    }
-}
-
-extension ReadBackupResponse: JSONAnswer {
-    package func write(to json: inout JSONWriter) {
-        json.beginObject()
-        if self.size != 0 { json.member("size", self.size) }
-        if self.revision != .zero { json.member("revision", self.revision.rawValue) }
-        if self.checksum != 0 { json.member("checksum", self.checksum) }
-        json.endObject()
-    }
-}
-
 extension NotificationsResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
@@ -435,6 +414,54 @@ extension TestNotificationResponse: JSONAnswer {
         json.beginObject()
         json.member("delivery", self.delivery.document)
         if self.warnings != [] { json.member("warnings", self.warnings) }
+        json.endObject()
+    }
+}
+
+extension ChannelsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("channels", self.channels)
+        json.member("can_send_email", self.canSendEmail)
+        json.endObject()
+    }
+}
+
+extension ChannelSummary: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("name", self.name)
+        json.member("kind", self.kind)
+        if self.origin != "" { json.member("origin", self.origin) }
+        if self.recipients != [] { json.member("recipients", self.recipients) }
+        json.member("events", self.events)
+        if self.environments != [] { json.member("environments", self.environments) }
+        json.member("language", self.language)
+        json.member("disabled", self.isDisabled)
+        json.member("revision", self.revision.rawValue)
+        json.member("deliveries", self.deliveries)
+        json.endObject()
+    }
+}
+
+extension StartBackupResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("id", self.id)
+        json.member("cluster", self.cluster)
+        json.member("version", self.version)
+        json.member("started_at", self.startedAt)
+        json.endObject()
+    }
+}
+
+extension ReadBackupResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        if self.size != 0 { json.member("size", self.size) }
+        if self.revision != .zero { json.member("revision", self.revision.rawValue) }
+        if self.checksum != 0 { json.member("checksum", self.checksum) }
         json.endObject()
     }
 }

@@ -78,5 +78,6 @@ enum ListMax {
     static let fileText = 1_000
     static let objectChange = 125_000
     static let requiredRight = 1_024
+    static let channelSummary = 1_024
     static let namedReleasePlan = 256
 }

@@ -217,6 +217,33 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``TransferRequest`` → ``TransferResponse``.
     case transfer = "bandera.v1.Changes/Transfer"
+    /// The notification channels, the open incidents and the delivery log.
+    ///
+    /// ``NotificationsRequest`` → ``NotificationsResponse``.
+    case notifications = "bandera.v1.Notifications/List"
+    /// Send a test message from the node that answers, once.
+    ///
+    /// ``TestNotificationRequest`` → ``TestNotificationResponse``.
+    case testNotification = "bandera.v1.Notifications/Test"
+    /// The notification channels of an organization with their latest deliveries, without
+    /// secrets.
+    ///
+    /// ``ChannelsRequest`` → ``ChannelsResponse``.
+    case channels = "bandera.v1.Channels/List"
+    /// Create or replace a notification channel.
+    ///
+    /// An omitted URL or secret keeps its value.
+    ///
+    /// ``PutChannelRequest`` → ``WriteResponse``.
+    case putChannel = "bandera.v1.Channels/Put"
+    /// Remove a notification channel with its pending messages and its log.
+    ///
+    /// ``RemoveChannelRequest`` → ``WriteResponse``.
+    case removeChannel = "bandera.v1.Channels/Remove"
+    /// Send a test message to a notification channel, once.
+    ///
+    /// ``TestChannelRequest`` → ``TestNotificationResponse``.
+    case testChannel = "bandera.v1.Channels/Test"
     /// Starts a copy of the record store that contains every write acknowledged before this
     /// call.
     ///
@@ -228,14 +255,6 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``ReadBackupRequest`` → ``ReadBackupResponse``.
     case readBackup = "bandera.v1.Backups/Read"
-    /// The notification channels, the open incidents and the delivery log.
-    ///
-    /// ``NotificationsRequest`` → ``NotificationsResponse``.
-    case notifications = "bandera.v1.Notifications/List"
-    /// Send a test message from the node that answers, once.
-    ///
-    /// ``TestNotificationRequest`` → ``TestNotificationResponse``.
-    case testNotification = "bandera.v1.Notifications/Test"
     /// The built-in release plans, and then the saved ones by name.
     ///
     /// ``ReleasePlansRequest`` → ``ReleasePlansResponse``.
@@ -308,10 +327,14 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .changeSets: ChangeSetsRequest.self
         case .inbox: InboxRequest.self
         case .transfer: TransferRequest.self
-        case .startBackup: StartBackupRequest.self
-        case .readBackup: ReadBackupRequest.self
         case .notifications: NotificationsRequest.self
         case .testNotification: TestNotificationRequest.self
+        case .channels: ChannelsRequest.self
+        case .putChannel: PutChannelRequest.self
+        case .removeChannel: RemoveChannelRequest.self
+        case .testChannel: TestChannelRequest.self
+        case .startBackup: StartBackupRequest.self
+        case .readBackup: ReadBackupRequest.self
         case .releasePlans: ReleasePlansRequest.self
         case .fitReleasePlan: FitReleasePlanRequest.self
         case .saveReleasePlan: SaveReleasePlanRequest.self
@@ -323,7 +346,8 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     package var isWrite: Bool {
         switch self {
         case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .apply,
-            .testNotification, .saveReleasePlan, .removeReleasePlan:
+            .testNotification, .putChannel, .removeChannel, .testChannel, .saveReleasePlan,
+            .removeReleasePlan:
             true
         default: false
         }
@@ -380,10 +404,14 @@ package enum MethodCall: Hashable, Sendable {
     case changeSets(ChangeSetsRequest)
     case inbox(InboxRequest)
     case transfer(TransferRequest)
-    case startBackup(StartBackupRequest)
-    case readBackup(ReadBackupRequest)
     case notifications(NotificationsRequest)
     case testNotification(TestNotificationRequest)
+    case channels(ChannelsRequest)
+    case putChannel(PutChannelRequest)
+    case removeChannel(RemoveChannelRequest)
+    case testChannel(TestChannelRequest)
+    case startBackup(StartBackupRequest)
+    case readBackup(ReadBackupRequest)
     case releasePlans(ReleasePlansRequest)
     case fitReleasePlan(FitReleasePlanRequest)
     case saveReleasePlan(SaveReleasePlanRequest)
@@ -440,10 +468,14 @@ package enum MethodCall: Hashable, Sendable {
         case .changeSets: self = .changeSets(try ChangeSetsRequest.decode(body))
         case .inbox: self = .inbox(try InboxRequest.decode(body))
         case .transfer: self = .transfer(try TransferRequest.decode(body))
-        case .startBackup: self = .startBackup(try StartBackupRequest.decode(body))
-        case .readBackup: self = .readBackup(try ReadBackupRequest.decode(body))
         case .notifications: self = .notifications(try NotificationsRequest.decode(body))
         case .testNotification: self = .testNotification(try TestNotificationRequest.decode(body))
+        case .channels: self = .channels(try ChannelsRequest.decode(body))
+        case .putChannel: self = .putChannel(try PutChannelRequest.decode(body))
+        case .removeChannel: self = .removeChannel(try RemoveChannelRequest.decode(body))
+        case .testChannel: self = .testChannel(try TestChannelRequest.decode(body))
+        case .startBackup: self = .startBackup(try StartBackupRequest.decode(body))
+        case .readBackup: self = .readBackup(try ReadBackupRequest.decode(body))
         case .releasePlans: self = .releasePlans(try ReleasePlansRequest.decode(body))
         case .fitReleasePlan: self = .fitReleasePlan(try FitReleasePlanRequest.decode(body))
         case .saveReleasePlan: self = .saveReleasePlan(try SaveReleasePlanRequest.decode(body))
@@ -503,10 +535,14 @@ package enum MethodCall: Hashable, Sendable {
         case .changeSets(let request): request
         case .inbox(let request): request
         case .transfer(let request): request
-        case .startBackup(let request): request
-        case .readBackup(let request): request
         case .notifications(let request): request
         case .testNotification(let request): request
+        case .channels(let request): request
+        case .putChannel(let request): request
+        case .removeChannel(let request): request
+        case .testChannel(let request): request
+        case .startBackup(let request): request
+        case .readBackup(let request): request
         case .releasePlans(let request): request
         case .fitReleasePlan(let request): request
         case .saveReleasePlan(let request): request
@@ -565,10 +601,14 @@ package enum MethodCall: Hashable, Sendable {
         case .changeSets(let request): request.question(own: own)
         case .inbox(let request): request.question(own: own)
         case .transfer(let request): request.question(own: own)
-        case .startBackup(let request): request.question(own: own)
-        case .readBackup(let request): request.question(own: own)
         case .notifications(let request): request.question(own: own)
         case .testNotification(let request): request.question(own: own)
+        case .channels(let request): request.question(own: own)
+        case .putChannel(let request): request.question(own: own)
+        case .removeChannel(let request): request.question(own: own)
+        case .testChannel(let request): request.question(own: own)
+        case .startBackup(let request): request.question(own: own)
+        case .readBackup(let request): request.question(own: own)
         case .releasePlans(let request): request.question(own: own)
         case .fitReleasePlan(let request): request.question(own: own)
         case .saveReleasePlan(let request): request.question(own: own)
@@ -1319,28 +1359,6 @@ extension TransferRequest: MethodRequest {
 
 extension TransferRequest: JSONRequest {}
 
-extension StartBackupRequest: MethodRequest {
-    package typealias Answer = StartBackupResponse
-    package static let method = ClientMethod.startBackup
-
-    package func question(own: Authority) -> AccessQuestion {
-        AccessQuestion(.manageCluster)
-    }
-}
-
-extension StartBackupRequest: JSONRequest {}
-
-extension ReadBackupRequest: MethodRequest {
-    package typealias Answer = ReadBackupResponse
-    package static let method = ClientMethod.readBackup
-
-    package func question(own: Authority) -> AccessQuestion {
-        AccessQuestion(.manageCluster)
-    }
-}
-
-extension ReadBackupRequest: JSONRequest {}
-
 extension NotificationsRequest: MethodRequest {
     package typealias Answer = NotificationsResponse
     package static let method = ClientMethod.notifications
@@ -1364,6 +1382,74 @@ extension TestNotificationRequest: MethodRequest {
 }
 
 extension TestNotificationRequest: JSONRequest {}
+
+extension ChannelsRequest: MethodRequest {
+    package typealias Answer = ChannelsResponse
+    package static let method = ClientMethod.channels
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readAccess, organization: self.organization)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension ChannelsRequest: JSONRequest {}
+
+extension PutChannelRequest: MethodRequest {
+    package typealias Answer = WriteResponse
+    package static let method = ClientMethod.putChannel
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageAccess, organization: self.organization)
+    }
+}
+
+extension PutChannelRequest: JSONRequest {}
+
+extension RemoveChannelRequest: MethodRequest {
+    package typealias Answer = WriteResponse
+    package static let method = ClientMethod.removeChannel
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageAccess, organization: self.organization)
+    }
+}
+
+extension RemoveChannelRequest: JSONRequest {}
+
+extension TestChannelRequest: MethodRequest {
+    package typealias Answer = TestNotificationResponse
+    package static let method = ClientMethod.testChannel
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageAccess, organization: self.organization)
+    }
+}
+
+extension TestChannelRequest: JSONRequest {}
+
+extension StartBackupRequest: MethodRequest {
+    package typealias Answer = StartBackupResponse
+    package static let method = ClientMethod.startBackup
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension StartBackupRequest: JSONRequest {}
+
+extension ReadBackupRequest: MethodRequest {
+    package typealias Answer = ReadBackupResponse
+    package static let method = ClientMethod.readBackup
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageCluster)
+    }
+}
+
+extension ReadBackupRequest: JSONRequest {}
 
 extension ReleasePlansRequest: MethodRequest {
     package typealias Answer = ReleasePlansResponse

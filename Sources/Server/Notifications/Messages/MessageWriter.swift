@@ -87,6 +87,7 @@ package struct MessageWriter: Sendable {
         request.headers = [("Content-Type", "application/json")] + headers
         request.credentials = self.channel.credentials
         request.needsResponseBody = false
+        request.destinations = self.channel.destinations
         return .request(request)
     }
 }

@@ -33,6 +33,9 @@ package struct ChannelProgress: Sendable {
     /// Whether the next attempt may start.
     package func isDue(at now: Timestamp) -> Bool { self.retry.isOver(at: now) }
 
+    /// Whether the last attempt failed, and another one follows.
+    package var isRetrying: Bool { self.retry.milliseconds > 0 }
+
     /// Allows the next attempt at once.
     package mutating func resetBackoff() { (self.retry, self.rejections) = (Pause(), 0) }
 

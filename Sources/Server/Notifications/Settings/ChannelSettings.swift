@@ -40,6 +40,8 @@ package struct ChannelSettings: Hashable, Sendable {
     let language: Language
     private var user: String?
     private var password = ""
+    /// The addresses that it may reach; `nil` if the operator chose the receiver.
+    private(set) var destinations: DestinationPolicy?
 
     /// Whether the receiver forgets open incidents unless they are repeated.
     package var needsRefresh: Bool { self.kind == .alertmanager }
@@ -53,10 +55,7 @@ package struct ChannelSettings: Hashable, Sendable {
         self.kind = try DocumentReader(opening: document, "the channel").choice("type")
         let reader = try DocumentReader(document, "the \(self.kind) channel", self.kind.names)
         self.name = try reader.text("name")
-        guard (1...NotificationLimits.nameBytesMax).contains(self.name.utf8.count),
-            self.name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
-            )
-        else {
+        guard Self.isName(self.name) else {
             throw .setting(
                 "name must have 1 to \(NotificationLimits.nameBytesMax) ASCII letters, digits, - or _"
             )
@@ -77,6 +76,30 @@ package struct ChannelSettings: Hashable, Sendable {
         }
         self.user = try reader.text("user")
         self.password = try files.secret(at: try reader.text("password_file"))
+    }
+
+    /// The settings of an organization's channel, with the credentials and authorities of `account`.
+    init(
+        _ channel: TenantChannel,
+        _ kind: Kind,
+        _ receiver: Receiver,
+        _ destinations: DestinationPolicy?,
+        accountOf account: ChannelSettings? = nil
+    ) {
+        self.name = channel.name
+        self.filter = channel.filter
+        self.language = channel.language
+        self.kind = kind
+        self.receiver = receiver
+        self.destinations = destinations
+        self.authorityPath = account?.authorityPath
+        self.user = account?.user
+        self.password = account?.password ?? ""
+    }
+
+    static func isName(_ text: String) -> Bool {
+        (1...NotificationLimits.nameBytesMax).contains(text.utf8.count)
+            && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
     }
 }
 
@@ -126,7 +149,7 @@ extension ChannelSettings.Receiver {
     }
 
     /// Reads a secret as the libraries of Standard Webhooks do.
-    private static func signingKey(_ secret: String) throws(FlagsError) -> [UInt8] {
+    static func signingKey(_ secret: String) throws(FlagsError) -> [UInt8] {
         guard let key = Base64.decode(secret.trimmingPrefix("whsec_")),
             key.count >= NotificationLimits.signingKeyBytesMin
         else {

@@ -3,14 +3,15 @@ package import Flags
 
 /// Selects the events of a channel.
 package struct EventFilter: Hashable, Sendable {
+    /// The topics of the group `alerts`.
+    static let alertTopics =
+        Alert.Kind.allCases.map(\.rawValue) + [
+            NotificationEvent.guardrailWarning, NotificationEvent.scheduleFailed,
+        ]
+
     /// The name that selects a group, the kind of its history rows, and its topics.
     private static let groups: [(name: String, rowKind: String, topics: [String])] = [
-        (
-            "alerts", ObjectHistoryRow.Kind.alert.rawValue,
-            Alert.Kind.allCases.map(\.rawValue) + [
-                NotificationEvent.guardrailWarning, NotificationEvent.scheduleFailed,
-            ]
-        ),
+        ("alerts", ObjectHistoryRow.Kind.alert.rawValue, alertTopics),
         (
             "incidents", ObjectHistoryRow.Kind.incident.rawValue,
             NodeIncident.Kind.allCases.map(\.rawValue)
@@ -23,6 +24,14 @@ package struct EventFilter: Hashable, Sendable {
     private var topics: Set<String> = []
     /// `nil` selects all environments.
     package let scope: Set<String>?
+
+    /// Selects every event that a channel of any organization can get.
+    package static let ofTenants = EventFilter(topics: TenantChannel.events, scope: nil)
+
+    init(topics: [String], scope: [String]?) {
+        self.topics = Set(topics)
+        self.scope = scope.map(Set.init)
+    }
 
     /// A channel with a scope can belong to a tenant, so it gets incidents only if it lists them.
     init(events: [String]?, scope: [String]?) throws(FlagsError) {

@@ -6,6 +6,7 @@ package struct NotificationSettings: Hashable, Sendable {
     package private(set) var channels: [ChannelSettings] = []
     /// How long a change of health must last before it is reported.
     package private(set) var healthDelayMilliseconds: UInt32 = 30_000
+    package private(set) var tenants = TenantSettings()
 
     /// No channels.
     package init() {}
@@ -15,13 +16,14 @@ package struct NotificationSettings: Hashable, Sendable {
         guard
             let part = try configuration.partIfAny(
                 "notifications",
-                ["channels", "health_delay_ms"]
+                ["channels", "health_delay_ms", "tenants"]
             )
         else { return }
         self.healthDelayMilliseconds = try part.whole(
             "health_delay_ms",
             default: self.healthDelayMilliseconds
         )
+        self.tenants = try TenantSettings(in: part, files: files)
         let documents = try part.values("channels")
         guard documents.count <= NotificationLimits.channelsMax else {
             throw .setting(

@@ -38,6 +38,25 @@ enum NotificationRendering {
         )
     }
 
+    static func channels(_ channels: [ChannelSummary]) -> Table {
+        Table(
+            [
+                .words("CHANNEL"), .words("KIND"), .words("RECEIVER"), .words("EVENTS"),
+                .words("ENVIRONMENTS"), .words("STATE"), .words("LAST ERROR"),
+            ],
+            rows: channels.map { channel -> [String] in
+                let last = channel.deliveries.first
+                let receiver = channel.origin + channel.recipients.joined(separator: ",")
+                let places = channel.environments.joined(separator: ",")
+                let state = channel.isDisabled ? "off" : last?.result.rawValue ?? "unused"
+                return [
+                    channel.name, channel.kind, receiver, channel.events.joined(separator: ","),
+                    places.isEmpty ? "all" : places, state, last?.error ?? "",
+                ]
+            }
+        )
+    }
+
     static func log(_ deliveries: [NotificationDelivery]) -> Document {
         Document(text: self.table(deliveries).text) {
             $0.value(["deliveries": .array(deliveries.map(\.document))])

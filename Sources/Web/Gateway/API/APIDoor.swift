@@ -127,6 +127,7 @@ package struct APIDoor: WebDoor {
             }
             request = set
         case .promote, .cloneFlag, .undo, .apply: request = found.asked.request
+        case .putChannel, .removeChannel: request = found.asked.request
         default: return (found.asked, [])
         }
         // Read back as it goes into the log: whatever a node could not read there is refused here.

@@ -38,6 +38,7 @@ package enum APIRouter {
         do throws(FlagsError) {
             let parameters = try APIParameters(request, for: route, variables, present)
             let call = try route.read(try parameters.reader(of: route.names))
+                .withChannelOptions(parameters.terms)
             try parameters.terms.checkTime(of: call)
             try parameters.terms.checkConfirmation(of: call)
             return Self.found(call, of: request, on: parameters.terms)

@@ -9414,6 +9414,392 @@ enum APIDocuments {
         }
         }
         },
+        "/organizations/{organization}/channels": {
+        "get": {
+        "operationId": "channels",
+        "summary": "The notification channels of an organization with their latest deliveries, without secrets",
+        "description": "The notification channels of an organization with their latest deliveries, without secrets.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Answer once the node has applied this."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/organizations/{organization}/channels/{name}": {
+        "put": {
+        "operationId": "putChannel",
+        "summary": "Create or replace a notification channel",
+        "description": "Create or replace a notification channel. An omitted URL or secret keeps its value.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "name",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Up to 64 ASCII letters, digits, `-` and `_`."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "properties": {
+        "kind": {
+        "type": "string",
+        "description": "`webhook`, `slack` or `email`."
+        },
+        "url": {
+        "type": "string",
+        "description": "The receiver of a webhook or of Slack. It is never shown again."
+        },
+        "secret": {
+        "type": "string",
+        "description": "The signing secret of a webhook: at least 16 bytes in Base64. It is never shown again."
+        },
+        "recipients": {
+        "type": "array",
+        "items": {
+        "type": "string"
+        },
+        "description": "The e-mail addresses."
+        },
+        "events": {
+        "type": "array",
+        "items": {
+        "type": "string"
+        },
+        "description": "Such as `emergency_rollback` or `flag_changed`. Empty = `alerts`, which stands for all but `flag_changed`."
+        },
+        "environments": {
+        "type": "array",
+        "items": {
+        "type": "string"
+        },
+        "description": "The environments, without the organization. Empty = all."
+        },
+        "language": {
+        "type": "string",
+        "description": "`en` or `es`. Empty = `en`."
+        },
+        "disabled": {
+        "type": "boolean",
+        "description": "Turn it off."
+        },
+        "reason": {
+        "type": "string",
+        "description": "Why, for the history."
+        },
+        "dry_run": {
+        "type": "boolean",
+        "description": "Only check the change."
+        },
+        "based_on": {
+        "type": "integer",
+        "minimum": 0
+        }
+        },
+        "required": [
+        "kind"
+        ],
+        "additionalProperties": false
+        }
+        }
+        }
+        }
+        },
+        "delete": {
+        "operationId": "removeChannel",
+        "summary": "Remove a notification channel with its pending messages and its log",
+        "description": "Remove a notification channel with its pending messages and its log.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "name",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The name of the channel."
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the history."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Only check the change."
+        },
+        {
+        "name": "based_on",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        }
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
+        "/organizations/{organization}/channels/{name}/test": {
+        "post": {
+        "operationId": "testChannel",
+        "summary": "Send a test message to a notification channel, once",
+        "description": "Send a test message to a notification channel, once.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "name",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The name of the channel."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
         "/organizations/{organization}/companies": {
         "get": {
         "operationId": "listCompanys",
@@ -13818,6 +14204,10 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/change-sets/{id}</code></summary><p>A change set, and its plan if it still waits.</p><table><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets/{id}/cancel</code></summary><p>Cancel a change set that is scheduled or proposed.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets/{id}/undo</code></summary><p>Take back a change set, or the single change with this revision. Later changes of other fields stay.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/channels</code></summary><p>The notification channels of an organization with their latest deliveries, without secrets.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/channels/{name}</code></summary><p>Create or replace a notification channel. An omitted URL or secret keeps its value.</p><table><tr><td><code>kind</code></td><td>body, required</td><td>`webhook`, `slack` or `email`.</td></tr><tr><td><code>url</code></td><td>body</td><td>The receiver of a webhook or of Slack. It is never shown again.</td></tr><tr><td><code>secret</code></td><td>body</td><td>The signing secret of a webhook: at least 16 bytes in Base64. It is never shown again.</td></tr><tr><td><code>recipients</code></td><td>body</td><td>The e-mail addresses.</td></tr><tr><td><code>events</code></td><td>body</td><td>Such as `emergency_rollback` or `flag_changed`. Empty = `alerts`, which stands for all but `flag_changed`.</td></tr><tr><td><code>environments</code></td><td>body</td><td>The environments, without the organization. Empty = all.</td></tr><tr><td><code>language</code></td><td>body</td><td>`en` or `es`. Empty = `en`.</td></tr><tr><td><code>disabled</code></td><td>body</td><td>Turn it off.</td></tr><tr><td><code>reason</code></td><td>body</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>body</td><td>Only check the change.</td></tr><tr><td><code>based_on</code></td><td>body</td><td></td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/channels/{name}</code></summary><p>Remove a notification channel with its pending messages and its log.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Only check the change.</td></tr><tr><td><code>based_on</code></td><td>query</td><td></td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/channels/{name}/test</code></summary><p>Send a test message to a notification channel, once.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies</code></summary><p>Organizations with what belongs to them.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Companies after this one, and nothing else. Empty = everything.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Organizations with what belongs to them.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Companies after this one, and nothing else. Empty = everything.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Create or change a company.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization whose customer it is.</td></tr><tr><td><code>id</code></td><td>body</td><td>1-128 of `a-z A-Z 0-9 . _ -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>plan</code></td><td>body</td><td>The id of its plan; empty when it has none.</td></tr><tr><td><code>region</code></td><td>body</td><td>The region that it is in; empty when unknown.</td></tr><tr><td><code>attributes</code></td><td>body</td><td>Whatever else is known of it, sorted by name.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>

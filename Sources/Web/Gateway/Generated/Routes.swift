@@ -12,14 +12,15 @@ extension APIRoute {
         .listPlans, .getPlan, .getCompany, .getMember, .getToken, .listCompanys, .listMembers,
         .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .experiments,
         .proposals, .alerts, .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform,
-        .changeSets, .inbox, .notifications, .releasePlans, .fitReleasePlan, .saveReleasePlan,
-        .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
-        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
-        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
-        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
-        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .putCodeScan,
-        .removeCodeScan, .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal,
-        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
+        .changeSets, .inbox, .notifications, .channels, .putChannel, .removeChannel, .testChannel,
+        .releasePlans, .fitReleasePlan, .saveReleasePlan, .removeReleasePlan, .putOrganization,
+        .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember,
+        .removeMember, .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
+        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
+        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
+        .erasePerson, .putCodeScan, .removeCodeScan, .startExperiment, .stopExperiment,
+        .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode, .replaceNode,
+        .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -35,8 +36,9 @@ extension APIRoute {
 
     /// Parameters that are true or false.
     static let switches: Set<String> = [
-        "access", "approve", "dry_run", "explain", "include_acknowledged", "include_archived",
-        "include_finished", "linearizable", "newest_first", "scheduled", "without_companies",
+        "access", "approve", "disabled", "dry_run", "explain", "include_acknowledged",
+        "include_archived", "include_finished", "linearizable", "newest_first", "scheduled",
+        "without_companies",
     ]
 
     private static let getFlag = APIRoute(
@@ -907,6 +909,86 @@ extension APIRoute {
         .read(
             NotificationsRequest(atLeast: try reader.revision("at_least")),
             MethodCall.notifications
+        )
+    }
+
+    private static let channels = APIRoute(
+        .get,
+        [.word("organizations"), .name("organization"), .word("channels")],
+        body: .none,
+        names: ["organization", "at_least"]
+    ) { reader throws(FlagsError) in
+        .read(
+            ChannelsRequest(
+                organization: try reader.text("organization"),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.channels
+        )
+    }
+
+    private static let putChannel = APIRoute(
+        .put,
+        [.word("organizations"), .name("organization"), .word("channels"), .name("name")],
+        body: .members,
+        names: [
+            "organization", "name", "kind", "url", "secret", "recipients", "events", "environments",
+            "language", "disabled", "reason", "dry_run", "based_on",
+        ]
+    ) { reader throws(FlagsError) in
+        .read(
+            PutChannelRequest(
+                organization: try reader.text("organization"),
+                name: try reader.text("name"),
+                kind: try reader.text("kind"),
+                url: try reader.text("url", default: ""),
+                secret: try reader.text("secret", default: ""),
+                recipients: try reader.texts("recipients"),
+                events: try reader.texts("events"),
+                environments: try reader.texts("environments"),
+                language: try reader.text("language", default: ""),
+                isDisabled: try reader.bool("disabled", default: false),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false),
+                basedOn: try reader.wholeIfAny("based_on").map { Revision($0) }
+            ),
+            MethodCall.putChannel
+        )
+    }
+
+    private static let removeChannel = APIRoute(
+        .delete,
+        [.word("organizations"), .name("organization"), .word("channels"), .name("name")],
+        body: .none,
+        names: ["organization", "name", "reason", "dry_run", "based_on"]
+    ) { reader throws(FlagsError) in
+        .read(
+            RemoveChannelRequest(
+                organization: try reader.text("organization"),
+                name: try reader.text("name"),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false),
+                basedOn: try reader.wholeIfAny("based_on").map { Revision($0) }
+            ),
+            MethodCall.removeChannel
+        )
+    }
+
+    private static let testChannel = APIRoute(
+        .post,
+        [
+            .word("organizations"), .name("organization"), .word("channels"), .name("name"),
+            .word("test"),
+        ],
+        body: .members,
+        names: ["organization", "name"]
+    ) { reader throws(FlagsError) in
+        .read(
+            TestChannelRequest(
+                organization: try reader.text("organization"),
+                name: try reader.text("name")
+            ),
+            MethodCall.testChannel
         )
     }
 

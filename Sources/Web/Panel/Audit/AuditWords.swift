@@ -32,6 +32,10 @@ enum AuditWords {
         ("company", ("Companies", "Empresas"), ("the company", "la empresa")),
         ("member", ("Members", "Miembros"), ("the member", "al miembro")),
         ("token", ("Tokens", "Tokens"), ("the token", "el token")),
+        (
+            "notification_channel", ("Notification channels", "Canales de notificaciones"),
+            ("the notification channel", "el canal de notificaciones")
+        ),
         ("environment", ("Environments", "Entornos"), ("the environment", "el entorno")),
         (
             "organization", ("Organizations", "Organizaciones"),

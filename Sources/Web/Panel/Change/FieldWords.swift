@@ -12,6 +12,9 @@ struct FieldWords: PanelView {
         "kept": ("Last revision kept", "Última revisión conservada"),
         "resumed": ("First new revision", "Primera revisión nueva"),
         "rows": ("Rows", "Filas"), "last_id": ("Last row", "Última fila"), "hash": ("Hash", "Hash"),
+        "origin": ("Host", "Host"), "recipients": ("Recipients", "Destinatarios"),
+        "events": ("Events", "Eventos"), "environments": ("Environments", "Entornos"),
+        "language": ("Language", "Idioma"),
         "before_ms": ("Before", "Antes de"),
     ]
 

@@ -22,6 +22,7 @@ enum PanelActions {
             CreateOrganizationAction.self, SaveOrganizationAction.self,
             RemoveOrganizationAction.self, SaveEnvironmentAction.self, RemoveEnvironmentAction.self,
             SaveBrandingAction.self, VerifyHistoryAction.self,
+            SaveChannelAction.self, RemoveChannelAction.self, TestChannelAction.self,
 
             // People.
             AddMembersAction.self, ChangeRolesAction.self, RemoveMemberAction.self,

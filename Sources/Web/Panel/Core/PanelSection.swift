@@ -7,6 +7,7 @@ enum PanelSection: String, CaseIterable, Sendable {
     case overview = ""
     case flags, releases, alerts, plans, companies, segments, playground, analytics, cluster
     case report, people, audit, branding, organizations, settings, search, emergency, experiments
+    case notifications
     case newFlag = "new-flag"
     /// Answers inputs: see `SuggestionRoute`.
     case suggestions
@@ -17,7 +18,7 @@ enum PanelSection: String, CaseIterable, Sendable {
     static let navigation: [Self] = [
         .overview, .flags, .releases, .experiments, .alerts, .plans, .companies, .segments,
         .playground,
-        .analytics, .cluster, .report, .people, .audit, .branding, .organizations,
+        .analytics, .cluster, .report, .people, .notifications, .audit, .branding, .organizations,
     ]
 
     /// The page at the rest of a path; `nil` if there is none.
@@ -58,6 +59,8 @@ enum PanelSection: String, CaseIterable, Sendable {
         case (.organizations, 0): OrganizationsPage.self
         case (.organizations, 1): TenantEditPage.self
         case (.branding, 0): BrandingPage.self
+        case (.notifications, 0): ChannelsPage.self
+        case (.notifications, 1): ChannelPage.self
         case (.audit, 0): AuditPage.self
 
         // People.
@@ -83,6 +86,7 @@ enum PanelSection: String, CaseIterable, Sendable {
             .tenancy(TenancyRequest(organization: organization))
         case .people: .tenancy(TenancyRequest(organization: organization, wantsAccess: true))
         case .audit: .audit(AuditRequest(organization: organization, environment: id.environment))
+        case .notifications: .channels(ChannelsRequest(organization: organization))
         case .cluster: .status(StatusRequest())
         case .settings, .search, .action: .whoAmI(WhoAmIRequest())
         }
@@ -111,6 +115,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .report: (.page, say("Report", "Informe"))
         case .people: (.people, say("People", "Personas"))
         case .audit: (.log, say("Audit log", "Auditoría"))
+        case .notifications: (.bell, say("Notifications", "Notificaciones"))
         case .branding: (.drop, say("Branding", "Marca"))
         case .organizations: (.globe, say("Organizations", "Organizaciones"))
         case .settings: (.edit, say("Settings", "Ajustes"))

@@ -7,6 +7,7 @@ enum PanelIcon: String, CaseIterable {
     case lock, copy, edit, up, fall, level, print, key, globe, bolt, drill, firm, sets, drop, log
     case out, active, paused, good, warn, bad, grip, release, draft, completed, archived
     case auto, info, mark
+    case bell
     case rolledBack = "rolled_back"
 
     /// The icon; a word must stand beside it.

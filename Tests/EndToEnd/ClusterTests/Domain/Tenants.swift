@@ -183,6 +183,15 @@ enum EveryMethod {
         case .signInLink: _ = try await client.call(SignInLinkRequest())
         case .notifications: _ = try await client.call(NotificationsRequest())
         case .testNotification: _ = try await client.call(TestNotificationRequest(channel: "ops"))
+        case .channels: _ = try await client.call(ChannelsRequest(organization: owner))
+        case .putChannel:
+            _ = try await client.call(
+                PutChannelRequest(organization: owner, name: "ops", kind: "slack")
+            )
+        case .removeChannel:
+            _ = try await client.call(RemoveChannelRequest(organization: owner, name: "ops"))
+        case .testChannel:
+            _ = try await client.call(TestChannelRequest(organization: owner, name: "ops"))
         case .whoAmI: _ = try await client.whoAmI()
         case .segments: _ = try await client.segments(in: place)
         case .rules: _ = try await client.call(RulesRequest(environment: place))

@@ -9,12 +9,13 @@ struct NotificationCommand: AsyncParsableCommand {
         commandName: "notification",
         abstract: "Show and test the channels that send alerts.",
         discussion: """
-            Channels are declared under "notifications" in the configuration of each node. These \
-            commands require the role super_admin.
+            The operator's channels are declared under "notifications" in the configuration of each \
+            node; status, log and test require the role super_admin. Organizations manage their own \
+            with 'bandera notification channel'.
             """,
         subcommands: [
             NotificationStatusCommand.self, NotificationLogCommand.self,
-            NotificationTestCommand.self,
+            NotificationTestCommand.self, NotificationChannelCommand.self,
         ]
     )
 }
@@ -94,7 +95,7 @@ struct NotificationTestCommand: AsyncParsableCommand {
     )
 
     /// The first node gets half of it, which must exceed the timeout of a delivery.
-    private static let waitMilliseconds: Int64 = 30_000
+    static let waitMilliseconds: Int64 = 30_000
 
     @Argument(help: "The name of the channel.")
     var channel: String

@@ -1,0 +1,21 @@
+internal import BanderaClientProtocol
+internal import Flags
+internal import Service
+
+extension APICall {
+    /// Passes `If-Match` to a change of a channel, and refuses options that a test would ignore.
+    func withChannelOptions(_ terms: WriteOptions) throws(FlagsError) -> APICall {
+        switch self.kind {
+        case .read(.putChannel(var request)):
+            request.basedOn = terms.basedOn ?? request.basedOn
+            return .read(request, MethodCall.putChannel)
+        case .read(.removeChannel(var request)):
+            request.basedOn = terms.basedOn ?? request.basedOn
+            return .read(request, MethodCall.removeChannel)
+        case .read(.testChannel) where terms.isProposal || terms.isDryRun:
+            let option = terms.isProposal ? "proposal" : "dry_run"
+            throw FlagsError(.invalidDocument, "this request has no \(option)", member: option)
+        default: return self
+        }
+    }
+}
