@@ -55,6 +55,7 @@ extension TenancyRequest: ServedRequest {
             )
         }
         let managesAccess = caller.authority.permits(.readAccess, organization: only ?? "")
+        let tokens = managesAccess ? store.tokens(of: only) : []
         return TenancyResponse(
             revision: store.applied,
             organizations: only.map {
@@ -65,8 +66,13 @@ extension TenancyRequest: ServedRequest {
             plans: store.plans(of: only),
             companies: page.elements,
             members: managesAccess ? store.members(of: only) : [],
-            tokens: managesAccess ? store.tokens(of: only) : [],
-            hasMoreCompanies: page.hasMore
+            tokens: tokens,
+            hasMoreCompanies: page.hasMore,
+            tokenUses: tokens.compactMap { token in
+                store.lastUse(of: token).map {
+                    TokenUse(organization: token.organization, token: token.id, usedAt: $0)
+                }
+            }
         )
     }
 

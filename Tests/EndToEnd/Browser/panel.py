@@ -21,6 +21,8 @@ SECTIONS = [
 # With the pages of objects that `cluster/up` creates.
 EXAMPLE_PAGES = [path for path in SECTIONS if path != "playground"] + [
     "flags/crm_advanced_features",
+    "flags?state=stale&days=0",
+    "flags/crm_advanced_features/connect",
     "flags/crm_advanced_features/edit",
     "flags/crm_advanced_features/environments",
     "playground?flag=crm_advanced_features&user=luis&plan=PREMIUM&role=ADMIN&region=CO",

@@ -44,7 +44,7 @@ def test_a_bulk_archive_names_the_active_flags_and_is_undone_as_one(tenant, read
     expect(ana.review.locator("h2")).to_have_text("Archive 3 flags; 2 are active")
     expect(ana.review.get_by_role("button", name="Archive 3 flags in production")).to_be_visible()
     ana.check("state-bulk-archive")
-    ana.confirm()
+    ana.confirm(typed="2")
     expect(ana.main.locator(".what a")).to_have_count(0)
 
     ana.page.locator("#said button").click()

@@ -175,7 +175,7 @@ def test_selected_flags_change_together_and_rows_stay_in_place(tenant, reader):
     expect(ana.main.locator("td.ro")).to_have_text(["100 %", "12.5 %", "12.5 %"])
     ana.main.get_by_label("Select c", exact=True).check()
     ana.press("Archive")
-    ana.confirm()
+    ana.confirm(typed="1")
     expect(ana.page.locator("[data-go=f] .count")).to_have_text("2")
 
 

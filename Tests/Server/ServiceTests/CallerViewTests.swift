@@ -120,6 +120,7 @@ struct CallerViewTests {
                 "reach change", .readFlags,
                 { $0.reachChange(of: Self.live, in: $1, until: $0) != nil }
             ),
+            ("serving", .readFlags, { !$0.serving(of: [Self.live], in: $1).isEmpty }),
             ("reached flags", .readFlags, Self.reachesFlags),
             ("plans", .readTenancy, { !$0.plans(of: $1.organization).isEmpty }),
             ("company", .readTenancy, { $0.company("c1", of: $1.organization) != nil }),

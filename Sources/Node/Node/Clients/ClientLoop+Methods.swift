@@ -86,11 +86,13 @@ extension ClientLoop {
 
     private func caller(of call: any ServiceCall, in store: FlagStore) throws(Status) -> Caller {
         do throws(Status) {
-            return try self.surroundings.access.caller(
+            let caller = try self.surroundings.access.caller(
                 with: call.credentials,
                 in: store,
                 now: self.now
             )
+            self.usedTokens.add(caller)
+            return caller
         } catch {
             // A node that waits to be added knows no tokens; another node may know this one.
             if error.code == .unauthenticated, store.applied == .zero { try self.checkCurrent() }

@@ -52,6 +52,14 @@ extension ClientLoop {
         self.submitOwn(write, .usage)
     }
 
+    /// Records the last use of tokens; if a write fails, the next call with the token repeats it.
+    func postTokenUses() {
+        let (store, now) = (self.store, self.now)
+        for write in self.usedTokens.drain(store, now: now) {
+            self.submitOwn(write, .background { _ in })
+        }
+    }
+
     /// Commits a change of the panel's sessions; ends the call if that fails.
     func submit(
         _ change: SignInChange,

@@ -27,6 +27,7 @@ final class ClientLoop: DoorHost {
     let ring = SendRing()
     let metrics: ClientMetrics
     var commitTimes = CommitTimes()
+    var usedTokens = UsedTokens()
     private var tasks: [RepeatedTask] = []
     /// Holds of the record store that a digest has not ended yet, oldest first.
     var recordHolds: [UInt64] = []
@@ -129,6 +130,7 @@ final class ClientLoop: DoorHost {
         // Usage, clocks and the health of nodes change without a write.
         self.repeats(every: NodeLimits.subscriberInterval) { $0.notifySubscribers(of: nil) }
         self.repeats(every: NodeLimits.waiterInterval) { $0.checkWaiters() }
+        self.repeats(every: NodeLimits.usageInterval) { $0.postTokenUses() }
         // The nodes of a cluster that was started at once report at different times.
         let jitter = Int64.random(in: 0..<NodeLimits.usageInterval.nanoseconds)
         if self.index == 0 {

@@ -52,7 +52,11 @@ struct PanelBridge: PanelBackend {
             isLive ? .livePage : .page,
             of: caller.authority.organization
         )
-        guard await self.onLoop({ self.tasks.value.admit($1, to: share) }) else {
+        let isAdmitted = await self.onLoop { loop, web in
+            loop.usedTokens.add(caller)
+            return self.tasks.value.admit(web, to: share)
+        }
+        guard isAdmitted else {
             throw Status(
                 code: .unavailable,
                 message: .tooManyPages,

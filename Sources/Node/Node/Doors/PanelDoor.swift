@@ -13,7 +13,7 @@ struct PanelDoor: WebDoor {
     func answer(_ call: WebCall) {
         if let file = AssetRoute.response(for: call.request) { return call.respond(file) }
         let bridge = PanelBridge(self.loop, call, self.tasks)
-        let site = PanelSite(call.request, backend: bridge)
+        let site = PanelSite(call.request, backend: bridge, manual: { InstalledManual.shared })
         self.tasks.add(Task { await bridge.finish(with: await site.response()) }, for: call)
     }
 

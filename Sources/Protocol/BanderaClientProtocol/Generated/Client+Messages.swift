@@ -3900,6 +3900,8 @@ package struct TenancyResponse: Hashable, Sendable {
     package var tokens: [AccessToken]
     /// There are more companies after the last.
     package var hasMoreCompanies: Bool
+    /// The last use of those tokens that were used.
+    package var tokenUses: [TokenUse]
 
     package init(
         revision: Revision,
@@ -3909,7 +3911,8 @@ package struct TenancyResponse: Hashable, Sendable {
         companies: [Company],
         members: [TeamMember] = [],
         tokens: [AccessToken] = [],
-        hasMoreCompanies: Bool = false
+        hasMoreCompanies: Bool = false,
+        tokenUses: [TokenUse] = []
     ) {
         self.revision = revision
         self.organizations = organizations
@@ -3919,6 +3922,7 @@ package struct TenancyResponse: Hashable, Sendable {
         self.members = members
         self.tokens = tokens
         self.hasMoreCompanies = hasMoreCompanies
+        self.tokenUses = tokenUses
     }
 }
 
@@ -3942,6 +3946,8 @@ extension TenancyResponse: WireStruct {
         message.n_tokens = self.tokens.count
         message.tokens = arena.messages(self.tokens)
         message.has_more_companies = self.hasMoreCompanies ? 1 : 0
+        message.n_token_uses = self.tokenUses.count
+        message.token_uses = arena.messages(self.tokenUses)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__TenancyResponse>) throws(WireError) {
@@ -3974,7 +3980,13 @@ extension TenancyResponse: WireStruct {
                 "members"
             ),
             tokens: try readMessages(raw.n_tokens, raw.tokens, max: ListMax.accessToken, "tokens"),
-            hasMoreCompanies: raw.has_more_companies != 0
+            hasMoreCompanies: raw.has_more_companies != 0,
+            tokenUses: try readMessages(
+                raw.n_token_uses,
+                raw.token_uses,
+                max: ListMax.tokenUse,
+                "token uses"
+            )
         )
     }
 }
@@ -3991,6 +4003,49 @@ extension TenancyResponse: WireMessage {
         try arena.unpack(bytes, with: bandera__v1__tenancy_response__unpack) {
             (message) throws(WireError) -> TenancyResponse in try TenancyResponse(message)
         }
+    }
+}
+
+/// The last use of a token.
+package struct TokenUse: Hashable, Sendable {
+    /// Empty for a token of the platform.
+    package var organization: String
+    /// The ID of the token.
+    package var token: String
+    /// Up to 10 minutes before its latest call.
+    package var usedAt: Timestamp
+
+    package init(organization: String = "", token: String, usedAt: Timestamp) {
+        self.organization = organization
+        self.token = token
+        self.usedAt = usedAt
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.organization.isSame(as: rhs.organization) && lhs.token.isSame(as: rhs.token)
+            && lhs.usedAt == rhs.usedAt
+    }
+}
+
+extension TokenUse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__TokenUse>?) {
+        bandera__v1__token_use__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__TokenUse, in arena: Arena) {
+        message.organization = arena.bytes(self.organization)
+        message.token = arena.bytes(self.token)
+        message.used_at_ms = self.usedAt.milliseconds
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__TokenUse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            organization: try raw.organization.identifier("organization"),
+            token: try raw.token.identifier("token"),
+            usedAt: Timestamp(milliseconds: raw.used_at_ms)
+        )
     }
 }
 

@@ -69,6 +69,7 @@ enum ListMax {
     static let topologyNode = 1_024
     static let regionMapping = 1_024
     static let roundTrip = 16_384
+    static let tokenUse = 262_144
     static let auditRow = 4_096
     static let hourlyCalls = 4_096
     static let unitActivity = 5_000

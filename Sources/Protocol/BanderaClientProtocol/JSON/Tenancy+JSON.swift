@@ -11,9 +11,28 @@ extension TenancyResponse: JSONAnswer {
         json.member("companies", self.companies)
         json.member("members", self.members)
         // Never the hashes of the secrets.
-        json.member("tokens", self.tokens.map(\.publicDocument))
+        json.member("tokens", self.tokens.map(self.tokenDocuments))
         if self.hasMoreCompanies { json.member("has_more_companies", true) }
         json.endObject()
+    }
+}
+
+extension TenancyResponse {
+    /// Finds the last use of each token.
+    package var lastUses: (AccessToken) -> Timestamp? {
+        let times = Dictionary(self.tokenUses.map { ([$0.organization, $0.token], $0.usedAt) }) {
+            $1
+        }
+        return { times[[$0.organization, $0.id]] }
+    }
+
+    /// Makes the public document of each token, with its last use.
+    package var tokenDocuments: (AccessToken) -> Value {
+        let lastUse = self.lastUses
+        return { token in
+            let time = lastUse(token).map { Value.string($0.rfc3339) }
+            return .document(token.publicDocument, and: .document(["last_used_at": time ?? .null]))
+        }
     }
 }
 

@@ -97,7 +97,7 @@ extension CallerView {
 
 extension Flag {
     /// Whether an evaluation gives the feature.
-    fileprivate func isServed(by evaluation: Evaluation) -> Bool {
+    func isServed(by evaluation: Evaluation) -> Bool {
         evaluation.variation.map { $0 != self.offVariation } ?? false
     }
 }

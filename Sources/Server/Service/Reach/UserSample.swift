@@ -15,7 +15,14 @@ struct UserSample {
     private let environment: EnvironmentID
     let users: [SampleUser]
 
-    init(for flags: [Flag], in environment: EnvironmentID, of store: CallerView) {
+    /// - Parameter companies: one user of each company; by default, they are read from the store.
+    init(
+        for flags: [Flag],
+        in environment: EnvironmentID,
+        of store: CallerView,
+        size: Int = Self.size,
+        companies: [SampleUser]? = nil
+    ) {
         self.environment = environment
         let flags = Self.withPrerequisites(flags) { store.flag(environment, $0) }
         // The empty text stands for all values that no flag names.
@@ -23,7 +30,7 @@ struct UserSample {
             Set(flags.flatMap { $0.audience[keyPath: list] + $0.values(of: attribute) } + [""])
                 .sorted()
         }
-        var kinds = store.sampleUsers(in: environment, limit: Self.companiesMax)
+        var kinds = companies ?? store.sampleUsers(in: environment, limit: Self.companiesMax)
         if kinds.isEmpty {
             let regions = named("region", \.regions).prefix(20)
             kinds = named("plan", \.plans).prefix(20).flatMap { plan in
@@ -31,7 +38,7 @@ struct UserSample {
             }
         }
         let roles = named("role", \.roles)
-        self.users = (0..<Self.size).map { index in
+        self.users = (0..<size).map { index in
             let role = roles[(index / kinds.count + index % kinds.count) % roles.count]
             return kinds[index % kinds.count].colleague("user-\(index + 1)", role: role)
         }

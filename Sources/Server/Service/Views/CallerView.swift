@@ -175,6 +175,11 @@ extension CallerView {
         }
     }
 
+    /// The last known use of a token.
+    package func lastUse(of token: AccessToken) -> Timestamp? {
+        self.store(.readAccess, of: token.organization)?.lastUse(of: token)
+    }
+
     /// Whether a token is neither revoked nor expired, and its member still exists.
     package func isValid(_ token: AccessToken) -> Bool {
         self.store(.readAccess, of: token.organization)?.authority(of: token, now: self.now) != nil
@@ -297,6 +302,14 @@ extension CallerView {
 extension CallerView {
     package func totals(_ environment: EnvironmentID, _ key: FlagKey) -> UsageTotals? {
         self.store(.readUsage, in: environment)?.totals(environment, key)
+    }
+
+    /// Whether an application has evaluated any flag of an environment.
+    package func hasEvaluations(in environment: EnvironmentID) -> Bool {
+        guard let store = self.store(.readUsage, in: environment) else { return false }
+        return store.view(of: environment)?.unsortedFlags.contains {
+            store.totals(environment, $0.flag.key)?.evaluations ?? 0 > 0
+        } ?? false
     }
 
     /// The metrics of a flag without the estimates of users, which are most of their cost.

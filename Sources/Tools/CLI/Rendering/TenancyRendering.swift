@@ -111,25 +111,27 @@ enum TenancyRendering {
     /// Tokens, a row each, without their secrets.
     static func document(
         _ tokens: [AccessToken],
+        of tenancy: TenancyResponse,
         now: Timestamp = SystemClock.now
     ) -> Document {
+        let lastUse = tenancy.lastUses
         let table = Table(
             [
                 .words("TOKEN"), .words("ROLE"),
                 .words("ENVIRONMENT"), .words("MEMBER"),
                 .words("CREATED"), .words("EXPIRES"),
-                .words("REVOKED"),
+                .words("REVOKED"), .words("LAST USED"),
             ],
             rows: tokens.map { token in
                 [
                     token.id, Self.text(token.role, token.scopes), token.environment, token.member,
                     "\(token.createdAt.rfc3339) \(token.createdBy)",
                     token.expiresAt.map { RemainingTime.marked($0, now: now) } ?? "",
-                    token.revokedAt?.rfc3339 ?? "",
+                    token.revokedAt?.rfc3339 ?? "", lastUse(token)?.rfc3339 ?? "",
                 ]
             }
         )
-        return Document(table: table, json: NamedList("tokens", tokens.map(\.publicDocument)))
+        return Document(table: table, json: NamedList("tokens", tokens.map(tenancy.tokenDocuments)))
     }
 
     /// Who the caller is: name and value in rows.

@@ -119,7 +119,7 @@ extension TenancyResponse: ListedAnswer {
                 self.tokens.filter { $0.organization == organization },
                 \.id,
                 \.revision,
-                \.publicDocument
+                self.tokenDocuments
             )
         default: preconditionFailure("there is no list of \(list)")
         }

@@ -27,7 +27,7 @@ enum PanelActions {
             // People.
             AddMembersAction.self, ChangeRolesAction.self, RemoveMemberAction.self,
             CreateTokenAction.self,
-            RevokeTokenAction.self,
+            RevokeTokenAction.self, RenewTokenAction.self,
         ]
     }
 }

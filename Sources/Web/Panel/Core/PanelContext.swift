@@ -145,6 +145,9 @@ struct PanelContext: Sendable {
         self.backend.settings.providers[self.environment.organization] != nil
     }
 
+    /// The address at which the reader reaches the cluster, such as `https://flags.example.com`.
+    var webAddress: String { RequestOrigin(self.request, self.backend.settings).text }
+
     /// Whether the node knows the IANA name of a time zone.
     func hasTimeZone(named name: String) -> Bool { self.backend.timeZone(named: name) != nil }
 

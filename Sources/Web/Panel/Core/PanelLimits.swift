@@ -23,7 +23,11 @@ enum PanelLimits {
     /// Entries of the organization menu, and suggestions of an input.
     static let choicesMax = 50
     /// Flags of a list that one change can select.
-    static let bulkFlagsMax = 100
+    static let bulkFlagsMax = 2_000
+    /// Keys that the review of such a change lists in each group.
+    static let bulkKeysShownMax = 100
+    /// Tags in a row of the list of flags.
+    static let rowTagsMax = 3
     /// Values whose names one request looks up.
     static let namesMax = 1_000
     /// Test users that a browser keeps, and the bytes of their cookie.

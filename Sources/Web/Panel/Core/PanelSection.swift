@@ -30,6 +30,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case (.flags, 2) where rest[1] == "edit": FlagEditorPage.self
         case (.flags, 2) where rest[1] == "history": FlagHistoryPage.self
         case (.flags, 2) where rest[1] == "environments": FlagEnvironmentsPage.self
+        case (.flags, 2) where rest[1] == "connect": ConnectionPage.self
         case (.newFlag, 0): NewFlagPage.self
         case (.segments, 0...1): SegmentsPage.self
         case (.playground, 0): PlaygroundPage.self

@@ -10,8 +10,14 @@ package struct PanelSite: Sendable {
     private let request: WebRequest
     private let backend: any PanelBackend
     private let visit: PanelVisit
+    private let manual: @Sendable () -> Manual
 
-    package init(_ request: WebRequest, backend: any PanelBackend) {
+    package init(
+        _ request: WebRequest,
+        backend: any PanelBackend,
+        manual: @escaping @Sendable () -> Manual
+    ) {
+        self.manual = manual
         self.request = request
         self.backend = backend
         self.visit = PanelVisit(request, backend.settings)
@@ -54,6 +60,9 @@ package struct PanelSite: Sendable {
         }
         let signIn = SignInRoute(request: self.request, visit: self.visit, backend: self.backend)
         if let response = try await signIn.response(at: path) { return response }
+        if path.first == Manual.folder {
+            return try self.manual().response(at: Array(path.dropFirst()), for: self.visit)
+        }
         if path.first == LogoRoute.folder {
             return try await LogoRoute.response(at: path, for: self.request, self.backend)
         }

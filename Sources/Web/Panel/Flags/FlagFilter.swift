@@ -6,6 +6,10 @@ internal import Service
 struct FlagFilter {
     /// The value of `state` for archived flags, which no other value includes.
     static let archived = "archived"
+    /// The value of `state` for stale flags.
+    static let stale = "stale"
+    /// The names of its parameters.
+    static let parameters = ["q", "plan", "region", "owner", "tag", "state", "days"]
 
     private(set) var keys: [FlagKey] = []
     /// How many flags each value of `state` would select; the empty one stands for all.
@@ -14,29 +18,42 @@ struct FlagFilter {
     private(set) var plans: Set<String> = []
     private(set) var regions: Set<String> = []
     private(set) var owners: Set<String> = []
+    private(set) var tags: Set<String> = []
+    /// The latest change of the selected flags.
+    private(set) var revision = Revision.zero
 
-    init(_ context: PanelContext) {
+    init(_ context: PanelContext) { self.init(context, parameter: context.parameter) }
+
+    /// - Parameter stale: the stale flags, if `state` asks for them.
+    init(
+        _ context: PanelContext,
+        stale: [FlagKey: StaleFlag] = [:],
+        parameter: (String) -> String
+    ) {
         guard let view = context.store.view(of: context.environment) else { return }
-        let search = TextSearch(context.parameter("q"))
-        let (plan, region) = (context.parameter("plan"), context.parameter("region"))
-        let (owner, wanted) = (context.parameter("owner"), context.parameter("state"))
+        let search = TextSearch(parameter("q"))
+        let (plan, region, tag) = (parameter("plan"), parameter("region"), parameter("tag"))
+        let (owner, wanted) = (parameter("owner"), parameter("state"))
         var found: [(revision: UInt64, key: FlagKey)] = []
         for stored in view.unsortedFlags {
             let flag = stored.flag
             let (audience, labels) = (flag.audience, flag.labels)
             self.plans.formUnion(audience.plans)
             self.regions.formUnion(audience.regions)
+            self.tags.formUnion(labels.tags)
             if !labels.owner.isEmpty { self.owners.insert(labels.owner) }
             guard Self.admits(audience.plans, plan),
                 Self.admits(audience.regions, region),
                 owner.isEmpty || labels.owner == owner,
+                tag.isEmpty || labels.tags.contains(tag),
                 search.matches(
                     [flag.key.rawValue, flag.name, labels.owner] + labels.tags
                 )
             else { continue }
             let state = flag.isArchived ? Self.archived : flag.status.rawValue
             self.counts[state, default: 0] += 1
-            if wanted.isEmpty ? !flag.isArchived : wanted == state {
+            if wanted.isEmpty ? !flag.isArchived : wanted == state || stale[flag.key] != nil {
+                self.revision = max(self.revision, flag.revision)
                 found.append((flag.revision.rawValue, flag.key))
             }
         }

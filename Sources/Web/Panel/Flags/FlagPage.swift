@@ -8,6 +8,7 @@ internal import Service
 struct FlagPage: PanelPage {
     let context: PanelContext
     private let flag: Flag
+    private let guide: ConnectionGuide
     private let why: ExplanationView?
     /// `nil` while the records cannot be read: the controls must work without them.
     private let usage: FlagUsageSection?
@@ -18,6 +19,7 @@ struct FlagPage: PanelPage {
     init(_ context: PanelContext) async throws {
         self.context = context
         self.flag = try context.flag(named: context.address.rest[0])
+        self.guide = await ConnectionGuide(context, flag: self.flag)
         self.why =
             context.parameter("user").isEmpty
             ? nil : await ExplanationView(context, key: self.flag.key.rawValue)
@@ -36,6 +38,7 @@ struct FlagPage: PanelPage {
             \(ReachView(context: self.context).bar(reach))
             \(FlagNotices(context: self.context, flag: self.flag).html)
             <div id="scheduled">\(ComingChanges(self.context, of: self.flag.key).html)</div>
+            \(self.guide.section)
             <div class="flagcols"><div><h2>\(self.say("Who gets it", "Quién lo recibe")) <small>\(self.say(
                 "evaluated top to bottom, the first match decides",
                 "se evalúa de arriba abajo, la primera coincidencia decide"

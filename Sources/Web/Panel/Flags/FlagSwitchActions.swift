@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Turns one flag on or off.
 struct FlagSwitchAction: PanelAction {
@@ -43,7 +44,7 @@ struct FlagBulkAction: PanelAction {
     let context: PanelContext
 
     /// The controls; the first button is the one that Enter presses.
-    func bar(isArchived: Bool) -> HTML {
+    func bar(for found: FlagFilter, isArchived: Bool) -> HTML {
         let (percentage, tag) = (
             self.say("Percentage", "Porcentaje"), self.say("Add a tag", "Agregar etiqueta")
         )
@@ -59,20 +60,65 @@ struct FlagBulkAction: PanelAction {
             <button class="button" name="do" value="unarchive"\(self.needs(.release))>\(self.say("Unarchive…", "Desarchivar…"))</button>
             """
         return """
-            <div class="bulk" data-picked><b>\(self.say("Selected:", "Selección:")) <span data-n></span></b>
+            <div class="bulk" data-picked><b>\(self.say("Selected:", "Selección:")) <span data-n></span></b>\(self.selectAll(found))
             \(isArchived ? unarchive : edits)
             <button class="icon" type="reset" aria-label="\(self.say("Select none", "Quitar la selección"))">\(icon: .x)</button></div>
             """
     }
 
-    func change(_ form: PanelForm) throws -> PanelChange {
-        let (keys, limit) = (form.lines("key"), PanelLimits.bulkFlagsMax)
-        guard keys.count <= limit else {
+    /// The choice of the flags on all pages; it carries the filters, and their latest change.
+    private func selectAll(_ found: FlagFilter) -> HTML {
+        guard found.keys.count > PanelLimits.rowsMax else { return "" }
+        let (all, limit) = (
+            self.format.whole(found.keys.count), self.format.whole(PanelLimits.bulkFlagsMax)
+        )
+        guard found.keys.count <= PanelLimits.bulkFlagsMax else {
+            return self.tell(
+                "<small>To select all pages, filter to \(limit) flags.</small>",
+                "<small>Para seleccionar todas las páginas, filtra a \(limit) flags.</small>"
+            )
+        }
+        return """
+            <label><input type="checkbox" name="all" value="\(found.revision.description)" data-total="\(all)"> \
+            \(self.say("Select all \(all) that match", "Seleccionar los \(all) que coinciden"))</label>\
+            \(HTML.hidden(FlagFilter.parameters.map { ("filter-\($0)", self.context.parameter($0)) }))
+            """
+    }
+
+    /// The checked flags, or those that match and have not changed since the reader saw the list.
+    private func selection(_ form: PanelForm) async throws -> [Flag] {
+        var keys = form.lines("key")
+        if form.has("all") {
+            let parameter = { (name: String) in form.all("filter-\(name)").last ?? "" }
+            let stale = try await StaleFlagList(self.context, parameter: parameter).flags
+            keys = FlagFilter(self.context, stale: stale, parameter: parameter).keys.map(\.rawValue)
+        }
+        guard keys.count <= PanelLimits.bulkFlagsMax else {
+            let limit = self.format.whole(PanelLimits.bulkFlagsMax)
             throw InputError(
                 self.say("Select at most \(limit) flags.", "Selecciona como máximo \(limit) flags.")
             )
         }
-        var flags = try keys.map(self.flag(named:))
+        let seen = try form.has("all") ? form.revision("all") : self.store.applied
+        return try keys.map(self.flag(named:)).filter { $0.revision <= seen }
+    }
+
+    /// Puts each flag before its prerequisites, which cannot be archived while it needs them.
+    private static func dependentsFirst(_ flags: [Flag]) -> [Flag] {
+        var waiting = Dictionary(flags.map { ($0.key, $0) }) { $1 }
+        var ordered: [Flag] = []
+        func visit(_ key: FlagKey) {
+            guard let flag = waiting.removeValue(forKey: key) else { return }
+            for other in flag.targeting.prerequisites { visit(other.flag) }
+            ordered.append(flag)
+        }
+        for flag in flags.reversed() { visit(flag.key) }
+        return ordered.reversed()
+    }
+
+    func change(_ form: PanelForm) async throws -> PanelChange {
+        var flags = try await self.selection(form)
+        if form["do"] == "archive" { flags = Self.dependentsFirst(flags) }
         if form["do"] == "unarchive" {
             // A prerequisite was archived after the flags that need it, and must return before them.
             flags = flags.filter(\.isArchived).sorted { $0.revision > $1.revision }
@@ -111,11 +157,15 @@ struct FlagBulkAction: PanelAction {
             "Applications use the default in their code.",
             "Las aplicaciones usan el valor predeterminado de su código."
         )
+        if !active.isEmpty { change.confirmation = String(active.count) }
+        let scans = self.store.codeScans(in: self.environment)
+        let used = flags.filter { FlagReferences(to: $0, in: scans).count ?? 0 > 0 }
         let groups = [
             (self.say("Active", "Activos"), active), (self.say("Not active", "No activos"), others),
+            (self.say("Still in your code", "Aún están en tu código"), used),
         ]
         let items = groups.filter { !$0.1.isEmpty }.map { name, flags -> HTML in
-            "<li><b>\(name)</b>\(self.flagWords.some(flags.map(\.key.rawValue), max: PanelLimits.bulkFlagsMax))</li>"
+            "<li><b>\(name)</b>\(self.flagWords.some(flags.map(\.key.rawValue), max: PanelLimits.bulkKeysShownMax))</li>"
         }
         change.summary = "<ul class=\"deltas\">\(items)</ul>"
     }

@@ -7,19 +7,23 @@ internal import Service
 /// The flags of an environment, searched and filtered by the server.
 struct FlagsPage: PanelPage {
     let context: PanelContext
+    private let stale: StaleFlagList
     private let found: FlagFilter
     private let pagination: Pagination
     private let sparklines: FlagSparklines
 
-    init(_ context: PanelContext) async {
+    init(_ context: PanelContext) async throws {
         self.context = context
-        self.found = FlagFilter(context)
+        self.stale = try await StaleFlagList(context, parameter: context.parameter)
+        self.found = FlagFilter(context, stale: self.stale.flags, parameter: context.parameter)
         self.pagination = Pagination(context, total: self.found.keys.count)
         self.sparklines = await FlagSparklines(
             context,
             keys: Array(self.found.keys[self.pagination.range])
         )
     }
+
+    var scripts: [String] { ["copy.js"] }
 
     var contents: HTML {
         let create: HTML = """
@@ -36,11 +40,12 @@ struct FlagsPage: PanelPage {
                 action: create,
                 command: "bandera apply -f flags.yaml"
             )
-            return "<div class=\"head\"><h1>Flags</h1></div>\(empty)"
+            return
+                "<div class=\"head\"><h1>Flags</h1></div>\(FirstSteps(context: self.context).html)\(empty)"
         }
         return """
-            <div class="head"><h1>Flags</h1>\(create)</div>
-            \(self.filters)\(self.switchForm)
+            <div class="head"><h1>Flags</h1><div class="acts">\(CreateTokenAction(context: self.context).shopButton)\(create)</div></div>
+            \(self.filters)\(self.switchForm)\(if: self.stale.isShown, self.stale.advice)
             \(self.found.keys.isEmpty ? self.noMatch(self.say("No flag matches", "Ningún flag coincide")) : self.table)
             \(self.pagination.footer(csv: "flags"))
             """
@@ -77,20 +82,26 @@ struct FlagsPage: PanelPage {
             [("", self.say("All", "Todos"))]
             + FlagStatus.allCases.map { ($0.rawValue, self.flagWords.name($0)) }
             + [(FlagFilter.archived, self.say("Archived", "Archivado"))]
-        let tabs = states.map { state, name -> (String, HTML) in
+        var tabs = states.map { state, name -> (String, HTML) in
             (state, "\(name) <small>\(self.format.whole(self.found.counts[state] ?? 0))</small>")
         }
+        // Finding stale flags is slow, so only their own tab counts them.
+        let number: HTML = " <small>\(self.format.whole(self.found.keys.count))</small>"
+        tabs.append(
+            (FlagFilter.stale, "\(self.say("Stale", "Obsoleto"))\(if: self.stale.isShown, number)")
+        )
         let placeholder = self.say(
             "Key, name, tag or owner",
             "Clave, nombre, etiqueta o responsable"
         )
         return """
-            <form class="filters" role="search" data-filter>
+            <form class="filters bounded" role="search" data-filter>
             \(self.searchField(self.say("Search flags", "Buscar flags"), placeholder: placeholder))
             \(self.filter("plan", any: self.say("Any plan", "Cualquier plan"), choices(self.found.plans)))
             \(self.filter("region", any: self.say("Any region", "Cualquier región"), choices(self.found.regions)))
             \(self.filter("owner", any: self.say("Any owner", "Cualquier responsable"), choices(self.found.owners)))
-            \(self.filterButton)
+            \(self.filter("tag", any: self.say("Any tag", "Cualquier etiqueta"), choices(self.found.tags)))
+            \(if: self.stale.isShown, self.stale.filter)\(self.filterButton)
             \(self.filterTabs("state", legend: self.say("State", "Estado"), tabs))</form>
             """
     }
@@ -100,46 +111,40 @@ struct FlagsPage: PanelPage {
             self.store.flag(self.environment, $0)
         }
         let needs = self.needs(.release)
+        let serving =
+            self.stale.isShown
+            ? [:] : self.store.serving(of: flags.map(\.key), in: self.environment)
+        let rows = flags.map { flag in
+            let cells = serving[flag.key].map {
+                ServingCells(context: self.context, flag: flag, serving: $0).html
+            }
+            return self.row(flag, cells ?? self.stale.cells(flag.key), needs)
+        }
         return """
             <form method="post" action="\(self.link(to: FlagBulkAction.self))" data-bulk>
             <table class="list flags"><thead><tr><th class="pick"><label><input class="scripted" type="checkbox">\
             <span class="sr">\(self.say("Select all", "Seleccionar todos"))</span></label></th><th>Flag</th>\
-            <th class="st">\(self.say("State", "Estado"))</th><th class="ro">\(self.say("Percentage", "Porcentaje"))</th>\
-            <th class="who">\(self.say("For", "Para"))</th><th class="ev r">\(self.say("Evaluations", "Evaluaciones")), 24 h</th>\
+            \(self.stale.isShown ? self.stale.heads : ServingCells.heads(self.context))<th class="ev r">\(self.say("Evaluations", "Evaluaciones")), 24 h</th>\
             <th class="by">\(self.say("Owner", "Responsable"))</th>\
             <th class="ch r" aria-sort="descending">\(self.say("Changed", "Cambio"))\(icon: .fall)</th>\
             <th class="sw r"><span class="sr">\(self.say("On", "Encendido"))</span></th></tr></thead>
-            <tbody data-steady>\(each: flags, { self.row($0, needs) })</tbody></table>
-            \(FlagBulkAction(context: self.context).bar(isArchived: flags.allSatisfy(\.isArchived)))</form>
+            <tbody data-steady>\(rows)</tbody></table>
+            \(FlagBulkAction(context: self.context).bar(for: self.found, isArchived: flags.allSatisfy(\.isArchived)))</form>
             """
     }
 
-    private func row(_ flag: Flag, _ needs: HTML) -> HTML {
+    private func row(_ flag: Flag, _ cells: HTML, _ needs: HTML) -> HTML {
         let (words, key) = (self.flagWords, flag.key.rawValue)
-        let audience = words.audience(flag.audience)
-        let whom: HTML =
-            audience.first.map {
-                "\($0)<small>\(audience.dropFirst().joined(separator: "; "))</small>"
-            }
-            ?? "<span class=\"any\">\(self.say("Everybody", "Todos"))</span>"
-        var note: HTML = ""
-        if flag.release != nil {
-            note =
-                "<a href=\"\(self.link(.releases))\">\(self.say("in a release", "en lanzamiento"))</a>"
+        let tags = flag.labels.tags.prefix(PanelLimits.rowTagsMax).map { tag -> HTML in
+            " <a class=\"label\" href=\"\(self.link(changing: ["tag": tag, "page": ""]))\">\(tag)</a>"
         }
-        if let id = flag.experiment {
-            note =
-                "<a href=\"\(self.link(toExperiment: id))\">\(self.say("in an experiment", "en experimento"))</a>"
-        }
-        if flag.status == .active, !flag.enabled { note = self.tell("turned off", "apagado") }
+        let hidden = flag.labels.tags.count - tags.count
         return """
             <tr id="flag-\(key)"><td class="pick"><input type="checkbox" name="key" value="\(key)" \
             aria-label="\(self.say("Select", "Seleccionar")) \(key)"></td>\
-            <th scope="row" class="what">\(words.anchor(flag.key))<small>\(flag.name)</small></th>\
-            <td class="st">\(words.state(flag))<small>\(note)</small></td>\
-            <td class="ro">\(HTML.bar(flag.rollout.share, class: flag.isOn ? "" : "off"))<span class="num">\(words.percent(flag.rollout))</span></td>\
-            <td class="who">\(whom)</td><td class="ev r">\(self.sparklines.cell(flag.key))</td>\
-            <td class="by">\(flag.labels.owner)</td><td class="ch r num">\(self.format.age(flag.updatedAt))</td>\
+            <th scope="row" class="what">\(words.anchor(flag.key))<small>\(flag.name)\(tags)\(if: hidden > 0, " +\(hidden)")</small></th>\
+            \(cells)<td class="ev r">\(self.sparklines.cell(flag.key))</td>\
+            <td class="by" title="\(flag.labels.owner)">\(flag.labels.owner)</td><td class="ch r num">\(self.format.age(flag.updatedAt))</td>\
             <td class="sw r">\(self.flagSwitch(flag, needs))</td></tr>
             """
     }

@@ -102,6 +102,7 @@ struct PanelFrame: PanelView {
             <span class="yes">\(self.say("Live", "En vivo"))</span>\
             <span class="not">\(self.say("Not live, trying again", "Sin conexión, reintentando"))</span> \
             <span class="rev" data-revision>\(self.format.revision(self.store.applied))</span></a>
+            \(self.helpLink)
             \(if: hasEnvironment, self.emergency)
             </header>
             """

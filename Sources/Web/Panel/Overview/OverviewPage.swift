@@ -45,6 +45,7 @@ struct OverviewPage: PanelPage {
         let attention = AttentionList(self.context)
         return """
             \(self.cluster.verdict(health.headline, lead: health.level == .good ? "\(health.census). " : ""))
+            \(FirstSteps(context: self.context).html)
             <dl class="strip">\(self.figures(attention))</dl>
             <div class="cols">\(attention.html)\(RegionsSection(cluster: self.cluster).html)</div>
             <div id="measures">\(self.tiles?.html ?? "")</div>

@@ -44,8 +44,46 @@ struct CreateTokenAction: PanelAction {
         )
     }
 
-    /// Each step makes a new secret; only that of the commit is stored and shown.
-    func change(_ form: PanelForm) throws -> PanelChange {
+    /// The button for a token with which a server evaluates a flag of this environment.
+    func sdkButton(for key: FlagKey) -> HTML {
+        self.button(
+            "\(icon: .key)\(self.say("Create an SDK token…", "Crear un token de SDK…"))",
+            Self.self,
+            self.fields("sdk", .serverSDK) + [("flag", key.rawValue)]
+        )
+    }
+
+    /// The button for a link to the example shop, which needs a token of its own.
+    var shopButton: HTML {
+        guard self.hasShop(self.environment), self.context.may(Self.right) else { return "" }
+        let label = self.tell("Example shop…", "Tienda de ejemplo…")
+        return self.button(label, Self.self, self.fields("shop", .clientSDK))
+    }
+
+    private func hasShop(_ id: EnvironmentID) -> Bool {
+        self.store.flag(id, FlagKey("crm_advanced_features")) != nil
+    }
+
+    private func fields(_ name: String, _ role: Role) -> [(String, String)] {
+        let environment = self.environment.environment
+        return [
+            ("token", self.freeName(like: "\(name)-\(environment)")), ("role", role.rawValue),
+            ("environment", environment),
+            ("expires", self.format.date(self.context.now.advanced(by: Self.usualMilliseconds))),
+        ]
+    }
+
+    /// The name itself, or else the name with the lowest number that no token has.
+    func freeName(like name: String) -> String {
+        let taken = Set(self.store.tokens(of: self.environment.organization).map(\.id))
+        guard taken.contains(name) else { return name }
+        let parts = name.split(separator: "-", omittingEmptySubsequences: false)
+        let isNumbered = parts.count > 1 && parts.last.flatMap { UInt8($0) } != nil
+        let stem = (isNumbered ? parts.dropLast().joined(separator: "-") : name).prefix(120)
+        return (2...).lazy.map { "\(stem)-\($0)" }.first { !taken.contains($0) } ?? name
+    }
+
+    func change(_ form: PanelForm) async throws -> PanelChange {
         let scopes = form["scope"].isEmpty ? [] : [form["scope"]]
         let implied =
             scopes.isEmpty || !form["role"].isEmpty ? nil : try? TokenScope.leastRole(for: scopes)
@@ -58,26 +96,49 @@ struct CreateTokenAction: PanelAction {
                 )
             )
         }
-        let secret = TokenSecret.random(for: role.rawValue)
         let token = AccessToken(
             id: form["token"],
             organization: self.environment.organization,
             environment: form["environment"],
             role: role,
             member: form["member"],
-            sha256: secret.sha256,
+            sha256: "",
             expiresAt: try self.expiry(form["expires"]),
             scopes: scopes
         )
+        return await self.change(creating: token, flag: form["flag"])
+    }
+
+    /// Each step makes a new secret; only that of the commit is stored and shown.
+    func change(creating token: AccessToken, flag: String = "") async -> PanelChange {
+        let secret = TokenSecret.random(for: token.role.rawValue)
+        var token = token
+        token.sha256 = secret.sha256
+        let guide = await self.guide(for: token, secret, flag: flag)
         return PanelChange(
             title: self.say("New token \(token.id)", "Nuevo token \(token.id)"),
             verb: self.say("Create token", "Crear token"),
             writes: [WriteRequest(command: .createToken(token))],
             effect: token.expiresAt == nil
                 ? self.say("This token never expires.", "Este token nunca vence.") : "",
-            result: self.reveal(secret),
+            result: "\(self.reveal(secret))\(guide)",
             isSensitive: true
         )
+    }
+
+    /// The first use of an SDK token: the shop, or programs for the named flag or else the latest one.
+    private func guide(for token: AccessToken, _ secret: TokenSecret, flag: String) async -> HTML {
+        let id = EnvironmentID(organization: token.organization, environment: token.environment)
+        if token.role == .clientSDK, self.hasShop(id) {
+            let link = "/shop/#token=\(secret.text)&environment=\(id)"
+            return
+                "<p><a href=\"\(link)\" target=\"shop\">\(self.say("Open the example shop", "Abrir la tienda de ejemplo"))</a></p>"
+        }
+        guard token.role == .serverSDK else { return "" }
+        let context = self.context.moved(to: id)
+        let key = flag.isEmpty ? FlagFilter(context) { _ in "" }.keys.first : FlagKey(flag)
+        guard let found = key.flatMap({ self.store.flag(id, $0) }) else { return "" }
+        return await ConnectionGuide(context, flag: found).result(for: token.id)
     }
 
     /// The chosen role, or else the highest one that the member has in any environment.
@@ -100,7 +161,7 @@ struct CreateTokenAction: PanelAction {
     }
 
     /// The end of a day in the reader's time zone.
-    private func expiry(_ day: String) throws -> Timestamp? {
+    fileprivate func expiry(_ day: String) throws -> Timestamp? {
         guard !day.isEmpty else { return nil }
         let end = (try? Timestamp(parsing: day + "T23:59:59Z")).map {
             $0.advanced(by: -self.format.zone.offsetSeconds(at: $0) * 1_000)
@@ -127,6 +188,33 @@ struct CreateTokenAction: PanelAction {
             data-copied="\(self.say("Copied", "Copiado"))">\(icon: .copy)\(self.say("Copy", "Copiar"))</button></div>
             <p class="any">\(note)</p>
             """
+    }
+}
+
+/// Creates the successor of a token, with the same permissions and lifetime.
+struct RenewTokenAction: PanelAction {
+    static let name = "renew-token"
+    static let right = AccessAction.manageAccess
+    let context: PanelContext
+
+    func change(_ form: PanelForm) async throws -> PanelChange {
+        let tokens = self.store.tokens(of: self.environment.organization)
+        let old = try self.existing(tokens.first { $0.id == form["token"] })
+        let creation = CreateTokenAction(context: self.context)
+        // The end of a day, so that the commit has the date of the review.
+        let end = old.expiresAt.map {
+            self.format.date(self.context.now.advanced(by: $0.milliseconds(since: old.createdAt)))
+        }
+        var token = old
+        token.id = creation.freeName(like: old.id)
+        token.expiresAt = try creation.expiry(end ?? "")
+        var change = await creation.change(creating: token)
+        change.title = self.say("Renew \(old.id)", "Renovar \(old.id)")
+        change.effect = self.say(
+            "The new token \(token.id) has the same permissions. \(old.id) does not change: revoke it when your programs use the new one.",
+            "El token nuevo \(token.id) tiene los mismos permisos. \(old.id) no cambia: revócalo cuando tus programas usen el nuevo."
+        )
+        return change
     }
 }
 

@@ -29,12 +29,14 @@ struct TokenList: PanelView {
             let times: [Timestamp?] = [token.createdAt, token.expiresAt, token.revokedAt]
             return [
                 token.id, token.member, token.role.rawValue, token.environment, token.createdBy,
-            ] + times.map { $0?.rfc3339 ?? "" } + [token.scopes.joined(separator: " ")]
+            ] + times.map { $0?.rfc3339 ?? "" } + [
+                token.scopes.joined(separator: " "), self.store.lastUse(of: token)?.rfc3339 ?? "",
+            ]
         }
         return CSVTable(
             columns: [
                 "token", "member", "role", "environment", "created_by", "created_at", "expires_at",
-                "revoked_at", "scopes",
+                "revoked_at", "scopes", "last_used_at",
             ],
             rows: rows
         )
@@ -66,7 +68,8 @@ struct TokenList: PanelView {
     private var labels: [String] {
         [
             self.say("Role", "Rol"), self.say("Environment", "Entorno"),
-            self.say("Expires", "Vence"), self.say("Created", "Creado"),
+            self.say("Expires", "Vence"), self.say("Last used", "Último uso"),
+            self.say("Created", "Creado"),
         ]
     }
 
@@ -78,15 +81,26 @@ struct TokenList: PanelView {
             token.environment.isEmpty
                 ? "<span class=\"any\">\(self.say("All", "Todos"))</span>" : "\(token.environment)",
             self.expiry(of: token),
+            self.store.lastUse(of: token).map(self.format.time)
+                ?? "<span class=\"any\">\(self.say("no use recorded", "sin uso registrado"))</span>",
             "\(self.format.day(token.createdAt)), \(self.person(token.createdBy))",
         ]
-        let revoke: HTML =
-            "\(self.say("Revoke…", "Revocar…"))<span class=\"sr\"> \(token.id)</span>"
+        let name: HTML = "<span class=\"sr\"> \(token.id)</span>"
+        let fields = [("token", token.id)]
+        let buttons: [HTML] = [
+            self.button("\(self.say("Renew…", "Renovar…"))\(name)", RenewTokenAction.self, fields),
+            " ",
+            self.button(
+                "\(self.say("Revoke…", "Revocar…"))\(name)",
+                RevokeTokenAction.self,
+                fields
+            ),
+        ]
         return """
             <tr id="token:\(token.id)"><th scope="row">\(token.id)\
             <small>\(token.member.isEmpty ? self.say("Program", "Programa") : token.member)</small></th>
             \(each: zip(self.labels, cells), { "<td data-l=\"\($0.0)\">\($0.1)</td>" })
-            <td class="r">\(if: token.revokedAt == nil, self.button(revoke, RevokeTokenAction.self, [("token", token.id)]))</td></tr>
+            <td class="r">\(if: token.revokedAt == nil, "\(buttons)")</td></tr>
             """
     }
 

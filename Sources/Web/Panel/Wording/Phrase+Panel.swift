@@ -2,6 +2,10 @@ internal import Flags
 
 /// Refusals of forms and pages.
 extension Phrase {
+    static let noManual = Phrase(
+        en: "the manual is not installed on this node: the package has it in share/doc/bandera",
+        es: "el manual no está instalado en este nodo: el paquete lo incluye en share/doc/bandera"
+    )
     static let drillsForOperators = Phrase(
         en: "only operators can read drill reports",
         es: "solo los operadores pueden ver los informes de simulacros"

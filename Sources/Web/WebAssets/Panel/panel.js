@@ -96,11 +96,14 @@ on('change panel:update', 'body', (_, { target }) => {
   const form = $('[data-bulk]')
   if (!form) return
   const [all, ...boxes] = /** @type {HTMLInputElement[]} */ ($$('.pick input', form))
+  const matching = /** @type {HTMLInputElement | null} */ ($('[name=all]', form))
   if (target === all) for (const box of boxes) box.checked = all.checked
+  if (target === matching && matching?.checked) for (const box of boxes) box.checked = true
   const count = boxes.filter((box) => box.checked).length
   all.checked = count === boxes.length
   all.indeterminate = count > 0 && !all.checked
-  $('[data-n]', form)?.replaceChildren(`${count}`)
+  if (matching && !all.checked) matching.checked = false
+  $('[data-n]', form)?.replaceChildren(`${matching?.checked ? matching.dataset.total : count}`)
 })
 
 // The slider and its number show the same value.

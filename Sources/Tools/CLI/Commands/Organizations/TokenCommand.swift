@@ -210,7 +210,7 @@ struct TokenCommand: AsyncParsableCommand {
             abstract: "List the tokens of an organization, without their secrets.",
             discussion:
                 "JSON fields: tokens (id, organization, environment, role, member, expires_at, "
-                + "created_at, created_by, revoked_at, revision, scopes)."
+                + "created_at, created_by, revoked_at, revision, scopes, last_used_at)."
         )
 
         @ArgumentParser.Flag(help: "List the platform's tokens, those of super admins.")
@@ -229,7 +229,7 @@ struct TokenCommand: AsyncParsableCommand {
                     wantsAccess: true
                 )
                 let tokens = tenancy.tokens.filter { $0.organization == owner }
-                session.answer(TenancyRendering.document(tokens))
+                session.answer(TenancyRendering.document(tokens, of: tenancy))
             }
         }
     }

@@ -4822,6 +4822,51 @@ void   bandera__v1__tenancy_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__tenancy_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__token_use__init
+                     (Bandera__V1__TokenUse         *message)
+{
+  static const Bandera__V1__TokenUse init_value = BANDERA__V1__TOKEN_USE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__token_use__get_packed_size
+                     (const Bandera__V1__TokenUse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__token_use__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__token_use__pack
+                     (const Bandera__V1__TokenUse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__token_use__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__token_use__pack_to_buffer
+                     (const Bandera__V1__TokenUse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__token_use__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__TokenUse *
+       bandera__v1__token_use__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__TokenUse *)
+     protobuf_c_message_unpack (&bandera__v1__token_use__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__token_use__free_unpacked
+                     (Bandera__V1__TokenUse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__token_use__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__who_am_irequest__init
                      (Bandera__V1__WhoAmIRequest         *message)
 {
@@ -14586,7 +14631,7 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__tenancy_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_response__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_response__field_descriptors[9] =
 {
   {
     "revision",
@@ -14684,6 +14729,18 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_response__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "token_uses",
+    20,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyResponse, n_token_uses),
+    offsetof(Bandera__V1__TenancyResponse, token_uses),
+    &bandera__v1__token_use__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__tenancy_response__field_indices_by_name[] = {
   4,   /* field[4] = companies */
@@ -14693,12 +14750,14 @@ static const unsigned bandera__v1__tenancy_response__field_indices_by_name[] = {
   1,   /* field[1] = organizations */
   3,   /* field[3] = plans */
   0,   /* field[0] = revision */
+  8,   /* field[8] = token_uses */
   6,   /* field[6] = tokens */
 };
-static const ProtobufCIntRange bandera__v1__tenancy_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange bandera__v1__tenancy_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 20, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_response__descriptor =
 {
@@ -14708,11 +14767,75 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_response__descriptor =
   "Bandera__V1__TenancyResponse",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyResponse),
-  8,
+  9,
   bandera__v1__tenancy_response__field_descriptors,
   bandera__v1__tenancy_response__field_indices_by_name,
-  1,  bandera__v1__tenancy_response__number_ranges,
+  2,  bandera__v1__tenancy_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__tenancy_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__token_use__field_descriptors[3] =
+{
+  {
+    "organization",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__TokenUse, organization),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__TokenUse, token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "used_at_ms",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__TokenUse, used_at_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__token_use__field_indices_by_name[] = {
+  0,   /* field[0] = organization */
+  1,   /* field[1] = token */
+  2,   /* field[2] = used_at_ms */
+};
+static const ProtobufCIntRange bandera__v1__token_use__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__token_use__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.TokenUse",
+  "TokenUse",
+  "Bandera__V1__TokenUse",
+  "bandera.v1",
+  sizeof(Bandera__V1__TokenUse),
+  3,
+  bandera__v1__token_use__field_descriptors,
+  bandera__v1__token_use__field_indices_by_name,
+  1,  bandera__v1__token_use__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__token_use__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define bandera__v1__who_am_irequest__field_descriptors NULL

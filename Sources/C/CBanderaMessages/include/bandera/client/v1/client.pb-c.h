@@ -126,6 +126,7 @@ typedef struct Bandera__V1__RoundTrip Bandera__V1__RoundTrip;
 typedef struct Bandera__V1__TopologyResponse Bandera__V1__TopologyResponse;
 typedef struct Bandera__V1__TenancyRequest Bandera__V1__TenancyRequest;
 typedef struct Bandera__V1__TenancyResponse Bandera__V1__TenancyResponse;
+typedef struct Bandera__V1__TokenUse Bandera__V1__TokenUse;
 typedef struct Bandera__V1__WhoAmIRequest Bandera__V1__WhoAmIRequest;
 typedef struct Bandera__V1__WhoAmIResponse Bandera__V1__WhoAmIResponse;
 typedef struct Bandera__V1__SignInLinkRequest Bandera__V1__SignInLinkRequest;
@@ -2889,10 +2890,39 @@ struct  Bandera__V1__TenancyResponse
    * There are more companies after the last.
    */
   protobuf_c_boolean has_more_companies;
+  /*
+   * The last use of those tokens that were used.
+   */
+  size_t n_token_uses;
+  Bandera__V1__TokenUse **token_uses;
 };
 #define BANDERA__V1__TENANCY_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__tenancy_response__descriptor) \
-    , 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0 }
+    , 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0,NULL }
+
+
+/*
+ * The last use of a token.
+ */
+struct  Bandera__V1__TokenUse
+{
+  ProtobufCMessage base;
+  /*
+   * Empty for a token of the platform.
+   */
+  ProtobufCBinaryData organization;
+  /*
+   * The ID of the token.
+   */
+  ProtobufCBinaryData token;
+  /*
+   * Up to 10 minutes before its latest call.
+   */
+  int64_t used_at_ms;
+};
+#define BANDERA__V1__TOKEN_USE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__token_use__descriptor) \
+    , {0,NULL}, {0,NULL}, 0 }
 
 
 /*
@@ -6327,6 +6357,25 @@ Bandera__V1__TenancyResponse *
 void   bandera__v1__tenancy_response__free_unpacked
                      (Bandera__V1__TenancyResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__TokenUse methods */
+void   bandera__v1__token_use__init
+                     (Bandera__V1__TokenUse         *message);
+size_t bandera__v1__token_use__get_packed_size
+                     (const Bandera__V1__TokenUse   *message);
+size_t bandera__v1__token_use__pack
+                     (const Bandera__V1__TokenUse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__token_use__pack_to_buffer
+                     (const Bandera__V1__TokenUse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__TokenUse *
+       bandera__v1__token_use__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__token_use__free_unpacked
+                     (Bandera__V1__TokenUse *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__WhoAmIRequest methods */
 void   bandera__v1__who_am_irequest__init
                      (Bandera__V1__WhoAmIRequest         *message);
@@ -7543,6 +7592,9 @@ typedef void (*Bandera__V1__TenancyRequest_Closure)
 typedef void (*Bandera__V1__TenancyResponse_Closure)
                  (const Bandera__V1__TenancyResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__TokenUse_Closure)
+                 (const Bandera__V1__TokenUse *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__WhoAmIRequest_Closure)
                  (const Bandera__V1__WhoAmIRequest *message,
                   void *closure_data);
@@ -8219,6 +8271,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__round_trip__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__topology_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__tenancy_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__tenancy_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__token_use__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__who_am_irequest__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__who_am_iresponse__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__sign_in_link_request__descriptor;

@@ -1,0 +1,62 @@
+package import BanderaClientProtocol
+package import FlagStore
+package import Flags
+
+/// The tokens that callers have shown since the last write of their uses.
+package struct UsedTokens {
+    fileprivate static let kind = "token_use"
+    /// A use is replicated only if the stored one is older, so that calls cause few writes.
+    private static let precisionMilliseconds: Int64 = 600_000
+    /// The uses of one organization in one write; the others follow with their next call.
+    private static let editsMax = 1_000
+
+    /// The IDs of the tokens, by organization.
+    private var tokens: [String: Set<String>] = [:]
+
+    package init() {}
+
+    package mutating func add(_ caller: Caller) {
+        guard let token = caller.token else { return }
+        self.tokens[caller.authority.organization, default: []].insert(token)
+    }
+
+    /// Takes out the uses, and returns a write for each organization with outdated ones.
+    package mutating func drain(_ store: FlagStore, now: Timestamp) -> [WriteRequest] {
+        defer { self.tokens = [:] }
+        guard store.cluster.format >= FormatLevel.events else { return [] }
+        return self.tokens.compactMap { organization, ids in
+            let edits = ids.compactMap { id -> ResourceEdit? in
+                guard let token = store.token(id, of: organization), token.revokedAt == nil else {
+                    return nil
+                }
+                let age = store.lastUse(of: token).map(now.milliseconds(since:)) ?? .max
+                guard age >= Self.precisionMilliseconds else { return nil }
+                let use = Resource(
+                    kind: Self.kind,
+                    name: id,
+                    member: token.member,
+                    unrecorded: .number(Double(now.milliseconds))
+                )
+                return ResourceEdit(resource: use, isUnconditional: true)
+            }
+            guard !edits.isEmpty else { return nil }
+            let change = ResourceChange(
+                organization: organization,
+                edits: Array(edits.prefix(Self.editsMax))
+            )
+            return WriteRequest(command: .tenancy(TenancyCommand(kind: .changeResources(change))))
+        }
+    }
+}
+
+extension FlagStore {
+    /// `nil` if no use of the token is known.
+    func lastUse(of token: AccessToken) -> Timestamp? {
+        // An older use is that of a removed token with the same ID.
+        guard let use = self.resource(UsedTokens.kind, token.id, of: token.organization),
+            use.revision > token.revision || token.revokedAt != nil,
+            case .number(let number) = use.unrecorded
+        else { return nil }
+        return Int64(exactly: number).map(Timestamp.init(milliseconds:))
+    }
+}
