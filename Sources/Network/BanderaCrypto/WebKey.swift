@@ -1,5 +1,3 @@
-internal import CBanderaOpenSSL
-
 /// A public key that verifies JSON Web Signatures (RFC 7518).
 package enum WebKey: Hashable, Sendable {
     /// For RS256, with 2,048 to 8,192 bits.
@@ -9,18 +7,8 @@ package enum WebKey: Hashable, Sendable {
 
     /// Whether the private key has signed `message`.
     package func verifies(_ signature: [UInt8], of message: [UInt8]) -> Bool {
-        OpenSSLLibrary.initialize()
-        defer { OpenSSLFailure.clear() }
         guard let (encoded, signature) = self.der(with: signature) else { return false }
-        let key = encoded.withUnsafeBufferPointer { bytes in
-            var start = bytes.baseAddress
-            return d2i_PUBKEY(nil, &start, bytes.count)
-        }
-        defer { EVP_PKEY_free(key) }
-        guard let key, let context = EVP_MD_CTX_new() else { return false }
-        defer { EVP_MD_CTX_free(context) }
-        return EVP_DigestVerifyInit(context, nil, EVP_sha256(), nil, key) == 1
-            && EVP_DigestVerify(context, signature, signature.count, message, message.count) == 1
+        return EncodedPublicKey(encoded).verifies(signature, of: message)
     }
 
     /// The key and the signature as OpenSSL reads them; `nil` if a size is wrong.

@@ -65,6 +65,15 @@ extension SignInLinkRequest {
     }
 }
 
+extension InviteRequest {
+    /// Another node may just have added the member, or changed their account.
+    package var freshness: Freshness { Freshness(isLinearizable: true) }
+}
+
+extension WithdrawInvitationRequest {
+    package var freshness: Freshness { Freshness(isLinearizable: true) }
+}
+
 extension AuditRequest {
     /// Rows of members and tokens show who has which rights.
     package func question(own: Authority) -> AccessQuestion {

@@ -72,6 +72,8 @@ package enum NodeWork: Sendable {
     case count(UsageReport)
     /// Store a one-time link to the panel for the caller.
     case createSignInLink
+    /// Commit an account for the caller. The answer gets the revision and the panel's origin.
+    case changeAccount(WriteRequest, @Sendable (Revision, String) -> any WireMessage & Sendable)
     /// Hold the call until a release reaches a state.
     case wait(ReleaseWaitRequest, milliseconds: Int64)
     /// Stop recording for a moment, so that all nodes can be compared at one revision.

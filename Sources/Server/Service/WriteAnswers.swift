@@ -163,10 +163,7 @@ extension ServiceContext {
         reason: String = "",
         isDryRun: Bool = false
     ) throws(Status) -> AnswerSource<WriteResponse> {
-        var write = WriteRequest(
-            command: .tenancy(TenancyCommand(kind: .changeResources(change))),
-            reason: reason
-        )
+        var write = WriteRequest(change, reason: reason)
         write.isDryRun = isDryRun
         try write.checkFormat(self.store.cluster.format)
         var context = self
@@ -208,6 +205,11 @@ extension Command {
 }
 
 extension WriteRequest {
+    /// The write of resources.
+    package init(_ change: ResourceChange, reason: String = "") {
+        self.init(command: .tenancy(TenancyCommand(kind: .changeResources(change))), reason: reason)
+    }
+
     /// Refuses commands that no caller may send, or not at this format level.
     func checkCommand(at format: UInt32) throws(Status) {
         try self.command.checkOrigin()

@@ -63,6 +63,9 @@ static const unsigned char panel_problems_js[] = {
 static const unsigned char panel_values_js[] = {
 #embed "../WebAssets/Panel/values.js"
 };
+static const unsigned char panel_passkey_js[] = {
+#embed "../WebAssets/Panel/passkey.js"
+};
 static const unsigned char shop_shop_data_js[] = {
 #embed "../WebAssets/Shop/shop-data.js"
 };
@@ -126,6 +129,7 @@ static const bandera_asset assets[] = {
     ASSET("panel/suggest.js", panel_suggest_js),
     ASSET("panel/problems.js", panel_problems_js),
     ASSET("panel/values.js", panel_values_js),
+    ASSET("panel/passkey.js", panel_passkey_js),
     ASSET("shop/shop-data.js", shop_shop_data_js),
     ASSET("shop/shop-switcher.js", shop_shop_switcher_js),
     ASSET("shop/shop.css", shop_shop_css),

@@ -12,6 +12,7 @@ def test_token_leads_to_the_page_that_was_asked_for(tenant, reader):
     ana = reader(tenant.name, None)
     ana.page.goto(f"{ana.root}/people?q=ana")
     ana.check("sign-in")
+    ana.page.get_by_text("I have a token").click()
     for token in ("wrong", tenant.member("ana", "organization_admin")):
         ana.page.get_by_label("Token").fill(token)
         ana.press("Sign in")
@@ -44,13 +45,14 @@ def test_own_host_shows_the_brand(tenant, reader):
 def test_member_gets_a_token_and_loses_it(tenant, reader):
     admin = reader(tenant.name, permissions=["clipboard-read", "clipboard-write"]).open("people")
     admin.check("people-empty")
-    admin.press("Add members…")
+    admin.press("Invite people…")
     admin.page.locator("[name=names]").fill(AWKWARD)
     admin.press("Review…")
     expect(admin.problem).to_be_visible()
     admin.page.locator("[name=names]").fill("luis\n-sofia")
     admin.press("Review…")
     admin.confirm()
+    admin.press("Continue")
     assert "'-sofia,viewer" in admin.page.request.get(f"{admin.root}/people?download=members").text()
 
     admin.press("New token…")

@@ -122,10 +122,10 @@ def test_sensitive_change_asks_again(provider, reader):
     ana.press("Continue")
     authorize_in(ana.page)
     ana.page.wait_for_selector("body.connected")
-    ana.press("Add members…")
+    ana.press("Invite people…")
     ana.page.locator("[name=names]").fill("camila")
     ana.press("Review…")
-    ana.review.get_by_role("button", name="Add members").click()
+    ana.review.get_by_role("button", name="Invite people").click()
     expect(ana.review).to_contain_text("Nothing was saved")
     ana.check("sign-in-renewal")
 

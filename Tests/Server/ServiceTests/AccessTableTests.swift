@@ -29,6 +29,7 @@ struct AccessTableTests {
         let releaseManager = developer.union([.saveReleasePlan, .removeReleasePlan])
         let administrator = releaseManager.union([.callCounts])
             .union([.channels, .putChannel, .removeChannel, .testChannel])
+            .union([.invite, .withdrawInvitation, .accounts])
         return [
             .clientSDK: everybody.union([.reportUsage]),
             .serverSDK: everybody.union(
@@ -270,6 +271,10 @@ struct AccessTableTests {
         case .metrics: MetricsRequest(environment: environment).encode()
         case .overview: OverviewRequest(organization: organization).encode()
         case .tenancy: TenancyRequest(organization: organization).encode()
+        case .invite: InviteRequest(organization: environment.organization, name: "ana").encode()
+        case .withdrawInvitation:
+            WithdrawInvitationRequest(organization: environment.organization, name: "ana").encode()
+        case .accounts: AccountsRequest(organization: environment.organization).encode()
         case .signInLink: SignInLinkRequest().encode()
         case .notifications: NotificationsRequest().encode()
         case .testNotification: TestNotificationRequest(channel: "ops").encode()

@@ -138,6 +138,14 @@ struct CallerViewTests {
             ("quotas", .readTenancy, { $0.organization($1.organization)?.quotas.flags == 100 }),
             ("members", .readAccess, { !$0.members(of: $1.organization).isEmpty }),
             ("member", .readAccess, { $0.member("ana", of: $1.organization) != nil }),
+            (
+                "account", .readAccess,
+                {
+                    $0.account(
+                        of: TeamMember(organization: $1.organization, name: "ana", role: .viewer)
+                    ) != nil
+                }
+            ),
             ("member count", .readAccess, { $0.size(of: $1.organization).members > 0 }),
             ("tokens", .readAccess, { !$0.tokens(of: $1.organization).isEmpty }),
         ]

@@ -303,6 +303,8 @@ struct RoleTableSamples {
         },
         "flag scans remove": Self.tenancy { .removeCodeScan($0, "shop") },
         "history prune": Self.tenancy { .pruneHistory($0.organization, Revision(1)) },
+        "member invite": { [.invite(InviteRequest(organization: $0.organization, name: "eva"))] },
+        "member accounts": { [.accounts(AccountsRequest(organization: $0.organization))] },
         "member erase": Self.tenancy { .erasePerson($0.organization, "eva") },
         "member remove": Self.write { .removeMember($0.organization, "eva") },
         "token create": Self.write { .createToken(Self.token($0.organization)) },

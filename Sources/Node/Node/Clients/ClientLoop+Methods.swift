@@ -205,6 +205,8 @@ extension ClientLoop {
         case .testChannel(let name): try self.testChannel(name, for: call)
         case .testTenantChannel(let channel): try self.test(channel, for: call)
         case .createSignInLink: try self.createSignInLink(for: call, caller)
+        case .changeAccount(let write, let answer):
+            self.changeAccount(write, for: call, caller, answer: answer)
         case .wait(let request, let milliseconds):
             try self.wait(for: request, milliseconds: milliseconds, call)
         case .inject(let request): try self.inject(request, for: call, caller)

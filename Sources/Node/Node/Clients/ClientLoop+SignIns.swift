@@ -5,6 +5,18 @@ internal import Service
 
 /// The panel's one-time links.
 extension ClientLoop {
+    /// Commits an invitation, or its withdrawal, in the caller's name.
+    func changeAccount(
+        _ write: WriteRequest,
+        for call: any ServiceCall,
+        _ caller: Caller,
+        answer: @escaping @Sendable (Revision, String) -> any WireMessage & Sendable
+    ) {
+        let origin = self.surroundings.web?.origin(of: self.surroundings.local) ?? ""
+        let pending = PendingCall.signIn(call) { self.reply(answer($0, origin), to: call) }
+        self.submitOwn(write, pending, as: caller)
+    }
+
     /// Stores a link for the caller, and answers with its secret.
     func createSignInLink(for call: any ServiceCall, _ caller: Caller) throws(Status) {
         var secret = SignInSecret()

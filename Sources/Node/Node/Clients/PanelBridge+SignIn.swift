@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import BanderaWire
+internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Logging
@@ -15,6 +16,40 @@ extension PanelBridge {
     func catchUp() async throws(Status) {
         _ = try await self.answer { loop, call in
             loop.whenReadable(.zero, true, for: call) { call.answer(PackedAnswer(body: [])) }
+        }
+    }
+
+    var guesses: GuessLimit { self.surroundings.guesses }
+
+    func peerAddress() async -> String { await self.onLoop { $1.peerAddress } }
+
+    func key(from password: Password, salt: String) async throws(Status) -> String {
+        let (guesses, planners) = (self.guesses, self.surroundings.planners)
+        try guesses.beginCheck()
+        defer { guesses.endCheck() }
+        let key: String? = await withCheckedContinuation { continuation in
+            // No organization has this name, and all its jobs take turns on one thread.
+            let isAccepted = planners.submit(for: "@passwords") {
+                continuation.resume(returning: password.key(salt: salt))
+            }
+            if !isAccepted { continuation.resume(returning: nil) }
+        }
+        guard let key else { throw Status(code: .unavailable) }
+        return key
+    }
+
+    func commit(_ change: ResourceChange, as caller: Caller?) async throws(Status) {
+        _ = try await self.answer { loop, call in
+            let write = WriteRequest(change)
+            do throws(Status) {
+                try write.checkFormat(loop.store.cluster.format)
+                let pending = ClientLoop.PendingCall.signIn(call) {
+                    call.answer(WriteResponse(revision: $0))
+                }
+                loop.submitOwn(write, pending, as: caller)
+            } catch {
+                call.refuse(error)
+            }
         }
     }
 

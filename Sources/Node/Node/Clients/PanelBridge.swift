@@ -24,7 +24,7 @@ struct PanelBridge: PanelBackend {
         self.surroundings = loop.surroundings
     }
 
-    private func onLoop<Found: Sendable>(
+    func onLoop<Found: Sendable>(
         _ act: @escaping @Sendable (ClientLoop, WebCall) -> Found
     ) async -> Found {
         await withCheckedContinuation { continuation in

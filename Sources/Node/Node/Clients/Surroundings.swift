@@ -21,6 +21,7 @@ extension ClientLoop {
         let requestLog: RequestLog
         let signIn: SignInSettings
         let signInRate = SignInRateLimit()
+        let guesses = GuessLimit()
         let certificates: NodeCertificates
         let ledger: LedgerThread
         let answers: AnswerThread

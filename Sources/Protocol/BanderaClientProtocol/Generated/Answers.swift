@@ -466,6 +466,46 @@ extension ReadBackupResponse: JSONAnswer {
     }
 }
 
+extension InviteResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("origin", self.origin)
+        json.member("path", self.path)
+        json.member("expires_at", self.expiresAt)
+        json.endObject()
+    }
+}
+
+extension WithdrawInvitationResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.endObject()
+    }
+}
+
+extension AccountsResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("revision", self.revision.rawValue)
+        json.member("accounts", self.accounts)
+        json.endObject()
+    }
+}
+
+extension AccountSummary: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("name", self.name)
+        json.member("passkeys", self.passkeys)
+        json.member("password", self.hasPassword)
+        if self.invitation != "" { json.member("invitation", self.invitation) }
+        json.member("expires_at", self.expiresAt)
+        json.endObject()
+    }
+}
+
 extension ReleasePlansResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()

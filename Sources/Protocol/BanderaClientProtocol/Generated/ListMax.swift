@@ -80,5 +80,6 @@ enum ListMax {
     static let objectChange = 125_000
     static let requiredRight = 1_024
     static let channelSummary = 1_024
+    static let accountSummary = 20_000
     static let namedReleasePlan = 256
 }

@@ -255,6 +255,21 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``ReadBackupRequest`` → ``ReadBackupResponse``.
     case readBackup = "bandera.v1.Backups/Read"
+    /// Creates a one-time link with which a member makes a passkey or a password.
+    ///
+    /// It replaces the member's earlier link. Using it replaces the member's passkeys and
+    /// password.
+    ///
+    /// ``InviteRequest`` → ``InviteResponse``.
+    case invite = "bandera.v1.Invitations/Invite"
+    /// Makes a member's unused invitation invalid.
+    ///
+    /// ``WithdrawInvitationRequest`` → ``WithdrawInvitationResponse``.
+    case withdrawInvitation = "bandera.v1.Invitations/Withdraw"
+    /// The invitation and the kinds of credentials of each member.
+    ///
+    /// ``AccountsRequest`` → ``AccountsResponse``.
+    case accounts = "bandera.v1.Invitations/Accounts"
     /// The built-in release plans, and then the saved ones by name.
     ///
     /// ``ReleasePlansRequest`` → ``ReleasePlansResponse``.
@@ -335,6 +350,9 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .testChannel: TestChannelRequest.self
         case .startBackup: StartBackupRequest.self
         case .readBackup: ReadBackupRequest.self
+        case .invite: InviteRequest.self
+        case .withdrawInvitation: WithdrawInvitationRequest.self
+        case .accounts: AccountsRequest.self
         case .releasePlans: ReleasePlansRequest.self
         case .fitReleasePlan: FitReleasePlanRequest.self
         case .saveReleasePlan: SaveReleasePlanRequest.self
@@ -346,8 +364,8 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     package var isWrite: Bool {
         switch self {
         case .write, .administer, .inject, .change, .promote, .cloneFlag, .undo, .apply,
-            .testNotification, .putChannel, .removeChannel, .testChannel, .saveReleasePlan,
-            .removeReleasePlan:
+            .testNotification, .putChannel, .removeChannel, .testChannel, .invite,
+            .withdrawInvitation, .saveReleasePlan, .removeReleasePlan:
             true
         default: false
         }
@@ -412,6 +430,9 @@ package enum MethodCall: Hashable, Sendable {
     case testChannel(TestChannelRequest)
     case startBackup(StartBackupRequest)
     case readBackup(ReadBackupRequest)
+    case invite(InviteRequest)
+    case withdrawInvitation(WithdrawInvitationRequest)
+    case accounts(AccountsRequest)
     case releasePlans(ReleasePlansRequest)
     case fitReleasePlan(FitReleasePlanRequest)
     case saveReleasePlan(SaveReleasePlanRequest)
@@ -476,6 +497,10 @@ package enum MethodCall: Hashable, Sendable {
         case .testChannel: self = .testChannel(try TestChannelRequest.decode(body))
         case .startBackup: self = .startBackup(try StartBackupRequest.decode(body))
         case .readBackup: self = .readBackup(try ReadBackupRequest.decode(body))
+        case .invite: self = .invite(try InviteRequest.decode(body))
+        case .withdrawInvitation:
+            self = .withdrawInvitation(try WithdrawInvitationRequest.decode(body))
+        case .accounts: self = .accounts(try AccountsRequest.decode(body))
         case .releasePlans: self = .releasePlans(try ReleasePlansRequest.decode(body))
         case .fitReleasePlan: self = .fitReleasePlan(try FitReleasePlanRequest.decode(body))
         case .saveReleasePlan: self = .saveReleasePlan(try SaveReleasePlanRequest.decode(body))
@@ -543,6 +568,9 @@ package enum MethodCall: Hashable, Sendable {
         case .testChannel(let request): request
         case .startBackup(let request): request
         case .readBackup(let request): request
+        case .invite(let request): request
+        case .withdrawInvitation(let request): request
+        case .accounts(let request): request
         case .releasePlans(let request): request
         case .fitReleasePlan(let request): request
         case .saveReleasePlan(let request): request
@@ -609,6 +637,9 @@ package enum MethodCall: Hashable, Sendable {
         case .testChannel(let request): request.question(own: own)
         case .startBackup(let request): request.question(own: own)
         case .readBackup(let request): request.question(own: own)
+        case .invite(let request): request.question(own: own)
+        case .withdrawInvitation(let request): request.question(own: own)
+        case .accounts(let request): request.question(own: own)
         case .releasePlans(let request): request.question(own: own)
         case .fitReleasePlan(let request): request.question(own: own)
         case .saveReleasePlan(let request): request.question(own: own)
@@ -1450,6 +1481,41 @@ extension ReadBackupRequest: MethodRequest {
 }
 
 extension ReadBackupRequest: JSONRequest {}
+
+extension InviteRequest: MethodRequest {
+    package typealias Answer = InviteResponse
+    package static let method = ClientMethod.invite
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageAccess, organization: self.organization)
+    }
+}
+
+extension InviteRequest: JSONRequest {}
+
+extension WithdrawInvitationRequest: MethodRequest {
+    package typealias Answer = WithdrawInvitationResponse
+    package static let method = ClientMethod.withdrawInvitation
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.manageAccess, organization: self.organization)
+    }
+}
+
+extension WithdrawInvitationRequest: JSONRequest {}
+
+extension AccountsRequest: MethodRequest {
+    package typealias Answer = AccountsResponse
+    package static let method = ClientMethod.accounts
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readAccess, organization: self.organization)
+    }
+
+    package var freshness: Freshness { Freshness(atLeast: self.atLeast) }
+}
+
+extension AccountsRequest: JSONRequest {}
 
 extension ReleasePlansRequest: MethodRequest {
     package typealias Answer = ReleasePlansResponse

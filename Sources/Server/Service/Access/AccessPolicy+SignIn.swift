@@ -10,6 +10,12 @@ extension AccessPolicy {
         guard now < signIn.expiresAt,
             signIn.authenticatedAt <= now.advanced(by: SignIn.linkMilliseconds)
         else { return nil }
+        if signIn.isByAccount {
+            guard let account = store.account(of: signIn.actor),
+                let credential = account.credential(of: signIn)
+            else { return nil }
+            return self.caller(of: credential, of: account, in: store, now: now)
+        }
         if signIn.isByProvider {
             guard self.providers[signIn.organization] == signIn.tokenHash else { return nil }
             return Caller(providerMember: signIn.actor, in: store)
@@ -29,6 +35,30 @@ extension AccessPolicy {
             now: now
         )
         return caller?.actor == signIn.actor ? caller : nil
+    }
+
+    /// The owner of a passkey or password; `nil` if the member is gone, or the operator's identity has ended.
+    func caller(
+        of credential: AccountCredential,
+        of account: Account,
+        in store: FlagStore,
+        now: Timestamp
+    ) -> Caller? {
+        guard account.organization.isEmpty else {
+            return store.authority(ofMember: account.actor).map {
+                Caller(actor: account.actor, authority: $0, token: credential.kind.token)
+            }
+        }
+        let identity = SignIn(
+            sha256: "",
+            organization: "",
+            actor: account.actor,
+            tokenHash: credential.tokenHash,
+            certificate: credential.certificate,
+            authenticatedAt: now,
+            expiresAt: now.advanced(by: 1)
+        )
+        return self.caller(of: identity, in: store, now: now)
     }
 }
 

@@ -80,7 +80,7 @@ package struct Approvers {
         _ store: FlagStore
     ) -> Set<String> {
         // An account holds a passkey, a password, or the invitation to make one.
-        let owners = store.resources("account", of: organization)
+        let owners = store.resources(Account.kind, of: organization)
             .map { "member/\(organization)/\($0.member)" }
         return Set(owners + store.signIns(of: organization).filter(\.isByProvider).map(\.actor))
     }

@@ -8,8 +8,8 @@ package import Flags
 package struct AnonymousView: Sendable {
     /// The cluster's time.
     package let now: Timestamp
-    private let store: FlagStore
-    private let access: AccessPolicy
+    let store: FlagStore
+    let access: AccessPolicy
     private let clientLevels: ClientLevels?
 
     package init(

@@ -194,6 +194,23 @@ extension CallerView {
         return Dictionary(sessions.map { ($0.actor, $0.openedAt) }) { $1 }
     }
 
+    /// A member's invitation and kinds of credentials.
+    package func account(of member: TeamMember) -> AccountSummary? {
+        self.store(.readAccess, of: member.organization)?.account(of: member.actor)?
+            .summary(at: self.now)
+    }
+
+    /// The caller's own passkeys and password, without their secrets.
+    package var ownCredentials: [(credential: AccountCredential, isValid: Bool)] {
+        guard let account = self.store.account(of: self.caller.actor) else { return [] }
+        return account.credentials.map {
+            var shown = $0
+            (shown.material, shown.tokenHash) = ("", "")
+            let owner = self.access.caller(of: $0, of: account, in: self.store, now: self.now)
+            return (shown, owner != nil)
+        }
+    }
+
     /// One of the caller's own sessions, by the text of its cookie.
     package func session(secret: String) -> SignIn? {
         self.store.signIn(secret: secret).flatMap { $0.actor == self.caller.actor ? $0 : nil }

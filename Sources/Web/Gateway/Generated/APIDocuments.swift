@@ -8452,6 +8452,82 @@ enum APIDocuments {
         }
         }
         },
+        "/organizations/{organization}/accounts": {
+        "get": {
+        "operationId": "accounts",
+        "summary": "The invitation and the kinds of credentials of each member",
+        "description": "The invitation and the kinds of credentials of each member.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "at_least",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "Wait until the node has applied this."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
         "/organizations/{organization}/alerts": {
         "get": {
         "operationId": "alerts",
@@ -11119,6 +11195,187 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "The `ETag` or revision that the change is based on."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        }
+        }
+        },
+        "/organizations/{organization}/members/{name}/invitation": {
+        "post": {
+        "operationId": "invite",
+        "summary": "Creates a one-time link with which a member makes a passkey or a password",
+        "description": "Creates a one-time link with which a member makes a passkey or a password. It replaces the member's earlier link. Using it replaces the member's passkeys and password.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "name",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The name of the member."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": false,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "properties": {
+        "reason": {
+        "type": "string",
+        "description": "Why, for the audit log."
+        },
+        "dry_run": {
+        "type": "boolean",
+        "description": "Only check the request."
+        }
+        },
+        "additionalProperties": false
+        }
+        }
+        }
+        }
+        },
+        "delete": {
+        "operationId": "withdrawInvitation",
+        "summary": "Makes a member's unused invitation invalid",
+        "description": "Makes a member's unused invitation invalid.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The organization."
+        },
+        {
+        "name": "name",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The name of the member."
+        },
+        {
+        "name": "reason",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Why, for the audit log."
+        },
+        {
+        "name": "dry_run",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "boolean"
+        },
+        "description": "Only check the request."
         }
         ],
         "responses": {
@@ -14196,6 +14453,7 @@ enum APIDocuments {
         <details><summary><b>PUT</b> <code>/api/v1/organizations/{id}</code></summary><p>Create or change an organization.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>id</code></td><td>body</td><td>1–64 of `a–z 0–9 -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>branding</code></td><td>body</td><td></td></tr><tr><td><code>quotas</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>time_zone</code></td><td>body</td><td>Where dates without an offset are midnight, such as `America/Mexico_City`; empty means UTC.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}</code></summary><p>An organization with everything that it has, its history too.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/accounts</code></summary><p>The invitation and the kinds of credentials of each member.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/alerts</code></summary><p>Alerts, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Those that somebody has acknowledged too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Alerts older than this one. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/alerts/{id}/acknowledge</code></summary><p>Acknowledge an alert.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
@@ -14221,6 +14479,8 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Create or change a member.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>organization</code></td><td>body</td><td>Where it belongs.</td></tr><tr><td><code>name</code></td><td>body</td><td>Unique within the organization, 1-128 of `a-z A-Z 0-9 . _ - @`.</td></tr><tr><td><code>role</code></td><td>body, required</td><td>What it may do; not `superAdmin`, nor an SDK&#x27;s.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now.</td></tr><tr><td><code>environment_roles</code></td><td>body</td><td>Environments in which it has another role, sorted.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Remove a member and revoke their tokens.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/members/{name}/invitation</code></summary><p>Creates a one-time link with which a member makes a passkey or a password. It replaces the member&#x27;s earlier link. Using it replaces the member&#x27;s passkeys and password.</p><table><tr><td><code>reason</code></td><td>body</td><td>Why, for the audit log.</td></tr><tr><td><code>dry_run</code></td><td>body</td><td>Only check the request.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/members/{name}/invitation</code></summary><p>Makes a member&#x27;s unused invitation invalid.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the audit log.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Only check the request.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/overview</code></summary><p>How everything is.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Organizations with what belongs to them.</p></details>

@@ -13,14 +13,14 @@ extension APIRoute {
         .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .experiments,
         .proposals, .alerts, .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform,
         .changeSets, .inbox, .notifications, .channels, .putChannel, .removeChannel, .testChannel,
-        .releasePlans, .fitReleasePlan, .saveReleasePlan, .removeReleasePlan, .putOrganization,
-        .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember,
-        .removeMember, .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
-        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
-        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
-        .erasePerson, .putCodeScan, .removeCodeScan, .startExperiment, .stopExperiment,
-        .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode, .replaceNode,
-        .transferNode,
+        .invite, .withdrawInvitation, .accounts, .releasePlans, .fitReleasePlan, .saveReleasePlan,
+        .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
+        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
+        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
+        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
+        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .putCodeScan,
+        .removeCodeScan, .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal,
+        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -989,6 +989,61 @@ extension APIRoute {
                 name: try reader.text("name")
             ),
             MethodCall.testChannel
+        )
+    }
+
+    private static let invite = APIRoute(
+        .post,
+        [
+            .word("organizations"), .name("organization"), .word("members"), .name("name"),
+            .word("invitation"),
+        ],
+        body: .members,
+        names: ["organization", "name", "reason", "dry_run"]
+    ) { reader throws(FlagsError) in
+        .read(
+            InviteRequest(
+                organization: try reader.text("organization"),
+                name: try reader.text("name"),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false)
+            ),
+            MethodCall.invite
+        )
+    }
+
+    private static let withdrawInvitation = APIRoute(
+        .delete,
+        [
+            .word("organizations"), .name("organization"), .word("members"), .name("name"),
+            .word("invitation"),
+        ],
+        body: .none,
+        names: ["organization", "name", "reason", "dry_run"]
+    ) { reader throws(FlagsError) in
+        .read(
+            WithdrawInvitationRequest(
+                organization: try reader.text("organization"),
+                name: try reader.text("name"),
+                reason: try reader.text("reason", default: ""),
+                isDryRun: try reader.bool("dry_run", default: false)
+            ),
+            MethodCall.withdrawInvitation
+        )
+    }
+
+    private static let accounts = APIRoute(
+        .get,
+        [.word("organizations"), .name("organization"), .word("accounts")],
+        body: .none,
+        names: ["organization", "at_least"]
+    ) { reader throws(FlagsError) in
+        .read(
+            AccountsRequest(
+                organization: try reader.text("organization"),
+                atLeast: try reader.revision("at_least")
+            ),
+            MethodCall.accounts
         )
     }
 

@@ -62,6 +62,8 @@ package final class WebCall: HoldableCall {
     package var willRespond: ((WebCall, Int) -> Void)?
     /// Whether somebody still waits.
     package var isOpen: Bool { self.exchange != nil }
+    /// The IP address at the other end of the connection; empty if that is closed.
+    package var peerAddress: String { self.exchange?.peerAddress ?? "" }
 
     package func answer(_ packed: PackedAnswer) {
         if let refusal = packed.refusal { return self.refuse(refusal) }

@@ -51,6 +51,8 @@ final class WebExchange: ChannelInboundHandler {
         self.deadline = loop.eventLoop.now + GatewayLimits.headTimeout
     }
 
+    var peerAddress: String? { self.context?.channel.remoteAddress?.ipAddress }
+
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
         self.loop.add(self)

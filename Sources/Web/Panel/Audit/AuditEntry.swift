@@ -32,6 +32,7 @@ struct AuditEntry: PanelView {
     private var difference: HTML {
         if let set = self.sentence.changeSet { return self.contents(of: set) }
         if let set = self.sentence.proposedSet { return self.waiting(set) }
+        guard self.sentence.accountEvent == nil else { return "" }
         guard !DifferenceView.sideEffects.contains(self.row.kind) else { return "" }
         return DifferenceView(context: self.context).lines(
             self.sentence.before,
@@ -103,7 +104,7 @@ extension PanelView {
         let recorded = RecordedActor(actor)
         return switch recorded.token {
         case SignIn.providerToken: self.say("(single sign-on)", "(inicio de sesión único)")
-        case SignIn.passkeyToken: self.say("(passkey)", "(llave de acceso)")
+        case SignIn.passkeyToken: "(passkey)"
         case SignIn.passwordToken: self.say("(password)", "(contraseña)")
         case "" where recorded.actor.hasPrefix("operator/"): self.say("(operator)", "(operador)")
         case "": recorded.actor.hasPrefix("token/") ? "(token)" : ""

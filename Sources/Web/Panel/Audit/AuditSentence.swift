@@ -116,6 +116,7 @@ struct AuditSentence: PanelView {
     }
 
     private var verb: AuditWords.Text {
+        if let event = self.accountEvent { return AuditWords.verb(event) }
         if let set = self.changeSet { return AuditWords.verb(set) }
         if self.kind == .proposal {
             return AuditWords.verb(

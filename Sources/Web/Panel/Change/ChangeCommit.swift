@@ -66,7 +66,7 @@ struct ChangeCommit: Sendable {
         return try await self.ask(write, isRepeatable: isRollback).revision
     }
 
-    private func ask<Request: MethodRequest>(
+    func ask<Request: MethodRequest>(
         _ request: Request,
         isRepeatable: Bool
     ) async throws -> Request.Answer {

@@ -43,11 +43,14 @@ struct ChangeFlow: PanelView {
         } catch let conflict as MergeConflict {
             return ConflictView(context: self.context, conflict: conflict).step(form)
         }
-        if let call = change.call {
+        if change.call != nil || (change.followUp != nil && change.writes.isEmpty) {
             guard !self.needsRenewal(for: change) else {
                 return ChangeOutcome(context: self.context).renewal(before: change)
             }
-            return ChangeOutcome(context: self.context).saved(change, at: try await call())
+            return await ChangeOutcome(context: self.context).followed(
+                change,
+                at: try await change.call?() ?? .zero
+            )
         }
         guard !change.isImmediate || self.needsRenewal(for: change) else {
             return await self.commit(change, change.writes, form)
@@ -113,8 +116,8 @@ struct ChangeFlow: PanelView {
         if let failure = result.failure {
             return outcome.failure(failure, saved: result.count, of: writes.count)
         }
-        return writes.contains(where: \.isProposal)
-            ? outcome.proposed() : outcome.saved(change, at: result.revision)
+        if writes.contains(where: \.isProposal) { return outcome.proposed() }
+        return await outcome.followed(change, at: result.revision)
     }
 }
 

@@ -25,6 +25,19 @@ struct ChangeOutcome: PanelView {
         )
     }
 
+    /// The same after the change's `followUp`.
+    func followed(_ change: PanelChange, at revision: Revision) async -> ChangeStep {
+        guard let followUp = change.followUp else { return self.saved(change, at: revision) }
+        do {
+            var change = change
+            let (last, result) = try await followUp(revision)
+            change.result = result
+            return self.saved(change, at: last)
+        } catch {
+            return self.failure(error)
+        }
+    }
+
     /// The outcome of a change set.
     func step(_ change: PanelChange, _ run: DryRun, _ answer: ChangeResponse) -> ChangeStep {
         let state = ChangeSet.State(rawValue: answer.state)

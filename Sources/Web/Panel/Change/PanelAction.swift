@@ -40,6 +40,8 @@ struct PanelChange {
     var destination: ((Revision) -> String)?
     /// Shown once after the commit, such as the secret of a token.
     var result: HTML?
+    /// Makes `result` by further calls: after the writes, given their revision, or instead of writes and a review.
+    var followUp: ((Revision) async throws -> (revision: Revision, result: HTML))?
     /// A button that takes the change back, given its revision.
     var undo: ((Revision) -> HTML)?
     /// A name that must be typed to confirm.

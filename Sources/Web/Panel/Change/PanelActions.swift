@@ -26,6 +26,7 @@ enum PanelActions {
 
             // People.
             AddMembersAction.self, ChangeRolesAction.self, RemoveMemberAction.self,
+            InviteMemberAction.self, WithdrawInvitationAction.self,
             CreateTokenAction.self,
             RevokeTokenAction.self, RenewTokenAction.self,
         ]

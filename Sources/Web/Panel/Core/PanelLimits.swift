@@ -5,11 +5,12 @@ enum PanelLimits {
     static let formFieldsMax = 50_000
 
     /// A form of a visitor who has not signed in.
-    static let signInFormBytesMax = 8_192
+    static let signInFormBytesMax = 12_288
     /// The address that opens after signing in; it must fit into a cookie.
     static let returnAddressBytesMax = 2_000
     /// How long a person may take at the identity provider.
     static let signInAttemptSeconds: Int64 = 600
+    static let passkeyLabelLettersMax = 60
     static let timeZoneBytesMax = 64
     /// Environments that have a column in the table of members.
     static let roleColumnsMax = 2

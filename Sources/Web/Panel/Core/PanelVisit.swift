@@ -12,6 +12,9 @@ struct PanelVisit: Sendable {
         case attempt = "bandera_attempt"
         /// The organization of the last single sign-on.
         case provider = "bandera_provider"
+        /// The organization of the last password, and the proof that it has worked in this browser.
+        case organization = "bandera_organization"
+        case browser = "bandera_known_browser"
         case language = "bandera_language"
         /// The time zone that the reader has chosen.
         case timeZone = "bandera_zone"
@@ -26,8 +29,7 @@ struct PanelVisit: Sendable {
     private let chosen: Language?
     /// The first tag of `Accept-Language` that the panel has a language for, such as `es-co`.
     private let accepted: String
-    /// Whether the browser uses HTTPS; a proxy may do that for the node.
-    private let isSecure: Bool
+    let origin: RequestOrigin
 
     init(_ request: WebRequest, _ settings: SignInSettings) {
         for pair in request.headers("cookie").flatMap({ $0.split(separator: ";") }) {
@@ -40,7 +42,7 @@ struct PanelVisit: Sendable {
             ",; ".contains($0)
         }
         self.accepted = tags.map(String.init).first { Self.language(of: $0) != nil } ?? ""
-        self.isSecure = RequestOrigin(request, settings).isSecure
+        self.origin = RequestOrigin(request, settings)
     }
 
     private static func language(of tag: String) -> Language? {
@@ -78,7 +80,7 @@ struct PanelVisit: Sendable {
             "set-cookie",
             "\(cookie.rawValue)=\(value); Path=/panel; Max-Age=\(value.isEmpty ? 0 : seconds)"
                 + (cookie == .theme ? "" : "; HttpOnly") + "; SameSite=Lax"
-                + (self.isSecure ? "; Secure" : "")
+                + (self.origin.isSecure ? "; Secure" : "")
         )
     }
 }

@@ -23,6 +23,15 @@ extension WebResponse {
         )
     }
 
+    /// An object for a script.
+    static func json(_ members: KeyValuePairs<String, Value>) -> Self {
+        WebResponse(
+            status: 200,
+            headers: self.privateHeaders + [("content-type", "application/json")],
+            body: Array(Value.document(members).json.utf8)
+        )
+    }
+
     /// A file that the browser saves.
     static func download(_ name: String, type: String, _ body: [UInt8]) -> Self {
         WebResponse(

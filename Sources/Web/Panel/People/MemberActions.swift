@@ -5,13 +5,13 @@ internal import Markup
 internal import OpenID
 internal import Service
 
-/// Adds members with one role.
+/// Adds members with one role, and invites them.
 struct AddMembersAction: PanelAction {
     static let name = "add-members"
     static let right = AccessAction.manageAccess
     let context: PanelContext
 
-    private var title: String { self.say("Add members", "Agregar miembros") }
+    private var title: String { self.say("Invite people", "Invitar personas") }
 
     /// The dialog with the form.
     var html: HTML {
@@ -54,8 +54,8 @@ struct AddMembersAction: PanelAction {
         let effect =
             !self.context.hasIdentityProvider
             ? self.say(
-                "Each member needs a token to sign in. Create it next.",
-                "Cada miembro necesita un token para entrar. Créalo después."
+                "You get a link for each person, with which they create their own passkey or password.",
+                "Recibirás un enlace para cada persona, con el que creará su propia passkey o contraseña."
             )
             : self.say(
                 "They can use single sign-on at once. Email addresses must be in lower case.",
@@ -66,6 +66,9 @@ struct AddMembersAction: PanelAction {
             verb: self.title,
             writes: writes,
             effect: effect,
+            followUp: {
+                ($0, await InviteMemberAction(context: self.context).links(of: names))
+            },
             isSensitive: true
         )
     }
@@ -129,8 +132,8 @@ struct RemoveMemberAction: PanelAction {
             verb: self.say("Remove and revoke tokens", "Quitar y revocar tokens"),
             writes: [WriteRequest(command: .removeMember(self.environment.organization, name))],
             effect: self.say(
-                "Their sessions end, and their tokens are revoked. The audit log keeps their changes.",
-                "Sus sesiones terminan y sus tokens se revocan. La auditoría conserva sus cambios."
+                "Their sessions end, and their tokens, passkeys and password are revoked. The audit log keeps their changes.",
+                "Sus sesiones terminan y se revocan sus tokens, sus passkeys y su contraseña. La auditoría conserva sus cambios."
             ),
             isDestructive: true,
             isSensitive: true

@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
 internal import Markup
@@ -60,6 +61,8 @@ struct MemberList: PanelView {
             \(PanelForm.base(RoleCells(shown)))\(HTML.scrolling(self.say("Members", "Miembros"), table))
             \(pages.footer(csv: "members"))\(self.saveBar(needs: .manageAccess))</form>
             <form id="remove-member" method="post" action="\(self.link(to: RemoveMemberAction.self))"></form>
+            <form id="invite-member" method="post" action="\(self.link(to: InviteMemberAction.self))"></form>
+            <form id="withdraw-invitation" method="post" action="\(self.link(to: WithdrawInvitationAction.self))"></form>
             """
     }
 
@@ -73,8 +76,8 @@ struct MemberList: PanelView {
         return self.empty(
             self.say("No members yet", "Aún no hay miembros"),
             self.say(
-                "Add your team, then create a token for each person. The audit log names who made each change.",
-                "Agrega a tu equipo y crea un token para cada persona. La auditoría muestra quién hizo cada cambio."
+                "Invite your team: each person creates their own passkey or password. The audit log names who made each change.",
+                "Invita a tu equipo: cada persona crea su propia passkey o contraseña. La auditoría muestra quién hizo cada cambio."
             )
         )
     }
@@ -87,17 +90,16 @@ struct MemberList: PanelView {
         let cells = ([RoleCells.general] + self.columns).map {
             self.cell(member, in: $0, isLocked: isReader)
         }
-        let remove: HTML = """
-            <button class="button" form="remove-member" name="member" value="\(member.name)">\
-            \(self.say("Remove…", "Quitar…"))<span class="sr"> \(member.name)</span></button>
-            """
+        let account = self.store.account(of: member)
+        let remove = self.button(self.say("Remove…", "Quitar…"), form: "remove-member", member)
         let you: HTML = "<span class=\"any\">\(self.say("you", "tú"))</span>"
         let since =
             self.signedIn[member.actor].map(self.format.time) ?? "<span class=\"any\">–</span>"
         return """
             <tr id="member:\(member.name)"><th scope="row">\(member.name)\(if: !elsewhere.isEmpty, "<small>\(elsewhere)</small>")</th>
-            \(cells)<td>\(self.credentials(of: member))</td>\
-            <td class="r num" data-l="\(self.sessionLabel)">\(since)</td><td class="r">\(isReader ? you : remove)</td></tr>
+            \(cells)<td>\(self.credentials(of: member, account))<div class="invite">\(self.invitationButtons(member, account))</div></td>\
+            <td class="r num" data-l="\(self.sessionLabel)">\(since)</td>\
+            <td class="r">\(isReader ? you : remove)</td></tr>
             """
     }
 
@@ -116,15 +118,49 @@ struct MemberList: PanelView {
             """
     }
 
-    private func credentials(of member: TeamMember) -> HTML {
-        var ways =
-            self.context.hasIdentityProvider ? ["SSO"] : []
+    private func button(_ label: String, form: String, _ member: TeamMember) -> HTML {
+        """
+        <button class="button" form="\(form)" name="member" value="\(member.name)">\
+        \(label)<span class="sr"> \(member.name)</span></button>
+        """
+    }
+
+    private func invitationButtons(_ member: TeamMember, _ account: AccountSummary?) -> HTML {
+        let state = account?.invitationState
+        let label =
+            state == nil
+            ? self.say("Invite", "Invitar") : self.say("Invite again", "Volver a invitar")
+        let withdraw = self.button(
+            self.say("Withdraw", "Retirar"),
+            form: "withdraw-invitation",
+            member
+        )
+        return "\(self.button(label, form: "invite-member", member))\(if: state == .open, withdraw)"
+    }
+
+    private func credentials(of member: TeamMember, _ account: AccountSummary?) -> HTML {
+        var ways: [String] = []
+        if let count = account?.passkeys, count > 0 {
+            ways.append(self.count(count, ("passkey", "passkeys"), ("passkey", "passkeys")))
+        }
+        if account?.hasPassword == true { ways.append(self.say("password", "contraseña")) }
+        if self.context.hasIdentityProvider { ways.append("SSO") }
         if let count = self.tokens[member.name] {
             ways.append(self.count(count, ("token", "tokens"), ("token", "tokens")))
         }
-        guard ways.isEmpty else { return "\(ways.joined(separator: ", "))" }
-        return
-            "<span class=\"state paused\">\(icon: .warn)\(self.say("needs a token", "necesita un token"))</span>"
+        let day = account?.expiresAt.map(self.format.day) ?? ""
+        let note: (icon: PanelIcon, text: String)? =
+            switch account?.invitationState {
+            case .open?: (.clock, self.say("invited until \(day)", "invitación hasta el \(day)"))
+            case .expired?: (.warn, self.say("invitation expired", "invitación vencida"))
+            default:
+                ways.isEmpty
+                    ? (.warn, self.say("needs an invitation", "necesita una invitación")) : nil
+            }
+        let state = note.map { note -> HTML in
+            "<div><span class=\"state\(if: note.icon == .warn, " paused")\">\(icon: note.icon)\(note.text)</span></div>"
+        }
+        return "\(ways.joined(separator: ", "))\(state ?? "")"
     }
 
     private static func words(_ roles: [EnvironmentRole]) -> String {

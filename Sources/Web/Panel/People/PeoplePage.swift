@@ -20,7 +20,7 @@ struct PeoplePage: PanelPage {
     var style: String { "people" }
 
     var contents: HTML {
-        let add: HTML = "\(icon: .plus)\(self.say("Add members…", "Agregar miembros…"))"
+        let add: HTML = "\(icon: .plus)\(self.say("Invite people…", "Invitar personas…"))"
         let create: HTML = "\(icon: .key)\(self.say("New token…", "Nuevo token…"))"
         let all = self.say("Also revoked and expired", "También revocados y vencidos")
         return """

@@ -17,6 +17,7 @@ struct SettingsPage: PanelPage {
         <form class="acts" method="post" action="\(PanelAddress.link(["sign-out"]))">\
         \(if: !self.isRecentlySignedIn, self.renewalLink)\
         <button class="button">\(icon: .out)\(self.say("Sign out", "Salir"))</button></form></section>
+        \(OwnCredentials(context: self.context).html)
         <section><h2>\(self.say("Your permissions here", "Tus permisos aquí"))</h2><ul>\(self.permissions)</ul></section></div>
         """
     }
@@ -65,6 +66,10 @@ struct SettingsPage: PanelPage {
 
     private func credential(of session: SignIn) -> String {
         if session.isByProvider { return self.say("Single sign-on", "Inicio de sesión único") }
+        if session.isByAccount {
+            let isPasskey = session.tokenHash.hasPrefix(SignIn.passkeyToken)
+            return isPasskey ? "Passkey" : self.say("Password", "Contraseña")
+        }
         if let serial = session.certificate?.serial {
             return self.say("Certificate ", "Certificado ") + serial
         }

@@ -51,8 +51,8 @@ struct TokenList: PanelView {
                     "Ningún token coincide con los filtros."
                 )
                 : self.say(
-                    "No tokens yet. Create one for each application and each person.",
-                    "Aún no hay tokens. Crea uno para cada aplicación y cada persona."
+                    "No tokens yet. Create one for each application.",
+                    "Aún no hay tokens. Crea uno para cada aplicación."
                 )
             return "<p class=\"any\">\(text)</p>"
         }

@@ -53,6 +53,13 @@ struct ProviderSignIn {
             self.backend.log(error, of: organization)
             throw SignInProblem.providerFailed
         }
+        // A member who needs no other credential must not leave a valid link behind.
+        if var account = state.account(of: caller.actor), account.credentials.isEmpty,
+            account.invitation?.state(at: state.now) == .open
+        {
+            let event = account.accept()
+            try await self.backend.commit(account.change(event), as: caller)
+        }
         var response = try await self.route.open(next: next) { secret in
             var session = SignIn(secret, of: caller, tokenHash: identity.provider, now: state.now)
             session.authenticatedAt = identity.authenticatedAt ?? Timestamp(milliseconds: 0)

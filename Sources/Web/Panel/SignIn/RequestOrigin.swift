@@ -27,4 +27,22 @@ struct RequestOrigin {
             self.isForeign = sender != nil && sender != text
         }
     }
+
+    /// The host, without the port.
+    var host: String { String(self.text.drop { $0 != "/" }.dropFirst(2).prefix { $0 != ":" }) }
+
+    /// The reason why browsers refuse passkeys here; `nil` if they do not.
+    var passkeyObstacle: (english: String, spanish: String)? {
+        if self.host.hasPrefix("[") || self.host.allSatisfy({ $0 == "." || $0.isNumber }) {
+            return (
+                "Passkeys do not work at an IP address. They need a host name with HTTPS, or localhost.",
+                "Las passkeys no funcionan con una dirección IP. Requieren un nombre de host con HTTPS, o localhost."
+            )
+        }
+        guard !self.isSecure, !("." + self.host).hasSuffix(".localhost") else { return nil }
+        return (
+            "Passkeys do not work here, because this address does not use HTTPS.",
+            "Las passkeys no funcionan aquí, porque esta dirección no usa HTTPS."
+        )
+    }
 }

@@ -16,6 +16,18 @@ package protocol SignInBackend: Sendable {
     /// Replicates a change of the sessions, and returns its revision.
     func commit(_ change: SignInChange) async throws(Status) -> Revision
 
+    /// Replicates a change of an account in its owner's name, or else in the node's.
+    func commit(_ change: ResourceChange, as caller: Caller?) async throws(Status)
+
+    /// The failed password attempts on this node.
+    var guesses: GuessLimit { get }
+
+    /// The IP address at the other end of the connection.
+    func peerAddress() async -> String
+
+    /// Derives the key of a password on another thread, one at a time.
+    func key(from password: Password, salt: String) async throws(Status) -> String
+
     /// Counts a failed sign-in for the audit log.
     func countDenied(_ actor: String, in organization: String)
 

@@ -7,9 +7,9 @@ internal import Service
 
 /// The pages before a session: the form, and the steps of links and of single sign-on.
 struct SignInPage {
-    private let route: SignInRoute
+    let route: SignInRoute
     /// The organization whose own host the visitor uses; on other hosts the page names none.
-    private let organization: Organization?
+    let organization: Organization?
     private let language: Language
 
     init(_ route: SignInRoute, _ view: AnonymousView) {
@@ -18,7 +18,7 @@ struct SignInPage {
         self.language = route.visit.language(default: self.organization?.branding.locale ?? "")
     }
 
-    private var say: (String, String) -> String { self.language.either }
+    var say: (String, String) -> String { self.language.either }
 
     private var title: String {
         guard self.route.next != .renewal else {
@@ -30,24 +30,24 @@ struct SignInPage {
 
     /// All ways to sign in.
     func form(_ problem: SignInProblem? = nil) -> WebResponse {
-        let alert = HTML.notice(.bad, "\(problem?.text(in: self.language) ?? "")")
         let hint = self.say(
-            "Your administrator gave it to you once. Lost? They can make a new one.",
-            "Tu administrador te lo dio una sola vez. ¿Lo perdiste? Puede crear otro."
+            "A personal token, as for the command line.",
+            "Un token personal, como el de la línea de comandos."
         )
-        let origin = RequestOrigin(self.route.request, self.route.backend.settings).text
+        let origin = self.route.visit.origin.text
         let command = self.say(
             "Run this command, and open the link that it prints.",
             "Ejecuta este comando y abre el enlace que muestra."
         )
         let contents: HTML = """
-            \(if: problem != nil, "<div role=\"alert\">\(alert)</div>")\(self.providerButton)
+            \(self.alert(problem))\(self.provider.map(self.providerButton) ?? "")\(self.accountForms)
+            \(self.providerForm)
+            <details class="other"\(if: self.route.typed.has("token"), " open")><summary>\(self.say("I have a token", "Tengo un token"))</summary>
             <form method="post" action="\(self.route.next.signIn())">
             <label class="field">Token
-            <input type="password" name="token" required autocomplete="current-password" aria-describedby="hint"></label>
+            <input type="password" name="token" required autocomplete="off" aria-describedby="hint"></label>
             <small id="hint">\(hint)</small>
-            <button class="button\(if: self.provider == nil, " go")">\(self.say("Sign in", "Entrar"))</button></form>
-            \(self.providerForm)
+            <button class="button">\(self.say("Sign in", "Entrar"))</button></form></details>
             <details class="other"><summary>\(self.say("I am an operator and have a certificate", "Soy operador y tengo un certificado"))</summary>
             <p>\(command)</p><pre class="code">bandera panel --url \(origin)</pre></details>
             \(self.otherLanguage())
@@ -55,12 +55,23 @@ struct SignInPage {
         return self.response(self.title, contents, status: problem?.status ?? 200)
     }
 
+    func alert(_ problem: SignInProblem?) -> HTML {
+        guard let problem else { return "" }
+        return
+            "<div role=\"alert\">\(HTML.notice(.bad, "\(problem.text(in: self.language))"))</div>"
+    }
+
     /// The button that uses a one-time link.
-    func offer(_ code: String, of actor: String) -> WebResponse {
+    func offer(_ code: String, of link: SignIn) -> WebResponse {
+        let setup = ReturnAddress(self.route.next.signIn(["setup"])).signIn(["link"])
+        let own: HTML = """
+            <button class="button" formaction="\(setup)">\(self.say("Set up a passkey or password first", "Crear primero una passkey o contraseña"))</button>
+            <small>\(self.say("Then you do not need another link next time.", "Así no necesitarás otro enlace la próxima vez."))</small>
+            """
         let contents: HTML = """
             <form method="post" action="\(self.route.next.signIn(["link"]))">\(HTML.hidden([("code", code)]))
-            <p>\(self.say("This link works once. It signs you in as", "Este enlace funciona una sola vez. Entrarás como")) <b>\(actor)</b>.</p>
-            <button class="button go" autofocus>\(self.say("Sign in", "Entrar"))</button></form>
+            <p>\(self.say("This link works once. It signs you in as", "Este enlace funciona una sola vez. Entrarás como")) <b>\(link.actor)</b>.</p>
+            <button class="button go" autofocus>\(self.say("Sign in", "Entrar"))</button>\(if: link.managesAccount, own)</form>
             \(self.otherLanguage(["link"], [("code", code)]))
             """
         return self.response(self.title, contents)
@@ -93,17 +104,16 @@ struct SignInPage {
     }
 
     /// The organization whose provider is offered first: that of the host, or of the last single sign-on.
-    private var provider: String? {
+    var provider: String? {
         let id = self.organization?.id ?? self.route.visit[.provider]
         return self.route.backend.settings.providers[id] == nil ? nil : id
     }
 
-    private var providerButton: HTML {
-        guard let id = self.provider else { return "" }
-        return """
-            <a class="button go" href="\(self.route.next.signIn(["sso"], query: [("organization", id)]))">\
-            \(self.say("Continue with single sign-on", "Continuar con inicio de sesión único"))</a>
-            """
+    func providerButton(_ id: String) -> HTML {
+        """
+        <a class="button go" href="\(self.route.next.signIn(["sso"], query: [("organization", id)]))">\
+        \(self.say("Continue with single sign-on", "Continuar con inicio de sesión único"))</a>
+        """
     }
 
     /// Asks for the organization: a list would tell every visitor who the tenants are.
@@ -121,14 +131,14 @@ struct SignInPage {
             """
     }
 
-    private func otherLanguage(_ step: [String] = [], _ query: [(String, String)] = []) -> HTML {
+    func otherLanguage(_ step: [String] = [], _ query: [(String, String)] = []) -> HTML {
         let link = PanelDocument.otherLanguage(than: self.language) {
             self.route.next.signIn(step, query: query + [("lang", $0)])
         }
         return "<p class=\"other\">\(link)</p>"
     }
 
-    private func response(_ title: String, _ contents: HTML, status: Int = 200) -> WebResponse {
+    func response(_ title: String, _ contents: HTML, status: Int = 200) -> WebResponse {
         let brand = PanelBrand(self.organization)
         let label = self.say("Bandera, in signal flags", "Bandera, en banderas de señales")
         let side: HTML =
@@ -141,7 +151,8 @@ struct SignInPage {
             language: self.language,
             title: title,
             theme: self.route.visit.theme,
-            brand: brand
+            brand: brand,
+            scripts: self.route.visit.origin.passkeyObstacle == nil ? ["passkey.js"] : []
         )
         return .page(document.html(body, class: "door"), status: status, brand: brand)
     }

@@ -35,6 +35,8 @@ struct SignInRoute {
             return await self.page().form(problem)
         } catch let status as Status where status.code == .resourceExhausted {
             return await self.page().form(.tooFrequent)
+        } catch let status as Status where status.code == .aborted {
+            return await self.page().form(.concurrent)
         } catch let status as Status {
             return await self.page().form(
                 status.detail?.reason == "FORMAT_LEVEL" ? .upgrading : .unavailable
@@ -43,10 +45,21 @@ struct SignInRoute {
     }
 
     private func step(at path: [String], _ form: PanelForm) async throws -> WebResponse? {
-        let provider = ProviderSignIn(route: self)
+        if path.starts(with: ["sign-in", "setup"]) {
+            let step = path.dropFirst(2).joined(separator: "/")
+            return try await AccountSetup(self, form).response(to: step)
+        }
+        let (provider, account) = (
+            ProviderSignIn(route: self), AccountSignIn(route: self, form: form)
+        )
         return switch (self.request.verb, path) {
         case ("GET", ["sign-in"]): await self.page().form()
         case ("POST", ["sign-in"]): try await self.signIn(token: form["token"])
+        case ("POST", ["sign-in", "options"]): try await account.passkeyOptions()
+        case ("POST", ["sign-in", "passkey"]): try await account.passkey()
+        case ("POST", ["sign-in", "password"]): try await account.password()
+        case ("GET", ["sign-in", "passkey"]), ("GET", ["sign-in", "password"]):
+            await self.page().form()
         case ("GET", ["sign-in", "link"]): try await self.offer(link: self.parameter("code"))
         case ("POST", ["sign-in", "link"]): try await self.signIn(link: form["code"])
         case ("GET", ["sign-in", "sso"]): try await provider.begin()
@@ -58,6 +71,12 @@ struct SignInRoute {
     }
 
     func parameter(_ name: String) -> String { self.request.address.parameter(name) ?? "" }
+
+    /// The form of the request, to show its fields again.
+    var typed: PanelForm {
+        let isSmall = self.request.body.count <= PanelLimits.signInFormBytesMax
+        return (isSmall ? try? PanelForm(self.request) : nil) ?? PanelForm([PanelForm.Field]())
+    }
 
     var next: ReturnAddress { ReturnAddress(self.parameter("next")) }
 
@@ -92,7 +111,7 @@ struct SignInRoute {
 
     /// Only shows a button: previews in chats and mail scanners fetch links, but send no forms.
     private func offer(link code: String) async throws -> WebResponse {
-        try await self.page().offer(code, of: self.link(code).actor)
+        try await self.page().offer(code, of: self.link(code))
     }
 
     private func signIn(link code: String) async throws -> WebResponse {

@@ -180,6 +180,10 @@ enum EveryMethod {
         case .transfer: _ = try await client.call(TransferRequest())
         case .inject: _ = try await client.call(InjectRequest(fault: .none))
         case .tenancy: _ = try await client.tenancy(organization: owner)
+        case .invite: _ = try await client.call(InviteRequest(organization: owner, name: subject))
+        case .withdrawInvitation:
+            _ = try await client.call(WithdrawInvitationRequest(organization: owner, name: subject))
+        case .accounts: _ = try await client.call(AccountsRequest(organization: owner))
         case .signInLink: _ = try await client.call(SignInLinkRequest())
         case .notifications: _ = try await client.call(NotificationsRequest())
         case .testNotification: _ = try await client.call(TestNotificationRequest(channel: "ops"))

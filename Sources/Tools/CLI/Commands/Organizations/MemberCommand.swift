@@ -8,7 +8,10 @@ struct MemberCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "member",
         abstract: "Manage the members of an organization and their roles.",
-        subcommands: [Put.self, Remove.self, List.self, Erase.self]
+        subcommands: [
+            Put.self, MemberInviteCommand.self, Remove.self, List.self, MemberAccountsCommand.self,
+            Erase.self,
+        ]
     )
 
     /// Asks a person on a terminal before the organization loses its last administrator.

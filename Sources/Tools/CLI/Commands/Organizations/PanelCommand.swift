@@ -13,6 +13,27 @@ struct PanelCommand: AsyncParsableCommand {
             + "JSON fields: link, actor, expires_at."
     )
 
+    @OptionGroup var panel: PanelURLOption
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        try self.panel.check()
+        let doing = Texts.cannot("create", "a sign-in link")
+        try await ClusterSession.run(self.connection, doing: doing) { session in
+            let answer = try await session.client.call(SignInLinkRequest())
+            let link = try self.panel.origin(default: answer.origin) + answer.path
+            let json = Value.document([
+                "link": .string(link),
+                "actor": .string(answer.actor),
+                "expires_at": .moment(answer.expiresAt),
+            ])
+            session.answer(Document(text: link) { $0.value(json) })
+        }
+    }
+}
+
+/// The option `--url` of commands that print a link to the panel.
+struct PanelURLOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Where your browser reaches the panel, such as https://flags.example.com. The default is "
@@ -22,28 +43,19 @@ struct PanelCommand: AsyncParsableCommand {
     )
     var url: String?
 
-    @OptionGroup var connection: ConnectionOptions
+    func check() throws(CommandFailure) {
+        guard let url, !url.hasPrefix("https://"), !url.hasPrefix("http://") else { return }
+        throw .usage("--url must start with https:// or http://")
+    }
 
-    func run() async throws {
-        if let url, !url.hasPrefix("https://"), !url.hasPrefix("http://") {
-            throw CommandFailure.usage("--url must start with https:// or http://")
+    /// The start of a link, without a final slash.
+    func origin(default configured: String) throws(CommandFailure) -> String {
+        let origin = self.url ?? configured
+        guard !origin.isEmpty else {
+            throw .usage(
+                "this node does not serve the panel; pass the address of one that does with --url"
+            )
         }
-        let doing = Texts.cannot("create", "a sign-in link")
-        try await ClusterSession.run(self.connection, doing: doing) { session in
-            let answer = try await session.client.call(SignInLinkRequest())
-            let origin = self.url ?? answer.origin
-            guard !origin.isEmpty else {
-                throw CommandFailure.usage(
-                    "this node does not serve the panel; pass the address of one that does with --url"
-                )
-            }
-            let link = String(origin.dropLast(origin.hasSuffix("/") ? 1 : 0)) + answer.path
-            let json = Value.document([
-                "link": .string(link),
-                "actor": .string(answer.actor),
-                "expires_at": .moment(answer.expiresAt),
-            ])
-            session.answer(Document(text: link) { $0.value(json) })
-        }
+        return String(origin.dropLast(origin.hasSuffix("/") ? 1 : 0))
     }
 }

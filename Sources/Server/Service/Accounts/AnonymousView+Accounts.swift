@@ -1,0 +1,64 @@
+internal import BanderaCrypto
+internal import FlagStore
+internal import Flags
+
+/// Finds the account that a visitor claims; the visitor has proved nothing yet.
+extension AnonymousView {
+    package func account(of actor: String) -> Account? { self.store.account(of: actor) }
+
+    /// The account with a password; an empty organization stands for the operators.
+    package func account(named name: String, of organization: String) -> Account? {
+        let actors =
+            organization.isEmpty
+            ? ["operator/\(name)", "token//\(name)"]
+            : [name, name.lowercased()].map { "member/\(organization)/\($0)" }
+        return actors.compactMap(self.account(of:)).first { $0.password != nil }
+    }
+
+    /// The account whose last invitation has this code, even if that is no longer open.
+    package func account(invitedWith code: String) -> Account? {
+        guard let actor = Base64Address.decode(String(code.prefix { $0 != "." })),
+            let account = self.account(of: String(decoding: actor, as: UTF8.self)),
+            account.invitation?.sha256 == SHA256.hex(Array(code.utf8))
+        else { return nil }
+        return account
+    }
+
+    /// The account with the user handle of a passkey.
+    package func account(withHandle handle: String) -> Account? {
+        let (kind, lengths) = (RelyingParty.handleKind, RelyingParty.handleLengths)
+        let start = String(handle.dropFirst(lengths.own))
+        let candidates =
+            start.count < lengths.organization
+            ? [start] : self.store.organizations(withResources: kind).filter { $0.hasPrefix(start) }
+        for organization in candidates {
+            let entry = self.store.resource(kind, handle, of: organization)
+            if case .string(let actor)? = entry?.unrecorded { return self.account(of: actor) }
+        }
+        return nil
+    }
+
+    /// The owner of a credential that the visitor has proved to hold; `nil` if it is no longer valid.
+    package func caller(of credential: AccountCredential, of account: Account) -> Caller? {
+        self.access.caller(of: credential, of: account, in: self.store, now: self.now)
+    }
+
+    /// The hashes of the sessions and links of an account.
+    package func signIns(of account: Account) -> [String] {
+        self.store.signIns(of: account.organization).filter { $0.actor == account.actor }
+            .map(\.sha256)
+    }
+
+    /// The name of an account's organization.
+    package func organizationName(of account: Account) -> String {
+        let name = self.store.organization(account.organization)?.name ?? ""
+        return name.isEmpty ? account.organization : name
+    }
+
+    /// `nil` until `RelyingParty.keyCreation` is applied.
+    package func relyingParty(origin: String, host: String) -> RelyingParty? {
+        let resource = self.store.resource(RelyingParty.keyKind, "key", of: "")
+        guard case .string(let key)? = resource?.unrecorded else { return nil }
+        return RelyingParty(key: key, origin: origin, host: host, now: self.now)
+    }
+}
