@@ -64,7 +64,7 @@ extension RemoteURL {
     /// `nil` for spellings that libcurl could read as another host, such as those with `%`.
     package var host: String? {
         let authority = self.authority.lowercased()
-        let isBracketed = authority.hasPrefix("[")
+        let isBracketed = authority.hasPrefix("[") && authority.contains("]")
         var host = authority.dropFirst(isBracketed ? 1 : 0).prefix {
             $0 != (isBracketed ? "]" : ":")
         }
