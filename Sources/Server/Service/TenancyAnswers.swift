@@ -104,7 +104,9 @@ extension WhoAmIRequest: ServedRequest {
                 authority: context.caller.authority,
                 expiresAt: context.caller.token == nil
                     ? context.certificate.map { Timestamp(milliseconds: $0.expiresAt * 1_000) }
-                    : context.caller.expiresAt
+                    : context.caller.expiresAt,
+                timeZone: context.store.organization(context.caller.authority.organization)
+                    .map { $0.timeZone.isEmpty ? "UTC" : $0.timeZone } ?? ""
             )
         )
     }

@@ -194,7 +194,7 @@ def test_many_overrides_of_a_flag_are_one_revision(team):
     assert "change 1001 of 1001" in refused.text
     made = team.make(changes)
     assert team.show(made["id"])["change_set"]["first_revision"] == made["revision"]
-    assert len(ok(team.operator.get(f"{team.flags}/a", params={"linearizable": True}))["flag"]["overrides"]) == 1000
+    assert len(ok(team.operator.get(f"{team.flags}/a", params={"linearizable": True}))["overrides"]) == 1000
 
 
 def test_scheduled_edits_of_a_list_are_all_kept(team):

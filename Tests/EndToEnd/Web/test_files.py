@@ -90,6 +90,16 @@ def test_a_dry_run_fails_if_approvals_are_needed(shop):
     assert shop.flag("b").status_code == 404
 
 
+@pytest.mark.parametrize(("options", "command"), [(["--propose"], "proposal reject"), (["--at", "2d"], "schedule cancel")])
+def test_a_reverted_file_names_the_set_that_still_waits(shop, options, command):
+    first, second = ({"flags": [{"key": "a"} | LIVE | {"rollout_percentage": share}]} for share in (10, 50))
+    shop.apply(first)
+    shop.operator.change("PUT", shop.environment, {"approvals": int("--propose" in options)})
+    id = json.loads(shop.apply(second, *options).stdout)["change_set"]
+    assert f"bandera {command} {id}" in shop.apply(first, *options).stderr
+    assert "still waits" not in shop.apply(second, *options).stderr + shop.apply({"flags": [{"key": "b"}]}).stderr
+
+
 def test_a_file_is_scheduled(shop):
     document = {"flags": [{"key": "a"}]}
     shop.apply(document, "--at", "2001-01-01 09:00", status=1)
@@ -107,6 +117,8 @@ def test_ignored_fields_keep_a_kill_switch_and_a_rollback(shop):
     shop.run("flag", "emergency-rollback", "b")
     refusal = shop.apply({"flags": flags}, status=1).stderr
     assert "ignore: [state]" in refusal and "bandera flag reopen b" in refusal
+    comment = shop.run("diff", "-f", "-", "--markdown", text=json.dumps({"flags": flags}), status=1).stdout
+    assert "! apply will fail" in comment
     owned = [flags[0] | {"ignore": ["enabled"], "owner": "ana"}, flags[1] | {"ignore": ["state"]}]
     (step,) = json.loads(shop.apply({"flags": owned}).stdout)["applied"]
     assert [entry["path"] for entry in step["differences"]] == ["owner"]
@@ -148,7 +160,11 @@ def test_limited_tokens_compare_and_apply(shop, limit):
     assert "others changed 1 object" in shop.apply(exported, token=token, status=1).stderr
     shop.apply({"plans": [{"id": "PRO"}]}, token=token, status=4)
     dated = {"flags": [{"key": "new", "start_date": "2040-01-01 09:00"}]}
-    assert "offset" in shop.apply(dated, token=token, status=4).stderr
+    shop.run("organization", "put", shop.name, "--time-zone", "America/Mexico_City")
+    shop.apply(dated, token=token)
+    assert shop.flag("new").json()["start_date"].startswith("2040-01-01T15:00")
+    later = shop.apply({"flags": [{"key": "later"}]}, "--at", "30d", "-o", "table", token=token)
+    assert "-06:00" in later.stdout
 
 
 def test_markdown_keeps_text_in_its_block_and_names_a_missing_segment(shop):

@@ -4094,17 +4094,27 @@ package struct WhoAmIResponse: Hashable, Sendable {
     ///
     /// Absent = never, or the caller has no such token.
     package var expiresAt: Timestamp?
+    /// The time zone of the caller's organization, or `UTC`.
+    ///
+    /// Empty = the caller has no organization.
+    package var timeZone: String
 
-    package init(actor: String, authority: Authority, expiresAt: Timestamp? = nil) {
+    package init(
+        actor: String,
+        authority: Authority,
+        expiresAt: Timestamp? = nil,
+        timeZone: String = ""
+    ) {
         self.actor = actor
         self.authority = authority
         self.expiresAt = expiresAt
+        self.timeZone = timeZone
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.actor.isSame(as: rhs.actor) && lhs.authority == rhs.authority
-            && lhs.expiresAt == rhs.expiresAt
+            && lhs.expiresAt == rhs.expiresAt && lhs.timeZone.isSame(as: rhs.timeZone)
     }
 }
 
@@ -4120,6 +4130,7 @@ extension WhoAmIResponse: WireStruct {
             message.expiry_case = BANDERA__V1__WHO_AM_IRESPONSE__EXPIRY_EXPIRES_AT_MS
             message.expires_at_ms = expiresAt.milliseconds
         }
+        message.time_zone = arena.bytes(self.timeZone)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__WhoAmIResponse>) throws(WireError) {
@@ -4128,7 +4139,8 @@ extension WhoAmIResponse: WireStruct {
             actor: try raw.actor.identifier("actor"),
             authority: try readMessage(raw.authority, "authority"),
             expiresAt: raw.expiry_case == BANDERA__V1__WHO_AM_IRESPONSE__EXPIRY_EXPIRES_AT_MS
-                ? Timestamp(milliseconds: raw.expires_at_ms) : nil
+                ? Timestamp(milliseconds: raw.expires_at_ms) : nil,
+            timeZone: try raw.time_zone.identifier("time zone")
         )
     }
 }

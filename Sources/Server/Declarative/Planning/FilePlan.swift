@@ -1,7 +1,10 @@
-internal import Flags
+package import Flags
 
 /// The steps from the current state to the one that files describe.
 package struct FilePlan: Sendable {
+    /// The source of its change set.
+    package static let source = "apply"
+
     package let files: DesiredFiles
     package let current: CurrentState
     package let steps: [ApplyStep]
@@ -19,6 +22,29 @@ package struct FilePlan: Sendable {
             files.warnings + ApplyWarnings.missing(in: steps, from: current)
             + ApplyWarnings.ignored(desired, current) + ApplyWarnings.lostFloats(desired, current)
             + ApplyWarnings.all(about: steps, from: current)
+    }
+
+    /// Warnings about the steps that `apply` will refuse, for a comparison.
+    package var refusals: [String] {
+        do {
+            try ApplyPlan.checkRollbacks(in: self.steps, from: self.current)
+            return []
+        } catch {
+            return ["apply will fail with: \(error.what)"]
+        }
+    }
+
+    /// The flags and segments in the files that need no step.
+    package var unchangedObjects: Set<ChangedObject> {
+        let desired = self.files.merged
+        let flags = desired.flags.map {
+            ChangedObject(.flag, $0.definition.key.rawValue, in: $0.environment.environment)
+        }
+        let segments = desired.segments.map {
+            ChangedObject(.segment, $0.definition.key, in: $0.environment.environment)
+        }
+        let changed = self.steps.flatMap(\.commands).map { ChangePart($0).object }
+        return Set(flags + segments).subtracting(changed)
     }
 
     /// Whether any of the files is an export.

@@ -23,7 +23,7 @@ extension ApplyRequest: ServedRequest {
 
     private func work(in context: PlanningContext) throws(Status) -> NodeWork {
         let (plan, owner) = try self.plan(in: context)
-        let found = self.comparison(plan, in: context)
+        let found = self.comparison(plan, of: owner, in: context)
         guard !self.comparesOnly, !plan.steps.isEmpty else { return .reply(found) }
         try Status.declaring { () throws(FileFailure) in
             try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
@@ -85,7 +85,7 @@ extension ApplyRequest: ServedRequest {
         _ desired: DesiredState,
         in context: PlanningContext
     ) throws(Status) -> TimeZoneRules {
-        guard context.caller.authority.permits(.readTenancy, organization: owner) else {
+        guard ["", owner].contains(context.caller.authority.organization) else {
             let message = "\(FileTexts.zoneHidden(owner))\nnext: \(FileTexts.nextZoneHidden)"
             throw Status(code: .permissionDenied, message: message)
         }
@@ -99,10 +99,17 @@ extension ApplyRequest: ServedRequest {
     }
 
     /// The answer that follows from the files alone.
-    private func comparison(_ plan: FilePlan, in context: PlanningContext) -> ChangeResponse {
+    private func comparison(
+        _ plan: FilePlan,
+        of owner: String,
+        in context: PlanningContext
+    ) -> ChangeResponse {
         let listed = self.terms.listed == 0 ? ServiceLimits.listedChanges : Int(self.terms.listed)
-        let shown = plan.warnings.prefix(ServiceLimits.fileWarningsMax)
-        let rest = plan.warnings.count - shown.count
+        let warnings =
+            (self.comparesOnly ? plan.refusals : []) + plan.supersededSets(of: owner, in: context)
+            + plan.warnings
+        let shown = warnings.prefix(ServiceLimits.fileWarningsMax)
+        let rest = warnings.count - shown.count
         var answer = ChangeResponse(
             revision: context.store.applied,
             state: plan.steps.isEmpty ? ChangeResponse.unchanged : ChangeResponse.planned
@@ -125,7 +132,9 @@ extension ApplyRequest: ServedRequest {
         _ found: ChangeResponse,
         in context: PlanningContext
     ) -> PlanningJob {
-        let (draft, asked) = (ChangeDraft(steps.flatMap(\.writes), source: "apply"), self.terms)
+        let (draft, asked) = (
+            ChangeDraft(steps.flatMap(\.writes), source: FilePlan.source), self.terms
+        )
         var job = PlanningJob(organization: owner, readsRecords: false) { _ throws(Status) in
             var terms = asked
             terms.listed = 1
@@ -174,6 +183,29 @@ extension ApplyRequest: ServedRequest {
                 )
             }
             try Status.declaring { () throws(FileFailure) in try search.check(line: \.line) }
+        }
+    }
+}
+
+extension FilePlan {
+    /// Warnings about sets from earlier files that still wait to change what these files leave as it is.
+    ///
+    /// A commit that is reverted before its approval, for example, must not be applied unnoticed.
+    fileprivate func supersededSets(of owner: String, in context: PlanningContext) -> [String] {
+        let waiting = context.store.changeSets(of: owner).filter {
+            $0.isWaiting && $0.conflict == nil && $0.source == Self.source
+        }
+        guard !waiting.isEmpty else { return [] }
+        let unchanged = self.unchangedObjects
+        return waiting.reversed().compactMap { set in
+            let parts = context.store.changeSet(set.id, of: owner)?.parts
+            guard let object = parts?.lazy.map(\.object).first(where: unchanged.contains) else {
+                return nil
+            }
+            let command = set.state == .proposed ? "proposal reject" : "schedule cancel"
+            return "change set \(set.id), from other files, still waits to change "
+                + "\(object.kind.rawValue) \(object.subject), which these files leave as it is; "
+                + "to withdraw it: bandera \(command) \(set.id)"
         }
     }
 }

@@ -1,5 +1,7 @@
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
+internal import TimeZones
 
 /// The result of the steps of a plan.
 struct ApplyOutcome: Sendable {
@@ -13,6 +15,8 @@ struct ApplyOutcome: Sendable {
     private(set) var sets: [Revision?] = []
     /// The IDs of the change sets, each with the time for which it is scheduled.
     private(set) var times: [(id: Revision, at: Timestamp?)] = []
+    /// The time zone in which times are shown.
+    private(set) var zone = TimeZoneRules.utc
     /// Whether the same changes were already proposed or scheduled.
     private(set) var isRepeated = false
     /// The number of changes that the answer to a repeated request only counts.
@@ -48,6 +52,12 @@ struct ApplyOutcome: Sendable {
     /// Whether the changes wait for approvals or for their time.
     var isWaiting: Bool {
         [ChangeSet.State.proposed.rawValue, ChangeSet.State.scheduled.rawValue].contains(self.state)
+    }
+
+    /// Reads the time zone of the steps' organization, if a time will be shown.
+    mutating func findZone(of steps: [ApplyStep], in session: ClusterSession) async {
+        guard self.times.contains(where: { $0.at != nil }), let step = steps.first else { return }
+        self.zone = await session.displayZone(of: step.organization)
     }
 
     /// Adds the answer to a change set.

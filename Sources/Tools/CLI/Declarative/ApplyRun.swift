@@ -63,6 +63,7 @@ struct ApplyRun: Sendable {
             }
             outcome.add(response, of: set)
         }
+        await outcome.findZone(of: self.steps, in: session)
         answer(outcome)
     }
 

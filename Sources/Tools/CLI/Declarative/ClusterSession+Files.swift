@@ -97,19 +97,14 @@ extension ClusterSession {
 
     /// Refuses credentials that cannot read an organization's time zone: dates would be read in UTC.
     private func readableZone(of organization: String) async throws -> TimeZoneRules {
-        guard
-            try await self.client.whoAmI().authority.permits(
-                .readTenancy,
-                organization: organization
-            )
-        else {
+        guard let zone = try await OrganizationTime.knownZone(of: organization, in: self) else {
             throw CommandFailure(
                 .unauthorized,
                 FileTexts.zoneHidden(organization),
                 next: FileTexts.nextZoneHidden
             )
         }
-        return try await OrganizationTime.zone(of: organization, in: self)
+        return zone
     }
 
     /// The name of the cluster; `nil` if the credentials cannot read its status.

@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import Declarative
 internal import Flags
+internal import TimeZones
 
 /// Prints the result of `apply`.
 enum ApplyRendering {
@@ -63,7 +64,7 @@ enum ApplyRendering {
     /// The change sets and, for those that wait, the commands that go on with them.
     private static func sets(_ outcome: ApplyOutcome) -> [String] {
         outcome.times.map { id, at in
-            let time = at.map { " for \($0.rfc3339)" } ?? ""
+            let time = at.map { " for \(outcome.zone.text($0))" } ?? ""
             let state = (outcome.isRepeated ? "was already " : "is ") + outcome.state + time
             guard outcome.isWaiting else { return "change set \(id)" }
             return outcome.state == ChangeSet.State.proposed.rawValue

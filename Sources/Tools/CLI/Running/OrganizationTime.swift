@@ -31,18 +31,29 @@ enum OrganizationTime {
         return zone
     }
 
-    /// The time zone of an organization; UTC if it has none, or the caller may not read it.
+    /// The time zone of an organization; UTC if it has none, or the caller cannot learn it.
     static func zone(
         of organization: String,
         in session: ClusterSession
     ) async throws -> TimeZoneRules {
-        do {
+        try await Self.knownZone(of: organization, in: session) ?? .utc
+    }
+
+    /// The time zone of an organization; `nil` if the caller cannot learn it.
+    static func knownZone(
+        of organization: String,
+        in session: ClusterSession
+    ) async throws -> TimeZoneRules? {
+        let caller = try await session.client.whoAmI()
+        var name = caller.timeZone
+        if name.isEmpty || caller.authority.organization != organization {
+            guard caller.authority.permits(.readTenancy, organization: organization) else {
+                return nil
+            }
             let found = try await session.client.tenancy(organization: organization).organizations
-            let name = found.first { $0.id == organization }?.timeZone ?? ""
-            return name.isEmpty ? .utc : try Self.named(name)
-        } catch let error as BanderaError where error.code == .unauthorized {
-            return .utc
+            name = found.first { $0.id == organization }?.timeZone ?? ""
         }
+        return name.isEmpty || name == "UTC" ? .utc : try Self.named(name)
     }
 
     /// The time zone with this name, in any letter case.

@@ -70,7 +70,7 @@ struct ApplyCommand: AsyncParsableCommand {
             let subject = plan.files.merged.subject
             var run = ApplyRun(
                 steps: plan.steps,
-                source: "apply",
+                source: FilePlan.source,
                 terms: terms,
                 current: plan.current
             )
@@ -126,7 +126,9 @@ struct ApplyCommand: AsyncParsableCommand {
             (request.terms.isDryRun, request.terms.digest) = (false, plan.digest)
             made = try await session.client.call(request)
         }
-        answer(ApplyOutcome(made, count: steps.count))
+        var outcome = ApplyOutcome(made, count: steps.count)
+        await outcome.findZone(of: steps, in: session)
+        answer(outcome)
         return true
     }
 

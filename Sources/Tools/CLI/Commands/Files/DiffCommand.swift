@@ -44,7 +44,7 @@ struct DiffCommand: AsyncParsableCommand {
             return self.result(
                 plan.steps,
                 in: plan.files.merged.subject,
-                notes: plan.warnings + effects.losses
+                notes: plan.refusals + plan.warnings + effects.losses
             )
         }
     }

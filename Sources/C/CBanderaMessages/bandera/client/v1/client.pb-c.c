@@ -14856,7 +14856,7 @@ const ProtobufCMessageDescriptor bandera__v1__who_am_irequest__descriptor =
   (ProtobufCMessageInit) bandera__v1__who_am_irequest__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__who_am_iresponse__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__who_am_iresponse__field_descriptors[4] =
 {
   {
     "actor",
@@ -14894,17 +14894,30 @@ static const ProtobufCFieldDescriptor bandera__v1__who_am_iresponse__field_descr
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "time_zone",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WhoAmIResponse, time_zone),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__who_am_iresponse__field_indices_by_name[] = {
   0,   /* field[0] = actor */
   1,   /* field[1] = authority */
   2,   /* field[2] = expires_at_ms */
+  3,   /* field[3] = time_zone */
 };
 static const ProtobufCIntRange bandera__v1__who_am_iresponse__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 10, 2 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__who_am_iresponse__descriptor =
 {
@@ -14914,7 +14927,7 @@ const ProtobufCMessageDescriptor bandera__v1__who_am_iresponse__descriptor =
   "Bandera__V1__WhoAmIResponse",
   "bandera.v1",
   sizeof(Bandera__V1__WhoAmIResponse),
-  3,
+  4,
   bandera__v1__who_am_iresponse__field_descriptors,
   bandera__v1__who_am_iresponse__field_indices_by_name,
   2,  bandera__v1__who_am_iresponse__number_ranges,

@@ -2957,6 +2957,10 @@ struct  Bandera__V1__WhoAmIResponse
    * What it may do, and where.
    */
   Bandera__Flags__V1__Authority *authority;
+  /*
+   * The time zone of the caller's organization, or `UTC`. Empty = the caller has no organization.
+   */
+  ProtobufCBinaryData time_zone;
   Bandera__V1__WhoAmIResponse__ExpiryCase expiry_case;
   union {
     int64_t expires_at_ms;
@@ -2964,7 +2968,7 @@ struct  Bandera__V1__WhoAmIResponse
 };
 #define BANDERA__V1__WHO_AM_IRESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__who_am_iresponse__descriptor) \
-    , {0,NULL}, NULL, BANDERA__V1__WHO_AM_IRESPONSE__EXPIRY__NOT_SET, {0} }
+    , {0,NULL}, NULL, {0,NULL}, BANDERA__V1__WHO_AM_IRESPONSE__EXPIRY__NOT_SET, {0} }
 
 
 /*
