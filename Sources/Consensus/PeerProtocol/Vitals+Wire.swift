@@ -20,6 +20,12 @@ extension Vitals {
             message.backup_interval_ms = self.backups?.intervalMilliseconds ?? 0
             message.backup_newest_ms = self.backups?.newest ?? 0
             message.is_backup_failing = self.backups?.isFailing == true ? 1 : 0
+            if let activity = self.activity {
+                message.has_activity = 1
+                message.outage_start_ms = activity.outageStart
+                message.watches = activity.watches
+                message.slowest_push_us = activity.slowestPushMicroseconds
+            }
             if let clients = self.olderClients {
                 message.has_older_clients = 1
                 message.n_older_clients = clients.count
@@ -76,6 +82,13 @@ extension Vitals {
                 isFailing: message.is_backup_failing != 0
             )
         )
+        if message.has_activity != 0 {
+            self.activity = Activity(
+                outageStart: message.outage_start_ms,
+                watches: message.watches,
+                slowestPushMicroseconds: message.slowest_push_us
+            )
+        }
         guard message.has_older_clients != 0 else { return }
         self.olderClients = try readMessages(
             message.n_older_clients,

@@ -97,6 +97,21 @@ package struct Vitals: Hashable, Sendable {
         }
     }
 
+    /// A node's contribution to the uptime and to the figures of pushes.
+    package struct Activity: Hashable, Sendable {
+        /// The start of the latest time in which it knew of no working leader; 0 if that is unknown.
+        package let outageStart: Int64
+        package let watches: UInt64
+        /// Of the last second; 0 without a push.
+        package let slowestPushMicroseconds: UInt64
+
+        package init(outageStart: Int64, watches: UInt64, slowestPushMicroseconds: UInt64) {
+            self.outageStart = outageStart
+            self.watches = watches
+            self.slowestPushMicroseconds = slowestPushMicroseconds
+        }
+    }
+
     /// Its part in consensus.
     package var role: Role
     /// Its current term.
@@ -121,6 +136,8 @@ package struct Vitals: Hashable, Sendable {
     package var backups: Backups?
     /// `nil` if this message does not say.
     package var olderClients: [OlderClients]?
+    /// `nil` from an earlier release.
+    package var activity: Activity?
 
     package init(
         role: Role,
@@ -134,7 +151,8 @@ package struct Vitals: Hashable, Sendable {
         snapshot: SnapshotProgress? = nil,
         network: Network? = nil,
         webURL: String = "",
-        backups: Backups? = nil
+        backups: Backups? = nil,
+        activity: Activity? = nil
     ) {
         self.role = role
         self.term = term
@@ -148,5 +166,6 @@ package struct Vitals: Hashable, Sendable {
         self.network = network
         self.webURL = webURL
         self.backups = backups
+        self.activity = activity
     }
 }

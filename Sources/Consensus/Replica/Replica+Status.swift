@@ -77,7 +77,8 @@ extension Replica {
             snapshot: self.receiver.progress,
             network: self.networkReport(self.lastTick),
             webURL: self.configuration.webURL,
-            backups: self.backups
+            backups: self.backups,
+            activity: self.activity
         )
     }
 

@@ -61,6 +61,8 @@ package struct Replica {
     package var isDiskFull = false
     /// This node's scheduled backups, as the shell says.
     package var backups: Vitals.Backups?
+    /// This node's outages and pushes, as the shell says.
+    package var activity: Vitals.Activity?
     /// The older clients that the next vitals tell of, as the shell says.
     package var olderClients: [Vitals.OlderClients]?
     /// What the client loops were told last.

@@ -210,6 +210,8 @@ struct NodeThreads: Sendable {
     let planners = PlanningThreads()
     /// Applies large change sets.
     let applier = JobThread()
+    /// Writes the `UptimeFile`.
+    let marks = JobThread()
     let source: SnapshotSource
     let sink: SnapshotSink
     let backups: BackupCopier
@@ -226,6 +228,7 @@ struct NodeThreads: Sendable {
         await self.answers.stop()
         await self.planners.stop()
         await self.applier.stop()
+        await self.marks.stop()
         await self.sink.stop()
         await self.log.stop()
         await self.backups.stop()

@@ -75,6 +75,10 @@ enum NodeLimits {
     /// A client loop that has not run for longer was frozen, and how often it checks that.
     static let freezeMin = TimeAmount.seconds(2)
     static let stalenessInterval = TimeAmount.milliseconds(100)
+    /// The least time between two observations of the uptime.
+    static let uptimeMilliseconds: UInt64 = 50
+    /// The time between two writes of the `UptimeFile`, and between two counts of watches and pushes.
+    static let activityMilliseconds: UInt64 = 1_000
     /// How often the round trip to each peer is measured.
     static let probeInterval = TimeAmount.milliseconds(
         Int64(ReplicaLimits.probeIntervalMilliseconds)

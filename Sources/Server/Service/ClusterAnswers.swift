@@ -16,7 +16,9 @@ extension StatusRequest: ServedRequest {
             StatusResponse(
                 nodes: report.statuses(seenFrom: context.local).map { status in
                     var status = status
-                    if !isOperator {
+                    if isOperator {
+                        status.load = report.load(of: status.id)
+                    } else {
                         (status.clientAddress, status.peerAddress) = ("", "")
                         (status.snapshotBytes, status.snapshotReceivedBytes) = (0, 0)
                         status.backups = nil

@@ -148,6 +148,9 @@ package struct NodesReport: Sendable {
     package let log: LogWork
     /// The links that have been broken for some seconds.
     package let brokenLinks: [Connectivity.Link]
+    /// The outage that this node sees, and that no leader has recorded yet.
+    package var outage: Range<Int64>?
+    package var pushes = PushHistory()
 
     package init(nodes: [NodeView], log: LogWork, brokenLinks: [Connectivity.Link] = []) {
         self.brokenLinks = brokenLinks

@@ -43,6 +43,7 @@ extension OverviewRequest: ServedRequest {
     ) throws(Status) -> AnswerSource<OverviewResponse> {
         let organization = context.caller.scope(self.organization)
         let counted = context.store.overview(of: organization)
+        let record = UptimeRecord(in: context.store)
         return .nodes { report in
             OverviewResponse(
                 revision: context.store.applied,
@@ -57,7 +58,13 @@ extension OverviewRequest: ServedRequest {
                 users: counted.users,
                 uptimeMilliseconds: context.uptimeMilliseconds,
                 // It is of the whole cluster: what other tenants do is nobody's business.
-                droppedUsage: organization == nil ? context.store.dropped : 0
+                droppedUsage: organization == nil ? context.store.dropped : 0,
+                uptime: record?.uptime(
+                    from: self.from?.milliseconds,
+                    to: self.to?.milliseconds,
+                    now: context.now.milliseconds,
+                    unrecorded: report.outage
+                )
             )
         }
     }

@@ -44,10 +44,13 @@ def test_overview_follows_changes(tenant, reader):
     roll_back(tenant, "checkout", AWKWARD)
     expect(ana.main.locator(".todo")).to_contain_text("checkout was rolled back")
     expect(ana.main.locator(".todo")).to_contain_text(AWKWARD)
+    expect(ana.main.locator(".now.warn h1")).to_have_text("1 rollback needs attention")
     expect(ana.main.locator(".tiles")).to_contain_text("from 0 to 0")
     expect(ana.main).not_to_contain_text("new_search")
     ana.press("Acknowledge")
     expect(ana.main.locator(".todo")).to_contain_text("Nothing is waiting")
+    expect(ana.main.locator("#uptime")).to_contain_text("%")
+    expect(ana.open("alerts").main).to_contain_text(AWKWARD)
 
 
 def test_analytics_keeps_filters_in_the_address(reader):
@@ -91,6 +94,30 @@ def test_the_report_fits_on_one_page(tenant, reader):
         assert len(re.findall(rb"/Type /Page\b", pdf)) == 1
 
 
+def test_the_report_names_the_incident_and_not_the_recovery(tenant, reader):
+    tenant.create_flag("banner")
+    good = tenant.operator.get(f"{tenant.flags}/banner").json()["revision"]
+    roll_back(tenant, "banner", "incident 42")
+    restore = ["flag", "rollback", "banner", "--to", str(good), "--reason", "fixed", "-e", f"{tenant.name}/production"]
+    subprocess.run(["bandera", *restore], timeout=120, check=True)
+    ana = reader(tenant.name).open("report")
+    expect(ana.main.locator(".lines").first).to_contain_text(re.compile("back since .*: incident 42"))
+    expect(ana.main.locator("#highlights")).to_contain_text("everybody")
+
+
+def test_the_platform_ranks_organizations(tenant, reader):
+    tenant.create_flag("checkout")
+    ana = reader().open(f"platform?q={tenant.name}")
+    expect(ana.main.locator(f"#rank-{tenant.name}")).to_contain_text("Nothing")
+    roll_back(tenant, "checkout", "incident")
+    expect(ana.main.locator(f"#rank-{tenant.name}")).to_contain_text("1 rollback")
+    rows = tenant.operator.get("/api/v1/overview/organizations", params={"limit": 1000}).json()["organizations"]
+    rollbacks = [row["open"]["rollbacks"] for row in rows]
+    assert rollbacks == sorted(rollbacks, reverse=True) and rollbacks[0] > 0
+    eva = reader(tenant.name, tenant.member("eva", "organization_admin"))
+    assert eva.page.request.get(f"{eva.root}/platform").status == 403
+
+
 def test_only_operators_transfer_the_leadership(tenant, reader):
     successor = leader() % 3 + 1
     eva = reader(tenant.name, tenant.member("eva", "organization_admin")).open("cluster")
@@ -123,8 +150,8 @@ def test_only_operators_read_drill_reports(tenant, reader, state_home):
     assert eva.page.request.get(ana.page.url.replace("/acme/", f"/{tenant.name}/")).status == 403
 
 
-def test_health_turns_yellow_and_red_with_its_reason(reader):
-    ana = reader().open()
+def test_health_turns_yellow_and_red_with_its_reason(tenant, reader):
+    ana = reader(tenant.name).open()
     expect(ana.main.locator(".now.good")).to_contain_text("All 3 nodes are healthy")
     try:
         kill_node(3)

@@ -78,7 +78,7 @@ def add_panel_font(page: Page) -> None:
 ])
 def test_overview(reader: OpenBrowser, locale: str, name: str, health: str) -> None:
     ana = reader(locale=locale, **LOOK).open()
-    expect(ana.main.locator(".now.good")).to_contain_text(health)
+    expect(ana.main.locator(".now")).to_contain_text(health)
     for region in ["MX", "CO", "AR"]:
         expect(ana.main.get_by_role("rowheader", name=re.compile(f"^{region}"))).to_be_visible()
     expect(ana.main.locator(".tiles")).to_be_visible()

@@ -269,6 +269,7 @@ struct AccessTableTests {
             UsageQuery(environment: environment, from: start, to: start, resolution: .minute)
                 .encode()
         case .metrics: MetricsRequest(environment: environment).encode()
+        case .rankOrganizations: RankOrganizationsRequest().encode()
         case .overview: OverviewRequest(organization: organization).encode()
         case .tenancy: TenancyRequest(organization: organization).encode()
         case .invite: InviteRequest(organization: environment.organization, name: "ana").encode()

@@ -1,3 +1,4 @@
+internal import Flags
 internal import Logging
 internal import NIOCore
 internal import PeerProtocol
@@ -42,6 +43,7 @@ extension ConsensusLoop {
         // Nobody waits for a line of the log, and an election least of all.
         self.reportLeader()
         self.reportTiming()
+        self.measureActivity(now, surroundings)
         if let isBehind = turn.isBehind { self.logCondition(isBehind: isBehind) }
         if let outcome = turn.stop { self.stopped(outcome) }
         if let reason = turn.halt {
@@ -108,11 +110,13 @@ extension ConsensusLoop {
             deliveries[reply.call.loop].leader = leader
         }
         if !self.views.isEmpty {
-            let report = NodesReport(
+            var report = NodesReport(
                 nodes: self.replica.nodes(now),
                 log: self.logWork,
                 brokenLinks: self.replica.brokenLinks
             )
+            report.outage = self.activity.meter.unrecordedOutage(at: self.time.now.milliseconds)
+            report.pushes = self.activity.pushes
             self.metrics.voters = self.replica.topology.voters
             self.surroundings?.metrics.consensus.withLock { [metrics] in $0 = metrics }
             for call in self.views where clients.indices.contains(call.loop) {

@@ -33,6 +33,9 @@ final class ConsensusLoop {
         let clients: [ClientPort]
         let metrics: NodeMetrics
         let clientLevels: ClientLevels
+        let uptimeFile: UptimeFile
+        /// Submits a write in the cluster's name.
+        let write: @Sendable (WriteRequest) -> Void
         /// Those that the cluster revoked are refused on all connections.
         let certificates: NodeCertificates
         /// A link to a member; `nil` when its address is none.
@@ -64,6 +67,7 @@ final class ConsensusLoop {
     /// What was written to the log since the start.
     var logWork = LogWork()
     var metrics = ConsensusMetrics()
+    var activity = NodeActivity()
     /// Answers that need no decision of the replica.
     var refusals: [Reply] = []
     /// What waits for room on a full disk: the log, the record store.
@@ -90,6 +94,7 @@ final class ConsensusLoop {
     func start(_ surroundings: Surroundings) {
         precondition(self.surroundings == nil, "the consensus loop was started twice")
         self.surroundings = surroundings
+        self.activity.meter = UptimeMeter(lastUp: surroundings.uptimeFile.timeAtStart)
         self.scheduleTurn()
     }
 

@@ -167,6 +167,8 @@ struct NodeStart {
             await servers.peer.shutdown(grace: .zero)
             throw error
         }
+        let uptimeFile = UptimeFile(in: self.configuration.data, thread: threads.marks)
+        let first = clients[0].loop
         try await consensus.eventLoop.submit {
             consensus.value.start(
                 ConsensusLoop.Surroundings(
@@ -179,6 +181,12 @@ struct NodeStart {
                     clients: clients.map { $0.port },
                     metrics: self.metrics,
                     clientLevels: surroundings.clientLevels,
+                    uptimeFile: uptimeFile,
+                    write: { write in
+                        first.eventLoop.execute {
+                            first.value.submitOwn(write, .background { _ in })
+                        }
+                    },
                     certificates: certificates,
                     makeLink: self.linkMaker(consensus.value, certificates),
                     fail: { failure.fail($0) }

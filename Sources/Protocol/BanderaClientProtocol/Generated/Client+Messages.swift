@@ -2516,6 +2516,9 @@ package struct NodeStatus: Hashable, Sendable {
     package var timing: NodeTiming?
     /// Only for operators, and not said of a node that runs an earlier release.
     package var backups: NodeBackups?
+    /// Only for operators, and not said of a node that is unreachable or runs an earlier
+    /// release.
+    package var load: NodeLoad?
 
     package init(
         id: UInt64,
@@ -2535,7 +2538,8 @@ package struct NodeStatus: Hashable, Sendable {
         snapshotBytes: UInt64 = 0,
         snapshotReceivedBytes: UInt64 = 0,
         timing: NodeTiming? = nil,
-        backups: NodeBackups? = nil
+        backups: NodeBackups? = nil,
+        load: NodeLoad? = nil
     ) {
         self.id = id
         self.name = name
@@ -2555,6 +2559,7 @@ package struct NodeStatus: Hashable, Sendable {
         self.snapshotReceivedBytes = snapshotReceivedBytes
         self.timing = timing
         self.backups = backups
+        self.load = load
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2569,7 +2574,7 @@ package struct NodeStatus: Hashable, Sendable {
             && lhs.clockAheadMilliseconds == rhs.clockAheadMilliseconds
             && lhs.snapshotBytes == rhs.snapshotBytes
             && lhs.snapshotReceivedBytes == rhs.snapshotReceivedBytes && lhs.timing == rhs.timing
-            && lhs.backups == rhs.backups
+            && lhs.backups == rhs.backups && lhs.load == rhs.load
     }
 }
 
@@ -2597,6 +2602,7 @@ extension NodeStatus: WireStruct {
         message.snapshot_received_bytes = self.snapshotReceivedBytes
         message.timing = self.timing?.build(in: arena)
         message.backups = self.backups?.build(in: arena)
+        message.load = self.load?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__NodeStatus>) throws(WireError) {
@@ -2619,7 +2625,8 @@ extension NodeStatus: WireStruct {
             snapshotBytes: raw.snapshot_bytes,
             snapshotReceivedBytes: raw.snapshot_received_bytes,
             timing: try readMessageIfAny(raw.timing),
-            backups: try readMessageIfAny(raw.backups)
+            backups: try readMessageIfAny(raw.backups),
+            load: try readMessageIfAny(raw.load)
         )
     }
 }
@@ -6945,15 +6952,28 @@ package struct OverviewRequest: Hashable, Sendable {
     package var organization: String
     /// Answer once the node has applied this.
     package var atLeast: Revision
+    /// The start of the period of `uptime`, rounded down to a day in UTC. Without it, 30 days
+    /// ago.
+    package var from: Timestamp?
+    /// The end of that period, rounded up to a day in UTC. Without it, now.
+    package var to: Timestamp?
 
-    package init(organization: String = "", atLeast: Revision = .zero) {
+    package init(
+        organization: String = "",
+        atLeast: Revision = .zero,
+        from: Timestamp? = nil,
+        to: Timestamp? = nil
+    ) {
         self.organization = organization
         self.atLeast = atLeast
+        self.from = from
+        self.to = to
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.atLeast == rhs.atLeast
+            && lhs.from == rhs.from && lhs.to == rhs.to
     }
 }
 
@@ -6965,13 +6985,25 @@ extension OverviewRequest: WireStruct {
     func fill(_ message: inout Bandera__V1__OverviewRequest, in arena: Arena) {
         message.organization = arena.bytes(self.organization)
         message.at_least = self.atLeast.rawValue
+        if let from = self.from {
+            message.start_case = BANDERA__V1__OVERVIEW_REQUEST__START_FROM_MS
+            message.from_ms = from.milliseconds
+        }
+        if let to = self.to {
+            message.end_case = BANDERA__V1__OVERVIEW_REQUEST__END_TO_MS
+            message.to_ms = to.milliseconds
+        }
     }
 
     init(_ message: UnsafePointer<Bandera__V1__OverviewRequest>) throws(WireError) {
         let raw = message.pointee
         self.init(
             organization: try raw.organization.identifier("organization"),
-            atLeast: Revision(raw.at_least)
+            atLeast: Revision(raw.at_least),
+            from: raw.start_case == BANDERA__V1__OVERVIEW_REQUEST__START_FROM_MS
+                ? Timestamp(milliseconds: raw.from_ms) : nil,
+            to: raw.end_case == BANDERA__V1__OVERVIEW_REQUEST__END_TO_MS
+                ? Timestamp(milliseconds: raw.to_ms) : nil
         )
     }
 }
@@ -7010,6 +7042,8 @@ package struct OverviewResponse: Hashable, Sendable {
     package var uptimeMilliseconds: UInt64
     /// What nobody had room to count.
     package var droppedUsage: UInt64
+    /// Not said if nothing was measured in the period.
+    package var uptime: Uptime?
 
     package init(
         revision: Revision,
@@ -7021,7 +7055,8 @@ package struct OverviewResponse: Hashable, Sendable {
         companies: UInt64,
         users: UInt64,
         uptimeMilliseconds: UInt64,
-        droppedUsage: UInt64
+        droppedUsage: UInt64,
+        uptime: Uptime? = nil
     ) {
         self.revision = revision
         self.activeFeatures = activeFeatures
@@ -7033,6 +7068,7 @@ package struct OverviewResponse: Hashable, Sendable {
         self.users = users
         self.uptimeMilliseconds = uptimeMilliseconds
         self.droppedUsage = droppedUsage
+        self.uptime = uptime
     }
 }
 
@@ -7052,6 +7088,7 @@ extension OverviewResponse: WireStruct {
         message.users = self.users
         message.uptime_ms = self.uptimeMilliseconds
         message.dropped_usage = self.droppedUsage
+        message.uptime = self.uptime?.build(in: arena)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__OverviewResponse>) throws(WireError) {
@@ -7066,7 +7103,8 @@ extension OverviewResponse: WireStruct {
             companies: raw.companies,
             users: raw.users,
             uptimeMilliseconds: raw.uptime_ms,
-            droppedUsage: raw.dropped_usage
+            droppedUsage: raw.dropped_usage,
+            uptime: try readMessageIfAny(raw.uptime)
         )
     }
 }

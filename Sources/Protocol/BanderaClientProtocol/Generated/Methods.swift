@@ -5,6 +5,10 @@ package import Flags
 
 /// The methods of the client port.
 package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
+    /// Lists the organizations, starting with those that need attention most.
+    ///
+    /// ``RankOrganizationsRequest`` → ``RankOrganizationsResponse``.
+    case rankOrganizations = "bandera.v1.Platform/RankOrganizations"
     /// Changes something.
     ///
     /// Any node takes it. OK means that a majority has it on disk.
@@ -294,6 +298,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     /// What it is called with.
     package var request: any MethodRequest.Type {
         switch self {
+        case .rankOrganizations: RankOrganizationsRequest.self
         case .write: WriteRequest.self
         case .getFlag: GetFlagRequest.self
         case .listFlags: ListFlagsRequest.self
@@ -374,6 +379,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
 
 /// A call of the client port with its request.
 package enum MethodCall: Hashable, Sendable {
+    case rankOrganizations(RankOrganizationsRequest)
     case write(WriteRequest)
     case getFlag(GetFlagRequest)
     case listFlags(ListFlagsRequest)
@@ -441,6 +447,8 @@ package enum MethodCall: Hashable, Sendable {
     /// Reads the request of a method.
     package init(_ method: ClientMethod, _ body: [UInt8]) throws(WireError) {
         switch method {
+        case .rankOrganizations:
+            self = .rankOrganizations(try RankOrganizationsRequest.decode(body))
         case .write: self = .write(try WriteRequest.decode(body))
         case .getFlag: self = .getFlag(try GetFlagRequest.decode(body))
         case .listFlags: self = .listFlags(try ListFlagsRequest.decode(body))
@@ -512,6 +520,7 @@ package enum MethodCall: Hashable, Sendable {
     /// What is asked.
     package var request: any MethodRequest {
         switch self {
+        case .rankOrganizations(let request): request
         case .write(let request): request
         case .getFlag(let request): request
         case .listFlags(let request): request
@@ -581,6 +590,7 @@ package enum MethodCall: Hashable, Sendable {
     /// What right it takes, and where: see `MethodRequest`.
     package func question(own: Authority) -> AccessQuestion {
         switch self {
+        case .rankOrganizations(let request): request.question(own: own)
         case .write(let request): request.question(own: own)
         case .getFlag(let request): request.question(own: own)
         case .listFlags(let request): request.question(own: own)
@@ -647,6 +657,17 @@ package enum MethodCall: Hashable, Sendable {
         }
     }
 }
+
+extension RankOrganizationsRequest: MethodRequest {
+    package typealias Answer = RankOrganizationsResponse
+    package static let method = ClientMethod.rankOrganizations
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.managePlatform)
+    }
+}
+
+extension RankOrganizationsRequest: JSONRequest {}
 
 extension WriteRequest: MethodRequest {
     package typealias Answer = WriteResponse

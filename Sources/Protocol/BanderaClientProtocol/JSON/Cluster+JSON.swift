@@ -84,6 +84,14 @@ extension NodeStatus: JSONAnswer {
         json.member("snapshot_received_bytes", self.snapshotReceivedBytes)
         json.name("timing")
         if let timing = self.timing { timing.write(to: &json) } else { json.null() }
+        guard let load = self.load else { return json.endObject() }
+        json.member("subscribers", load.subscribers)
+        json.members("pushes", load.pushes) { minute, json in
+            json.beginObject()
+            json.member("start", minute.start)
+            json.member("slowest_us", minute.slowestMicroseconds)
+            json.endObject()
+        }
         json.endObject()
     }
 

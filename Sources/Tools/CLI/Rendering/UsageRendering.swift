@@ -134,7 +134,7 @@ enum UsageRendering {
                 ["UPTIME", uptime ?? "0s"],
                 ["DROPPED USAGE", String(response.droppedUsage)],
                 ["REVISION", response.revision.description],
-            ]
+            ] + (response.uptime.map(PlatformRendering.rows) ?? [])
         )
         return Document(table: table, json: response)
     }

@@ -11449,6 +11449,30 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "from",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": [
+        "string",
+        "null"
+        ],
+        "format": "date-time"
+        }
+        },
+        {
+        "name": "to",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": [
+        "string",
+        "null"
+        ],
+        "format": "date-time"
+        }
         }
         ],
         "responses": {
@@ -12760,6 +12784,116 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "from",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": [
+        "string",
+        "null"
+        ],
+        "format": "date-time"
+        }
+        },
+        {
+        "name": "to",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": [
+        "string",
+        "null"
+        ],
+        "format": "date-time"
+        }
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/overview/organizations": {
+        "get": {
+        "operationId": "rankOrganizations",
+        "summary": "Lists the organizations, starting with those that need attention most",
+        "description": "Lists the organizations, starting with those that need attention most.",
+        "parameters": [
+        {
+        "name": "search",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Words that the id, the name or the host must contain."
+        },
+        {
+        "name": "offset",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The number of organizations to skip."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "At most 1,000. 0 = 50."
         }
         ],
         "responses": {
@@ -14481,7 +14615,7 @@ enum APIDocuments {
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Remove a member and revoke their tokens.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/members/{name}/invitation</code></summary><p>Creates a one-time link with which a member makes a passkey or a password. It replaces the member&#x27;s earlier link. Using it replaces the member&#x27;s passkeys and password.</p><table><tr><td><code>reason</code></td><td>body</td><td>Why, for the audit log.</td></tr><tr><td><code>dry_run</code></td><td>body</td><td>Only check the request.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/members/{name}/invitation</code></summary><p>Makes a member&#x27;s unused invitation invalid.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the audit log.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Only check the request.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/overview</code></summary><p>How everything is.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/overview</code></summary><p>How everything is.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Create or change a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization that sells it.</td></tr><tr><td><code>id</code></td><td>body</td><td>For example `ENTERPRISE`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>description</code></td><td>body</td><td>For people; may have several lines.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>
@@ -14495,7 +14629,8 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/tokens/{id}</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/tokens/{id}</code></summary><p>Revoke a token. This cannot be undone.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <h2>Overview</h2>
-        <details><summary><b>GET</b> <code>/api/v1/overview</code></summary><p>How everything is.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = all that the caller may see.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/overview</code></summary><p>How everything is.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = all that the caller may see.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/overview/organizations</code></summary><p>Lists the organizations, starting with those that need attention most.</p><table><tr><td><code>search</code></td><td>query</td><td>Words that the id, the name or the host must contain.</td></tr><tr><td><code>offset</code></td><td>query</td><td>The number of organizations to skip.</td></tr><tr><td><code>limit</code></td><td>query</td><td>At most 1,000. 0 = 50.</td></tr></table></details>
         <h2>Tokens</h2>
         <details><summary><b>GET</b> <code>/api/v1/tokens</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/tokens</code></summary><p>Create a token of a super admin.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body, required</td><td></td></tr><tr><td><code>role</code></td><td>body</td><td></td></tr><tr><td><code>environment</code></td><td>body</td><td>The only one where it is valid. SDKs must have one.</td></tr><tr><td><code>member</code></td><td>body</td><td></td></tr><tr><td><code>expires_at</code></td><td>body</td><td></td></tr><tr><td><code>context_key</code></td><td>body</td><td></td></tr><tr><td><code>scopes</code></td><td>body</td><td>Limits the token to tasks, such as `release`.</td></tr></table></details>

@@ -5,22 +5,23 @@ internal import Flags
 extension APIRoute {
     /// What the contract says that HTTP clients can call.
     static let declared: [APIRoute] = [
-        .getFlag, .listFlags, .history, .evaluate, .evaluateAll, .segments, .getSegment, .rules,
-        .staleFlags, .scanKeys, .codeScans, .codeReferences, .removalList, .audit, .auditPlatform,
-        .callCounts, .callCountsPlatform, .verifyHistory, .verifyHistoryPlatform, .status,
-        .topology, .revocations, .listOrganizations, .getOrganization, .listEnvironments,
-        .listPlans, .getPlan, .getCompany, .getMember, .getToken, .listCompanys, .listMembers,
-        .listTokens, .listTokensPlatform, .whoAmI, .releases, .waitForRelease, .experiments,
-        .proposals, .alerts, .alertsPlatform, .queryUsage, .metrics, .overview, .overviewPlatform,
-        .changeSets, .inbox, .notifications, .channels, .putChannel, .removeChannel, .testChannel,
-        .invite, .withdrawInvitation, .accounts, .releasePlans, .fitReleasePlan, .saveReleasePlan,
-        .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
-        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
-        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
-        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
-        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .putCodeScan,
-        .removeCodeScan, .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal,
-        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
+        .rankOrganizations, .getFlag, .listFlags, .history, .evaluate, .evaluateAll, .segments,
+        .getSegment, .rules, .staleFlags, .scanKeys, .codeScans, .codeReferences, .removalList,
+        .audit, .auditPlatform, .callCounts, .callCountsPlatform, .verifyHistory,
+        .verifyHistoryPlatform, .status, .topology, .revocations, .listOrganizations,
+        .getOrganization, .listEnvironments, .listPlans, .getPlan, .getCompany, .getMember,
+        .getToken, .listCompanys, .listMembers, .listTokens, .listTokensPlatform, .whoAmI,
+        .releases, .waitForRelease, .experiments, .proposals, .alerts, .alertsPlatform, .queryUsage,
+        .metrics, .overview, .overviewPlatform, .changeSets, .inbox, .notifications, .channels,
+        .putChannel, .removeChannel, .testChannel, .invite, .withdrawInvitation, .accounts,
+        .releasePlans, .fitReleasePlan, .saveReleasePlan, .removeReleasePlan, .putOrganization,
+        .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember,
+        .removeMember, .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
+        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
+        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
+        .erasePerson, .putCodeScan, .removeCodeScan, .startExperiment, .stopExperiment,
+        .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode, .replaceNode,
+        .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -40,6 +41,22 @@ extension APIRoute {
         "include_archived", "include_finished", "linearizable", "newest_first", "scheduled",
         "without_companies",
     ]
+
+    private static let rankOrganizations = APIRoute(
+        .get,
+        [.word("overview"), .word("organizations")],
+        body: .none,
+        names: ["search", "offset", "limit"]
+    ) { reader throws(FlagsError) in
+        .read(
+            RankOrganizationsRequest(
+                search: try reader.text("search", default: ""),
+                offset: try reader.whole("offset", default: 0),
+                limit: try reader.whole("limit", default: 0)
+            ),
+            MethodCall.rankOrganizations
+        )
+    }
 
     private static let getFlag = APIRoute(
         .get,
@@ -834,12 +851,14 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("overview")],
         body: .none,
-        names: ["organization", "at_least"]
+        names: ["organization", "at_least", "from", "to"]
     ) { reader throws(FlagsError) in
         .read(
             OverviewRequest(
                 organization: try reader.text("organization", default: ""),
-                atLeast: try reader.revision("at_least")
+                atLeast: try reader.revision("at_least"),
+                from: try reader.momentIfAny("from"),
+                to: try reader.momentIfAny("to")
             ),
             MethodCall.overview
         )
@@ -849,12 +868,14 @@ extension APIRoute {
         .get,
         [.word("overview")],
         body: .none,
-        names: ["organization", "at_least"]
+        names: ["organization", "at_least", "from", "to"]
     ) { reader throws(FlagsError) in
         .read(
             OverviewRequest(
                 organization: try reader.text("organization", default: ""),
-                atLeast: try reader.revision("at_least")
+                atLeast: try reader.revision("at_least"),
+                from: try reader.momentIfAny("from"),
+                to: try reader.momentIfAny("to")
             ),
             MethodCall.overview
         )

@@ -51,7 +51,7 @@ struct AlertsPage: PanelPage {
         let words = AlertWords(context: self.context, alert: alert)
         return """
             <li id="alert-\(alert.id.description)">\(words.icon.html(class: alert.acknowledgedAt == nil ? "i " + words.tone : "i dim"))
-            <div><p><b><a href="\(self.link(.alerts, alert.id.description))">\(words.title)</a></b>\(words.origin)\(words.evidence.map { ". \($0)" } ?? HTML(""))</p></div>\(words.acknowledgement)</li>
+            <div><p><b><a href="\(self.link(.alerts, alert.id.description))">\(words.title)</a></b>\(words.origin)\(words.reason)\(words.evidence.map { ". \($0)" } ?? HTML(""))</p></div>\(words.acknowledgement)</li>
             """
     }
 }
@@ -108,6 +108,12 @@ struct AlertWords: PanelView {
     /// Who and when.
     var origin: HTML {
         "\(self.person(self.alert.raisedBy)), \(self.format.time(self.alert.raisedAt))"
+    }
+
+    /// The reason that a person gave, to follow `origin`.
+    var reason: String {
+        let reason = RecordedActor(self.alert.raisedBy).isCluster ? "" : self.alert.rollbackReason
+        return reason.isEmpty ? "" : self.say(", “\(reason)”", ", «\(reason)»")
     }
 
     /// The button that acknowledges it, or who has done so.

@@ -15,17 +15,22 @@ struct ClusterPage: PanelPage {
         self.drills = await DrillList(context)
     }
 
+    var scripts: [String] { self.isOperator ? ["charts.js"] : [] }
+
+    private var isOperator: Bool { self.context.may(.manageCluster) }
+
     var contents: HTML {
         let health = self.cluster.health
         let names = [
             self.say("Node", "Nodo"), self.say("Region", "Región"), self.say("Role", "Rol"),
             self.say("Health", "Salud"),
         ]
-        let figures = [
-            self.say("Applied", "Aplicado"), self.say("Last heard", "Última señal"),
-            self.say("Round trip", "Ida y vuelta"),
-            self.say("Clock offset", "Desfase del reloj"),
-        ]
+        let figures: [String] =
+            [
+                self.say("Applied", "Aplicado"), self.say("Last heard", "Última señal"),
+                self.say("Round trip", "Ida y vuelta"),
+                self.say("Clock offset", "Desfase del reloj"),
+            ] + (self.isOperator ? [self.say("Subscribers", "Suscriptores")] : [])
         let table: HTML = """
             <table class="nodes"><thead><tr>\(each: names, { "<th>\($0)</th>" })\
             \(each: figures, { "<th class=\"r\">\($0)</th>" })\
@@ -37,10 +42,11 @@ struct ClusterPage: PanelPage {
             \(each: health.status.findings, self.notice)
             <section aria-labelledby="nodes"><h2 id="nodes">\(self.say("Nodes", "Nodos"))</h2>
             \(HTML.scrolling(self.say("Nodes", "Nodos"), table))</section>
-            \(NetworkSection(cluster: self.cluster).html)
-            <div class="cols">\(RegionsSection(cluster: self.cluster).html)\(self.leadership)</div>
+            <div class="cols">\(PushChart(cluster: self.cluster).html)\(LeadershipSection(cluster: self.cluster).html)</div>
+            <div class="cols">\(RegionUptimes(cluster: self.cluster).html)\(RegionsSection(cluster: self.cluster).html)</div>
             \(self.drills.html)
-            \(if: self.context.may(.manageCluster), TransferAction(context: self.context).dialog(self.successors))
+            \(NetworkSection(cluster: self.cluster).html)
+            \(if: self.isOperator, TransferAction(context: self.context).dialog(self.successors))
             """
     }
 
@@ -62,15 +68,19 @@ struct ClusterPage: PanelPage {
 
     private func row(_ node: NodeStatus) -> HTML {
         let isHeard = node.wasHeard && node.id != self.cluster.local?.id
-        let figures = [
-            self.format.revision(Revision(node.applied)),
-            isHeard
-                ? self.format.duration(milliseconds: Int64(clamping: node.lastHeardMilliseconds))
-                : "–",
-            self.cluster.milliseconds(to: node).map(self.format.latency) ?? "–",
-            node.health == .unreachable
-                ? "–" : self.format.signed(Double(node.clockAheadMilliseconds)) + " ms",
-        ]
+        let subscribers = node.load.map { self.format.whole($0.subscribers) } ?? "–"
+        let figures: [String] =
+            [
+                self.format.revision(Revision(node.applied)),
+                isHeard
+                    ? self.format.duration(
+                        milliseconds: Int64(clamping: node.lastHeardMilliseconds)
+                    )
+                    : "–",
+                self.cluster.milliseconds(to: node).map(self.format.latency) ?? "–",
+                node.health == .unreachable
+                    ? "–" : self.format.signed(Double(node.clockAheadMilliseconds)) + " ms",
+            ] + (self.isOperator ? [subscribers] : [])
         let canTransfer = node.id == self.cluster.health.leader?.id && !self.successors.isEmpty
         let label = self.tell("Transfer…", "Transferir…")
         return """
@@ -90,32 +100,5 @@ struct ClusterPage: PanelPage {
         case .learner: "learner"
         case .unknown: "–"
         }
-    }
-
-    private var leadership: HTML {
-        let (health, local) = (self.cluster.health, self.cluster.local)
-        var facts = [
-            (
-                self.say("Leader", "Líder"),
-                health.leader.map { "\($0.name), \($0.region)" } ?? self.say("none", "ninguno")
-            ),
-            (self.say("Election term", "Término"), self.format.whole(local?.term ?? 0)),
-            (
-                self.say("Last commit", "Último commit"),
-                self.format.revision(Revision(local?.commit ?? 0))
-            ),
-            (self.say("Cluster", "Clúster"), health.status.cluster),
-            (self.say("This page is served by", "Esta página la sirve"), local?.name ?? "–"),
-        ]
-        if let backups = health.status.backupState {
-            facts.append((self.say("Backups", "Respaldos"), backups.text(in: self.format.language)))
-        }
-        if !health.status.drill.isEmpty {
-            facts.append((self.say("Running drill", "Simulacro en curso"), health.status.drill))
-        }
-        return """
-            <section aria-labelledby="leaders"><h2 id="leaders">\(self.say("Leadership", "Liderazgo"))</h2>
-            <dl class="facts wide">\(each: facts, { "<div><dt>\($0.0)</dt><dd>\($0.1)</dd></div>" })</dl></section>
-            """
     }
 }

@@ -18,10 +18,39 @@ struct DrillList: PanelView {
     var html: HTML {
         guard self.context.may(.manageCluster) else { return "" }
         return """
-            <section aria-labelledby="drills"><h2 id="drills">\(self.say("Drills", "Simulacros"))</h2>
+            <section aria-labelledby="drills"><div class="head"><h2 id="drills">\(self.say("Drills", "Simulacros"))</h2>
+            \(self.opener("\(icon: .drill)\(self.runTitle)…", dialog: "run-drill", needs: .manageCluster))</div>
             <ol class="drills">\(each: self.drills ?? [], self.entry)</ol>
             <div class="foot"><p>\(self.hint)</p>\(if: self.drills?.isEmpty == false, self.csvLink("drills"))</div>
-            </section>
+            </section>\(self.instructions)
+            """
+    }
+
+    private var runTitle: String { self.say("Run a drill", "Ejecutar un simulacro") }
+
+    /// A drill stops nodes, also the one that serves the page, so its clients run outside the cluster.
+    private var instructions: HTML {
+        let drills = [
+            (self.say("The leader crashes", "El líder se cae"), "leader-kill"),
+            (
+                self.say("The region of the leader is lost", "Se pierde la región del líder"),
+                "region-loss"
+            ),
+            (self.say("Every node is restarted", "Se reinicia cada nodo"), "rolling-restart"),
+            (
+                self.say("Try it on a temporary cluster", "Pruébalo en un clúster temporal"),
+                "leader-kill --demo"
+            ),
+        ]
+        let lead = self.tell(
+            "A drill causes real failures and measures them from outside the cluster, so you start it in a terminal. Every node needs <code>\"drills\": true</code> in its configuration. <code>bandera drill list</code> shows all drills.",
+            "Un simulacro provoca fallas reales y las mide desde fuera del clúster, por eso se inicia en una terminal. Cada nodo necesita <code>\"drills\": true</code> en su configuración. <code>bandera drill list</code> muestra todos los simulacros."
+        )
+        return """
+            <dialog id="run-drill" class="broad" aria-labelledby="run-drill-title"><form method="dialog">\
+            <h2 id="run-drill-title">\(self.runTitle)</h2><p>\(lead)</p>
+            <dl class="commands">\(each: drills, { "<dt>\($0.0)</dt><dd><code>bandera drill run \($0.1)</code></dd>" })</dl>
+            <div class="acts"><button class="button" type="button" commandfor="run-drill" command="close">\(self.say("Close", "Cerrar"))</button></div></form></dialog>
             """
     }
 

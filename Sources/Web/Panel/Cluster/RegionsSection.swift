@@ -26,7 +26,7 @@ struct RegionsSection: PanelView {
         let subject = self.say("round trip from \(node)", "ida y vuelta desde \(node)")
         return """
             <section aria-labelledby="regions">
-            <h2 id="regions">\(self.say("Regions", "Regiones")) <small>\(subject)</small></h2>
+            <h2 id="regions">\(self.say("Distances", "Distancias")) <small>\(subject)</small></h2>
             <table class="ways"><thead><tr><th>\(self.say("Region", "Región"))</th>\
             <th class="axis"><span class="sr">\(subject)</span><svg aria-hidden="true">\(ticks)</svg></th>\
             <th class="r">\(self.say("Nodes", "Nodos"))</th><th class="r">\(self.say("Healthy", "Sanos"))</th></tr></thead>

@@ -11,11 +11,13 @@ enum PanelSection: String, CaseIterable, Sendable {
     case newFlag = "new-flag"
     /// Answers inputs: see `SuggestionRoute`.
     case suggestions
+    case platform
     /// Takes forms: see `PanelActions`.
     case action = "do"
 
-    /// The entries of the navigation.
+    /// The entries of the navigation; `NavigationGroup` puts them into groups.
     static let navigation: [Self] = [
+        .platform,
         .overview, .flags, .releases, .experiments, .alerts, .plans, .companies, .segments,
         .playground,
         .analytics, .cluster, .report, .people, .notifications, .audit, .branding, .organizations,
@@ -47,6 +49,7 @@ enum PanelSection: String, CaseIterable, Sendable {
 
         // Monitoring.
         case (.overview, 0): OverviewPage.self
+        case (.platform, 0): PlatformPage.self
         case (.analytics, 0): AnalyticsPage.self
         case (.report, 0): ReportPage.self
         case (.cluster, 0): ClusterPage.self
@@ -88,6 +91,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .people: .tenancy(TenancyRequest(organization: organization, wantsAccess: true))
         case .audit: .audit(AuditRequest(organization: organization, environment: id.environment))
         case .notifications: .channels(ChannelsRequest(organization: organization))
+        case .platform: .rankOrganizations(RankOrganizationsRequest())
         case .cluster: .status(StatusRequest())
         case .settings, .search, .action: .whoAmI(WhoAmIRequest())
         }
@@ -95,7 +99,7 @@ enum PanelSection: String, CaseIterable, Sendable {
 
     /// Whether the section can only be shown in an environment that exists.
     var needsEnvironment: Bool {
-        ![.organizations, .cluster, .settings, .search, .action].contains(self)
+        ![.platform, .organizations, .cluster, .settings, .search, .action].contains(self)
     }
 
     /// The icon and the name.
@@ -113,6 +117,7 @@ enum PanelSection: String, CaseIterable, Sendable {
         case .playground: (.person, say("Playground", "Simulador"))
         case .analytics: (.chart, say("Analytics", "Analítica"))
         case .cluster: (.nodes, say("Cluster", "Clúster"))
+        case .platform: (.drill, say("Platform", "Plataforma"))
         case .report: (.page, say("Report", "Informe"))
         case .people: (.people, say("People", "Personas"))
         case .audit: (.log, say("Audit log", "Auditoría"))

@@ -161,7 +161,7 @@ struct PanelFrame: PanelView {
         }
         return """
             <h2>\(self.say("Organization", "Organización"))</h2>\(choices)
-            <a href="\(self.link(.organizations))">\(self.say("All organizations", "Todas las organizaciones"))</a>
+            <a href="\(self.link(.platform))">\(self.say("All organizations", "Todas las organizaciones"))</a>
             """
     }
 

@@ -42,7 +42,17 @@ struct PanelNavigation: PanelView {
     }
 
     var sections: HTML {
-        "<ul id=\"sections\">\(each: PanelSection.navigation.filter(self.context.may(open:)), self.entry)</ul>"
+        let open = PanelSection.navigation.filter(self.context.may(open:))
+        let groups = NavigationGroup.allCases.map { group -> HTML in
+            let entries = open.filter { NavigationGroup($0) == group }.map(self.entry)
+            guard !entries.isEmpty else { return "" }
+            let id = "group-\(group.rawValue)"
+            return """
+                <p id="\(id)"\(if: group == .daily, " class=\"sr\"")>\(group.name(in: self.format.language))</p>\
+                <ul aria-labelledby="\(id)">\(entries)</ul>
+                """
+        }
+        return "<div id=\"sections\">\(groups)</div>"
     }
 
     var otherLanguage: HTML {

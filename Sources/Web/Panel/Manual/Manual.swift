@@ -94,7 +94,7 @@ extension PanelView {
     var helpLink: HTML {
         let page: String =
             switch self.context.address.section {
-            case .overview, .analytics, .report, .cluster: "PanelMonitoring"
+            case .overview, .analytics, .report, .platform, .cluster: "PanelMonitoring"
             case .plans, .companies, .branding, .organizations: "PanelAdministration"
             case .releases: "ReleaseManagement"
             case .experiments: "Experiments"

@@ -11,12 +11,32 @@ struct AttentionList: PanelView {
     let alerts: [Alert]
     /// Running or paused.
     let releases: [Release]
+    /// Open.
+    let proposals: [Proposal]
 
     init(_ context: PanelContext) {
         let id = context.environment
         self.context = context
         self.alerts = context.alerts(includeAcknowledged: false)
         self.releases = context.store.releases(in: id, includeFinished: false)
+        self.proposals = context.store.proposals(in: id, includeFinished: false)
+    }
+
+    /// The headline of the page while alerts are not acknowledged.
+    var warning: String? {
+        guard !self.alerts.isEmpty else { return nil }
+        guard self.alerts.allSatisfy(\.kind.isRollback) else {
+            return self.count(
+                self.alerts.count,
+                ("alert needs attention", "alerts need attention"),
+                ("alerta requiere atención", "alertas requieren atención")
+            )
+        }
+        return self.count(
+            self.alerts.count,
+            ("rollback needs attention", "rollbacks need attention"),
+            ("rollback requiere atención", "rollbacks requieren atención")
+        )
     }
 
     /// Running releases whose step lacks an approval.
@@ -34,9 +54,9 @@ struct AttentionList: PanelView {
             items += shown.map(html)
             hidden += all.count - shown.count
         }
-        add(self.unapproved, self.release)
-        add(self.store.proposals(in: self.environment, includeFinished: false), self.proposal)
         add(self.alerts, self.alert)
+        add(self.unapproved, self.release)
+        add(self.proposals, self.proposal)
         add(self.releases.filter { $0.state == .paused }, self.release)
         add(self.expiringTokens, self.token)
         return """
@@ -90,14 +110,13 @@ struct AttentionList: PanelView {
 
     private func alert(_ alert: Alert) -> HTML {
         let (words, id) = (AlertWords(context: self.context, alert: alert), alert.id.description)
-        let reason = RecordedActor(alert.raisedBy).isCluster ? "" : alert.rollbackReason
         let details: HTML =
             "<a href=\"\(self.link(.alerts, id))\">\(self.say("Details", "Detalles"))</a>"
         return self.item(
             "alert-\(id)",
             alert.kind.isRollback ? .rolledBack : .warn,
             words.title,
-            "\(self.origin(alert.raisedBy, alert.raisedAt, reason)) \(details)",
+            "\(words.origin)\(words.reason). \(details)",
             words.acknowledgement
         )
     }

@@ -19,8 +19,9 @@ struct OverviewPage: PanelPage {
     init(_ context: PanelContext) async throws {
         let id = context.environment
         self.context = context
-        self.cluster = try await ClusterView(context)
-        self.overview = try await context.ask(OverviewRequest(organization: id.organization))
+        let overview = try await context.ask(OverviewRequest(organization: id.organization))
+        self.overview = overview
+        self.cluster = try await ClusterView(context, overview: overview)
         self.activeCount = context.store.view(of: id)?.servingCount ?? 0
         guard self.cluster.local?.condition != .diskFull else { return }
         var latest = AuditRequest(organization: id.organization, environment: id.environment)
@@ -41,18 +42,17 @@ struct OverviewPage: PanelPage {
     }
 
     var contents: HTML {
-        let health = self.cluster.health
         let attention = AttentionList(self.context)
         return """
-            \(self.cluster.verdict(health.headline, lead: health.level == .good ? "\(health.census). " : ""))
+            \(self.cluster.verdict(unless: attention.warning))
             \(FirstSteps(context: self.context).html)
             <dl class="strip">\(self.figures(attention))</dl>
-            <div class="cols">\(attention.html)\(RegionsSection(cluster: self.cluster).html)</div>
+            \(attention.html)
             <div id="measures">\(self.tiles?.html ?? "")</div>
-            <section aria-labelledby="latest"><h2 id="latest">\(self.say("Latest changes", "Últimos cambios"))</h2>
+            <div class="cols"><section aria-labelledby="latest"><h2 id="latest">\(self.say("Latest changes", "Últimos cambios"))</h2>
             <ol class="log latest">\(each: self.changes.prefix(PanelLimits.highlightsMax), self.change)</ol>
             <div class="foot"><a href="\(self.link(.audit))">\(self.say("All changes", "Todos los cambios"))</a></div>
-            </section>
+            </section>\(RegionUptimes(cluster: self.cluster).html)</div>
             """
     }
 
@@ -71,8 +71,7 @@ struct OverviewPage: PanelPage {
             ("plan", "plans"),
             ("plan", "planes")
         )
-        let waiting = self.format.whole(attention.unapproved.count)
-        let uptime = Int64(clamping: self.overview.uptimeMilliseconds / 60_000 * 60_000)
+        let waiting = self.format.whole(attention.unapproved.count + attention.proposals.count)
         let of = self.say("of ", "de ")
         return [
             self.figure(
@@ -83,7 +82,7 @@ struct OverviewPage: PanelPage {
             ),
             self.figure(
                 self.say("Pending releases", "Lanzamientos"),
-                self.format.whole(attention.releases.count),
+                self.format.whole(attention.releases.count + attention.proposals.count),
                 self.say("\(waiting) to approve", "\(waiting) por aprobar"),
                 .releases
             ),
@@ -105,12 +104,7 @@ struct OverviewPage: PanelPage {
                 self.say("± 3 %, all environments", "± 3 %, todos los entornos"),
                 .analytics
             ),
-            self.figure(
-                self.say("Uptime", "Tiempo activo"),
-                uptime == 0 ? "< 1 min" : self.format.duration(milliseconds: uptime),
-                of + (self.cluster.local?.name ?? "–"),
-                .cluster
-            ),
+            self.uptimeFigure(self.overview.uptime),
         ]
     }
 
@@ -126,10 +120,21 @@ struct OverviewPage: PanelPage {
     }
 
     private func change(_ row: AuditRow) -> HTML {
-        """
-        <li id="change-\(String(row.id))">\(self.format.time(row.time))\
-        <span>\(AuditSentence(context: self.context, row: row).html)</span>\
-        <small class="num">\(self.format.revision(row.revision))</small></li>
-        """
+        let sentence = AuditSentence(context: self.context, row: row)
+        var step = ""
+        if row.kind == "flag",
+            case .number(let old)? = sentence.before.fields["rollout_percentage"],
+            case .number(let new)? = sentence.after.fields["rollout_percentage"], old != new
+        {
+            let (from, to) = (
+                self.format.percent(old / 100, digits: 3), self.format.percent(new / 100, digits: 3)
+            )
+            step = self.say(", from \(from) to \(to)", ", de \(from) a \(to)")
+        }
+        return """
+            <li id="change-\(String(row.id))">\(self.format.time(row.time))\
+            <span>\(sentence.html)\(step)</span>\
+            <small class="num">\(self.format.revision(row.revision))</small></li>
+            """
     }
 }

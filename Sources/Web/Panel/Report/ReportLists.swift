@@ -1,4 +1,6 @@
 internal import BanderaReleases
+internal import Experiments
+internal import FlagStore
 internal import Flags
 internal import Ledger
 internal import Markup
@@ -10,20 +12,48 @@ internal import Service
 struct ReportLists: PanelView {
     let context: PanelContext
 
-    func mostUsed(_ usage: UsageSummary) -> HTML {
-        let title = self.say("Most used features", "Funciones más usadas")
-        let measures: [UsageMeasure] = [.evaluations, .adoption, .errors, .conversions, .feedback]
-        let rows = usage.groups.prefix(PanelLimits.reportFeaturesMax).map { group -> HTML in
-            """
-            <tr><th scope="row" class="clip">\(self.feature(FlagKey(group.name)))</th>\
-            \(self.cells(measures, of: group.total))</tr>
-            """
+    /// The most used features, starting with those that were released or tested in the period.
+    func highlights(
+        _ usage: UsageSummary,
+        released: Set<FlagKey>,
+        in range: Range<Timestamp>
+    ) -> HTML {
+        let title = self.say("What mattered most", "Lo más importante")
+        let experiments = self.store.experiments(in: self.environment).map(\.experiment).filter {
+            !$0.isRelease && $0.startedAt < range.upperBound
+                && $0.stoppedAt ?? range.upperBound >= range.lowerBound
+        }
+        let tested = Dictionary(experiments.map { ($0.flag, $0) }) { $0.id > $1.id ? $0 : $1 }
+        let figures = Dictionary(usage.groups.map { (FlagKey($0.name), $0.total) }) { first, _ in
+            first
+        }
+        let rank = { (key: FlagKey) -> (Int, Double, String) in
+            let novelty = tested[key] != nil ? 0 : released.contains(key) ? 1 : 2
+            let evaluations = figures[key]?.evaluations ?? 0
+            return (evaluations > 0 ? novelty : novelty + 3, -evaluations, key.rawValue)
+        }
+        let ranked = released.union(tested.keys).union(figures.keys).map {
+            (key: $0, rank: rank($0))
+        }
+        .sorted { $0.rank < $1.rank }
+        let flags = ranked.compactMap { self.store.flag(self.environment, $0.key) }
+        let rows = flags.prefix(PanelLimits.reportFeaturesMax).map { flag -> HTML in
+            let result =
+                tested[flag.key].map { self.wording.headline($0) } ?? self.result(figures[flag.key])
+            return """
+                <tr><th scope="row" class="clip">\(self.feature(flag.key))</th>\
+                <td>\(self.holders(of: flag, isTested: tested[flag.key]?.isRunning == true))</td><td>\(result)</td></tr>
+                """
         }
         let table: HTML = """
-            <table class="vars"><thead><tr><th>\(self.say("Feature", "Función"))</th>\(self.heads(of: measures))</tr></thead>
+            <table class="vars" id="highlights"><thead><tr><th>\(self.say("Feature", "Función"))</th>\
+            <th>\(self.say("Who has it today", "Quién la tiene hoy"))</th><th>\(self.say("Results", "Resultados"))</th></tr></thead>
             <tbody>\(rows)</tbody></table>
             """
-        let nothing = self.say("No application reported usage.", "Ninguna aplicación reportó uso.")
+        let nothing = self.say(
+            "No feature was released or used.",
+            "No se lanzó ni se usó ninguna función."
+        )
         let contents: HTML =
             rows.isEmpty
             ? "<p class=\"any\">\(nothing)</p>"
@@ -31,21 +61,84 @@ struct ReportLists: PanelView {
         return "<section><h2>\(title)</h2>\(contents)</section>"
     }
 
-    func rolledBack(_ events: [Activations.Event]) -> HTML {
+    private func holders(of flag: Flag, isTested: Bool) -> String {
+        let now = self.context.now
+        let isOn = flag.enabled && [.active, .completed].contains(flag.status) && !flag.isArchived
+        guard isOn, flag.start ?? now <= now, flag.end.map({ now < $0 }) ?? true else {
+            return self.say("nobody", "nadie")
+        }
+        guard !isTested else {
+            return self.say("the groups of an experiment", "los grupos de un experimento")
+        }
+        let targeting = flag.targeting
+        guard targeting.rules.isEmpty, targeting.prerequisites.isEmpty else {
+            return self.say("users chosen by rules", "usuarios elegidos por reglas")
+        }
+        let audience = self.flagWords.audience(flag.audience).joined(separator: "; ")
+        let (share, isAll) = (self.flagWords.percent(flag.rollout), flag.rollout.share == 1)
+        let everybody =
+            isAll
+            ? self.say("everybody", "todos") : share + self.say(" of users", " de los usuarios")
+        let text =
+            audience.isEmpty
+            ? everybody : isAll ? audience : share + self.say(" of ", " de ") + audience
+        let isExact = targeting.overrides.isEmpty && targeting.targets.isEmpty
+        return isExact ? text : text + self.say(", with exceptions", ", con excepciones")
+    }
+
+    private func result(_ figures: UsageFigures?) -> String {
+        guard let figures, figures.evaluations > 0 else {
+            return self.say("no usage reported", "sin uso reportado")
+        }
+        let uses = self.format.compact(figures.counts.evaluations)
+        var parts = [uses + self.say(" evaluations", " evaluaciones")]
+        if let rating = figures.feedback.map({ self.format.decimal($0) }) {
+            parts.append(self.say("rated \(rating) of 5", "calificación de \(rating) sobre 5"))
+        } else if figures.counts.conversions > 0 {
+            parts.append(
+                self.text(.conversions, of: figures) + self.say(" converted", " con conversión")
+            )
+        }
+        if figures.counts.errors > 0 {
+            parts.append(self.text(.errors, of: figures) + self.say(" errors", " de errores"))
+        }
+        return parts.joined(separator: ", ")
+    }
+
+    func rolledBack(_ tally: ReleaseTally) -> HTML {
         self.list(
             self.say("Rolled back", "Funciones revertidas"),
-            events,
+            tally.rollbacks,
             otherwise: self.say("No rollbacks.", "Sin rollbacks.")
         ) { event in
-            let time = self.store.alert(event.revision)?.deliveryMilliseconds.map(
-                self.format.latency
-            )
-            let reason = event.rollbackReason ?? ""
+            let alert = self.store.alert(event.revision)
+            let time = alert?.deliveryMilliseconds.map {
+                self.say(", in ", ", en ") + self.format.latency(milliseconds: $0)
+            }
+            let back = tally.returns[event.flag].map {
+                self.say(", back since ", ", de vuelta desde el ") + self.format.day($0)
+            }
+            let reason = self.reason(of: event, alert)
             return """
-                <b>\(self.feature(event.flag))</b> \(self.format.day(event.time))\
-                \(time.map { self.say(", in ", ", en ") + $0 } ?? "")\(reason.isEmpty ? "" : ": " + reason)
+                <b>\(self.feature(event.flag))</b> \(self.format.day(event.time))\(time ?? "")\(back ?? "")\
+                \(reason.isEmpty ? "" : ": " + reason)
                 """
         }
+    }
+
+    /// A guardrail's evidence in the reader's language, or the reason that a person gave.
+    private func reason(of event: Activations.Event, _ alert: Alert?) -> String {
+        if let cause = alert.flatMap({ AlertCause($0, in: self.store) }) {
+            let evidence = cause.decision.evidence.map {
+                self.wording.sentence($0, isRelease: cause.experiment.isRelease)
+            }
+            return evidence.first ?? self.wording.sentence(cause.decision, of: cause.experiment)
+        }
+        let recorded = event.rollbackReason ?? ""
+        // The cluster appends the approvals of a proposal to its reason.
+        guard Phrase.reason(recorded).id != nil else { return recorded }
+        return recorded.ranges(of: " (proposal ").last.map { String(recorded[..<$0.lowerBound]) }
+            ?? ""
     }
 
     var next: HTML {

@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import Flags
 internal import Gateway
 internal import Ledger
@@ -13,6 +14,7 @@ struct ReportPage: PanelPage {
     private let usage: UsageSummary
     private let usageBefore: UsageSummary
     private let weeks: WeeksChart
+    private let uptime: Uptime?
     private let isCut: Bool
 
     init(_ context: PanelContext) async throws {
@@ -40,6 +42,9 @@ struct ReportPage: PanelPage {
             UsageReader.Question(window: period.previous.window)
         )
         self.weeks = WeeksChart(context, history, window: weeks)
+        var overview = OverviewRequest(organization: context.environment.organization)
+        (overview.from, overview.to) = (period.range.lowerBound, period.range.upperBound)
+        self.uptime = try await context.ask(overview).uptime
         self.isCut = history.isCut || self.usage.isCut || self.usageBefore.isCut
     }
 
@@ -68,8 +73,8 @@ struct ReportPage: PanelPage {
             \(isOpen ? self.say(", to date", ", a la fecha") : "")</span></header>
             <h1>\(self.headline)</h1>\(if: self.isCut, self.incompleteNotice)
             <dl class="strip">\(self.figures)</dl>
-            \(self.weeks.html)\(lists.mostUsed(self.usage))
-            <div class="cols">\(lists.rolledBack(self.tally.rollbacks))\(lists.next)</div>
+            \(self.weeks.html)\(lists.highlights(self.usage, released: self.tally.released, in: self.period.range))
+            <div class="cols">\(lists.rolledBack(self.tally))\(lists.next)</div>
             <footer>\(self.format.moment(self.context.now)), \(self.format.revision(self.store.applied)). \(method)</footer>
             </article>
             """
@@ -118,16 +123,21 @@ struct ReportPage: PanelPage {
                 self.tallyBefore.rollbacks.count
             ),
         ].map { ($0, self.format.whole($1), self.format.whole($2)) }
-        let measures = [UsageMeasure.evaluations, .errors].map {
+        let measures = [UsageMeasure.evaluations].map {
             (
                 self.name(of: $0), self.text($0, of: self.usage.total),
                 self.text($0, of: self.usageBefore.total)
             )
         }
         let previous = self.say("in ", "en ") + self.period.previous.name(in: self.format.language)
-        return (counts + measures).map { name, now, before in
+        let uptime = (
+            self.say("Uptime", "Disponibilidad"), self.percent(of: self.uptime?.cluster),
+            self.note(on: self.uptime, whole: "")
+        )
+        let compared = (counts + measures).map { ($0.0, $0.1, "\($0.2) \(previous)") }
+        return (compared + [uptime]).map { name, now, note in
             """
-            <div><dt>\(name)</dt><dd><span class="big">\(now)</span><small>\(before) \(previous)</small></dd></div>
+            <div><dt>\(name)</dt><dd><span class="big">\(now)</span><small>\(note)</small></dd></div>
             """
         }
     }

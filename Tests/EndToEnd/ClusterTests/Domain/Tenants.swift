@@ -206,6 +206,7 @@ enum EveryMethod {
             )
         case .oldRows: _ = try await client.call(OldRowsRequest(organization: owner, before: end))
         case .oldUsage: _ = try await client.call(OldUsageRequest(organization: owner, before: end))
+        case .rankOrganizations: _ = try await client.call(RankOrganizationsRequest())
         case .diskUse: _ = try await client.call(DiskUseRequest())
         case .verifyHistory: _ = try await client.verifyHistory(of: owner)
         case .releases:
@@ -228,7 +229,7 @@ enum EveryMethod {
 
     /// Those that are about nobody's objects.
     static let ofNobody: Set<ClientMethod> = [
-        .oldRows, .oldUsage, .diskUse,
+        .oldRows, .oldUsage, .diskUse, .rankOrganizations,
         .notifications, .testNotification,
         .whoAmI, .topology, .status, .administer, .stateHash, .revocations, .inject, .signInLink,
         .startBackup, .readBackup, .transfer,

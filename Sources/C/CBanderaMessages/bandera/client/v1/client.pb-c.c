@@ -12145,7 +12145,7 @@ const ProtobufCMessageDescriptor bandera__v1__status_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[18] =
+static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptors[19] =
 {
   {
     "id",
@@ -12363,6 +12363,18 @@ static const ProtobufCFieldDescriptor bandera__v1__node_status__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "load",
+    132,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__NodeStatus, load),
+    &bandera__v1__node_load__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   7,   /* field[7] = applied */
@@ -12374,6 +12386,7 @@ static const unsigned bandera__v1__node_status__field_indices_by_name[] = {
   8,   /* field[8] = health */
   0,   /* field[0] = id */
   11,   /* field[11] = last_heard_ms */
+  18,   /* field[18] = load */
   1,   /* field[1] = name */
   10,   /* field[10] = peer_address */
   2,   /* field[2] = region */
@@ -12388,7 +12401,7 @@ static const ProtobufCIntRange bandera__v1__node_status__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 130, 16 },
-  { 0, 18 }
+  { 0, 19 }
 };
 const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
 {
@@ -12398,7 +12411,7 @@ const ProtobufCMessageDescriptor bandera__v1__node_status__descriptor =
   "Bandera__V1__NodeStatus",
   "bandera.v1",
   sizeof(Bandera__V1__NodeStatus),
-  18,
+  19,
   bandera__v1__node_status__field_descriptors,
   bandera__v1__node_status__field_indices_by_name,
   2,  bandera__v1__node_status__number_ranges,
@@ -18582,7 +18595,7 @@ const ProtobufCMessageDescriptor bandera__v1__metrics_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__metrics_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__overview_request__field_descriptors[2] =
+static const ProtobufCFieldDescriptor bandera__v1__overview_request__field_descriptors[4] =
 {
   {
     "organization",
@@ -18608,15 +18621,41 @@ static const ProtobufCFieldDescriptor bandera__v1__overview_request__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "from_ms",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__V1__OverviewRequest, start_case),
+    offsetof(Bandera__V1__OverviewRequest, from_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "to_ms",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Bandera__V1__OverviewRequest, end_case),
+    offsetof(Bandera__V1__OverviewRequest, to_ms),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__overview_request__field_indices_by_name[] = {
   1,   /* field[1] = at_least */
+  2,   /* field[2] = from_ms */
   0,   /* field[0] = organization */
+  3,   /* field[3] = to_ms */
 };
 static const ProtobufCIntRange bandera__v1__overview_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__overview_request__descriptor =
 {
@@ -18626,14 +18665,14 @@ const ProtobufCMessageDescriptor bandera__v1__overview_request__descriptor =
   "Bandera__V1__OverviewRequest",
   "bandera.v1",
   sizeof(Bandera__V1__OverviewRequest),
-  2,
+  4,
   bandera__v1__overview_request__field_descriptors,
   bandera__v1__overview_request__field_indices_by_name,
   1,  bandera__v1__overview_request__number_ranges,
   (ProtobufCMessageInit) bandera__v1__overview_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__overview_response__field_descriptors[10] =
+static const ProtobufCFieldDescriptor bandera__v1__overview_response__field_descriptors[11] =
 {
   {
     "revision",
@@ -18755,6 +18794,18 @@ static const ProtobufCFieldDescriptor bandera__v1__overview_response__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "uptime",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__OverviewResponse, uptime),
+    &bandera__v1__uptime__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__overview_response__field_indices_by_name[] = {
   1,   /* field[1] = active_features */
@@ -18765,13 +18816,14 @@ static const unsigned bandera__v1__overview_response__field_indices_by_name[] = 
   2,   /* field[2] = pending_releases */
   0,   /* field[0] = revision */
   3,   /* field[3] = rollback_alerts */
+  10,   /* field[10] = uptime */
   8,   /* field[8] = uptime_ms */
   7,   /* field[7] = users */
 };
 static const ProtobufCIntRange bandera__v1__overview_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor bandera__v1__overview_response__descriptor =
 {
@@ -18781,7 +18833,7 @@ const ProtobufCMessageDescriptor bandera__v1__overview_response__descriptor =
   "Bandera__V1__OverviewResponse",
   "bandera.v1",
   sizeof(Bandera__V1__OverviewResponse),
-  10,
+  11,
   bandera__v1__overview_response__field_descriptors,
   bandera__v1__overview_response__field_indices_by_name,
   1,  bandera__v1__overview_response__number_ranges,

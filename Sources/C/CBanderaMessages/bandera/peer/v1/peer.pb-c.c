@@ -2962,7 +2962,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[20] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[24] =
 {
   {
     "role",
@@ -3204,6 +3204,54 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "outage_start_ms",
+    170,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, outage_start_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "watches",
+    171,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, watches),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "slowest_push_us",
+    172,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, slowest_push_us),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "has_activity",
+    173,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, has_activity),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
@@ -3213,6 +3261,7 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   6,   /* field[6] = condition */
   7,   /* field[7] = durable */
   11,   /* field[11] = election_ms */
+  23,   /* field[23] = has_activity */
   19,   /* field[19] = has_older_clients */
   10,   /* field[10] = heartbeat_ms */
   17,   /* field[17] = is_backup_failing */
@@ -3220,20 +3269,24 @@ static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   2,   /* field[2] = leader */
   12,   /* field[12] = links */
   18,   /* field[18] = older_clients */
+  20,   /* field[20] = outage_start_ms */
   0,   /* field[0] = role */
+  22,   /* field[22] = slowest_push_us */
   8,   /* field[8] = snapshot_bytes */
   9,   /* field[9] = snapshot_received_bytes */
   1,   /* field[1] = term */
   5,   /* field[5] = time_ms */
+  21,   /* field[21] = watches */
   14,   /* field[14] = web_url */
 };
-static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[4 + 1] =
+static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 120, 14 },
   { 130, 15 },
   { 160, 18 },
-  { 0, 20 }
+  { 170, 20 },
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3243,10 +3296,10 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  20,
+  24,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
-  4,  bandera__peer__v1__vitals__number_ranges,
+  5,  bandera__peer__v1__vitals__number_ranges,
   (ProtobufCMessageInit) bandera__peer__v1__vitals__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -580,10 +580,26 @@ struct  Bandera__Peer__V1__Vitals
    * Whether this message has that list, which can be empty.
    */
   protobuf_c_boolean has_older_clients;
+  /*
+   * The start of the latest time in which it knew of no working leader, in milliseconds since 1970. 0 = not said.
+   */
+  int64_t outage_start_ms;
+  /*
+   * Its open watches.
+   */
+  uint64_t watches;
+  /*
+   * Its slowest push of the last second. 0 = none.
+   */
+  uint64_t slowest_push_us;
+  /*
+   * Whether this message has the three fields above.
+   */
+  protobuf_c_boolean has_activity;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0 }
 
 
 /*

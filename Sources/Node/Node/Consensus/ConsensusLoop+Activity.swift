@@ -1,0 +1,72 @@
+internal import BanderaClientProtocol
+internal import FlagStore
+internal import Flags
+internal import PeerProtocol
+internal import Raft
+internal import Replica
+internal import Service
+internal import Synchronization
+
+/// The state with which a node measures the uptime and the pushes.
+struct NodeActivity {
+    var meter = UptimeMeter()
+    var pushes = PushHistory()
+    /// The replicated record, decoded once for each revision.
+    fileprivate var stored: (revision: Revision, record: UptimeRecord?) = (.zero, nil)
+    /// By the monotonic clock.
+    fileprivate var nextObservation: UInt64 = 0
+    fileprivate var nextCount: UInt64 = 0
+    fileprivate var watches = 0
+    fileprivate var slowestPushNanoseconds: UInt64 = 0
+}
+
+extension ConsensusLoop {
+    /// Observes the cluster when that is due, and writes the uptime if the meter asks for it.
+    func measureActivity(_ tick: Tick, _ surroundings: Surroundings) {
+        guard tick.rawValue >= self.activity.nextObservation else { return }
+        self.activity.nextObservation = tick.rawValue + NodeLimits.uptimeMilliseconds
+        let (views, now) = (self.replica.nodes(tick), self.time.now)
+        self.activity.pushes.observe(views, now: now)
+        if self.replica.store.cluster.format >= FormatLevel.events {
+            self.measureUptime(views, now: now, tick, surroundings)
+        }
+        if tick.rawValue >= self.activity.nextCount {
+            self.activity.nextCount = tick.rawValue + NodeLimits.activityMilliseconds
+            let loops = surroundings.metrics.loops.withLock { $0 }
+            self.activity.watches = loops.map(\.counts).reduce(0) {
+                $0 + $1.watchesOpened - $1.watchesEnded
+            }
+            self.activity.slowestPushNanoseconds = loops.map { $0.pushes.takeLongest() }.max() ?? 0
+            let time = self.activity.meter.durableTime
+            if time > 0 { surroundings.uptimeFile.write(time) }
+        }
+        self.replica.activity = Vitals.Activity(
+            outageStart: self.activity.meter.outageStart,
+            watches: UInt64(clamping: self.activity.watches),
+            slowestPushMicroseconds: self.activity.slowestPushNanoseconds / 1_000
+        )
+    }
+
+    private func measureUptime(
+        _ views: [NodeView],
+        now: Timestamp,
+        _ tick: Tick,
+        _ surroundings: Surroundings
+    ) {
+        let revision = UptimeRecord.resource(in: self.replica.store)?.revision ?? .zero
+        if revision != self.activity.stored.revision {
+            self.activity.stored = (revision, UptimeRecord(in: self.replica.store))
+        }
+        var seen = UptimeObservation(
+            now: now.milliseconds,
+            elapsed: Int64(clamping: tick.rawValue),
+            node: self.replica.raft.id.rawValue,
+            term: self.replica.raft.term.rawValue
+        )
+        seen.isLeading = self.revisionWhileLeading != nil
+        seen.read(views, leader: self.replica.raft.leader)
+        let stored = self.activity.stored.record
+        guard let record = self.activity.meter.observe(seen, stored: stored) else { return }
+        surroundings.write(WriteRequest(command: record.command(replacing: revision)))
+    }
+}
