@@ -117,6 +117,8 @@ package struct ServiceContext {
     package var queryWarnings: [Phrase]?
     /// `nil` outside a running node.
     package var channels: (any ChannelSource)?
+    /// The fingerprints of the identity providers, by organization.
+    package var providers: [String: String] = [:]
     /// The time zone with an IANA name; `nil` if the machine has none.
     package var timeZone: @Sendable (String) -> TimeZoneRules? = { _ in nil }
     /// Whether the node's configuration allows drills.

@@ -63,6 +63,7 @@ extension WriteRequest: ServedRequest {
                 signals: context.signals
             )
             + (context.queryWarnings ?? []) + self.repetitionWarnings(in: context)
+            + self.approverWarnings(in: context)
         // Trying a change set can take long.
         let set = store.changeSet(approvedBy: self.command)
         guard !self.isDryRun else {
@@ -101,14 +102,11 @@ extension WriteRequest: ServedRequest {
         _ warnings: [Phrase]
     ) -> WriteResponse {
         let stamp = self.stamp(after: store, by: caller, at: now)
-        var warnings =
+        let warnings =
             warnings
             + store.waitingWarnings(about: self.command, stamp: stamp) { time in
                 store.text(time, of: self.command.organization, zone)
             }
-        if self.isProposal, let place = ChangePart(self.command).place {
-            warnings += store.approverWarnings(for: caller, in: [place], now: now)
-        }
         var answer = WriteResponse(revision: .zero, warnings: warnings.map(\.english))
         guard self.isDryRun || self.command.mayAffectUsers else { return answer }
         let impact = store.impact(of: self.command, stamp: stamp)

@@ -59,7 +59,7 @@ def test_texts_of_tenants_stay_text(tenant, reader):
     for path in FILLED_PAGES:
         ana.open(path)
         assert ana.page.locator("[data-injected]").count() == 0, path
-        for link in ana.main.locator("a.csv").all():
+        for link in ana.main.locator("a.csv, .menu a[download]").all():
             download = ana.page.request.get(link.get_attribute("href"))
             assert download.ok and not re.search(r'(^|,)"?=1', download.text(), re.M), path
     expect(ana.open("flags/uno").main.locator(".now")).to_contain_text(AWKWARD)

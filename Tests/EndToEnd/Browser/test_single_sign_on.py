@@ -7,6 +7,7 @@ from joserfc import jwk
 from playwright.sync_api import expect
 
 from cluster import WEB_TOKEN
+from credentials import PASSWORD, accept_with_password
 from provider import SITE, Provider, TrustingClient, node
 
 ANA = "ana@acme.example"
@@ -110,6 +111,44 @@ def test_failures_are_explained(provider):
     assert "did not grant access" in client.get(callback).text
     assert client.get(f"{SITE}/panel/sign-in/sso?organization=globex").status_code == 502
     assert client.get(f"{SITE}/panel/sign-in/sso?organization=nobody").status_code == 404
+
+
+def test_invitation_is_accepted_by_single_sign_on(provider, reader):
+    def link():
+        return SITE + operator.change("POST", f"{ACME}/members/{ANA}/invitation")["path"]
+
+    ana, first = reader(token=None, web=SITE, ignore_https_errors=True), link()
+    ana.page.goto(first)
+    ana.check("invitation-sso")
+    ana.page.get_by_role("link", name="single sign-on").click()
+    authorize_in(ana.page)
+    ana.page.wait_for_selector("body.connected")
+    assert "already used" in TrustingClient().get(first).text
+
+    accept_with_password(ana, link())
+    assert "single sign-on" not in TrustingClient().get(link()).text
+    operator.change("DELETE", f"{ACME}/members/{ANA}")
+
+
+def test_password_confirms_a_sensitive_change(provider, reader):
+    invitation = f"{ACME}/members/{ANA}/invitation"
+    ana = reader(token=None, web=SITE, ignore_https_errors=True)
+    app = accept_with_password(ana, SITE + operator.change("POST", invitation)["path"])
+    provider.claims = {"auth_time": int(time.time()) - 16 * 60}
+    ana.page.goto(f"{SITE}/panel/sign-in/sso?organization=acme")
+    authorize_in(ana.page)
+    ana.page.wait_for_selector("body.connected")
+    ana.open("people").press(f"Invite again {ANA}")
+    with ana.page.context.expect_page() as opened:
+        ana.review.get_by_role("link", name="Sign in again").click()
+    for name, value in {"username": ANA, "password": PASSWORD, "otp": app.code()}.items():
+        opened.value.locator(f"[name={name}]").fill(value)
+    opened.value.get_by_role("button", name="Sign in with password").click()
+    expect(opened.value.locator("h1")).to_have_text("Identity confirmed")
+    ana.press("Back")
+    ana.press(f"Invite again {ANA}")
+    expect(ana.page.locator("[data-invitation]")).to_be_visible()
+    operator.change("DELETE", f"{ACME}/members/{ANA}")
 
 
 def test_sensitive_change_asks_again(provider, reader):

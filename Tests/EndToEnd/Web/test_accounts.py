@@ -121,7 +121,7 @@ def test_invitation_works_once_and_can_be_replaced(team):
     assert Client(team.create_token({"id": "luis", "role": "release_manager"})).post(address).status_code == 403
     assert team.operator.post(f"{team.path}/members/nobody/invitation").status_code == 404
     assert [Browser().setup(one).status_code for one in (replaced, code, code)] == [410, 200, 200]
-    assert [Browser().set_password(code, weak)[0] for weak in ("short one", "a" * 20, "abcde" * 60)] == [400] * 3
+    assert [Browser().set_password(code, weak)[0] for weak in ("short one", "a" * 20, "abcde" * 60, "bandera" * 3)] == [400] * 4
     assert Browser().set_password(code)[0] == 303
     assert "already used" in Browser().setup(code).text
     assert team.operator.delete(address).status_code == 404
@@ -135,6 +135,45 @@ def test_invitation_works_once_and_can_be_replaced(team):
     assert (account["password"], account["invitation"]) == (True, "withdrawn")
     history = team.operator.get(f"{team.path}/history", params={"kind": "member"}).text
     assert "withdrawn" in history and hashlib.sha256(code.encode()).hexdigest() not in history
+
+
+def test_invitation_ends_with_the_access_of_its_creator(team):
+    invite(team, "ana")
+    eva = f"{team.path}/members/eva"
+
+    def ends_after(*changes):
+        team.operator.change("PUT", eva, {"role": "organization_admin"})
+        name = new_name()
+        admin = Client(team.create_token({"id": name, "role": "organization_admin", "member": "eva"}))
+        code = admin.change("POST", f"{team.path}/members/ana/invitation")["path"].partition("code=")[2]
+        assert Browser().setup(code).status_code == 200
+        assert Browser().step("setup/change", code=code).status_code in (303, 404)
+        for method, path, body in changes:
+            team.operator.change(method, path.format(name), body)
+        return "was withdrawn" in Browser().setup(code).text
+
+    assert not ends_after()
+    assert ends_after(("DELETE", f"{team.path}/tokens/{{}}", None))
+    assert ends_after(("PUT", eva, {"role": "release_manager"}))
+    assert ends_after(("DELETE", eva, None), ("PUT", eva, {"role": "organization_admin"}))
+    assert team.operator.get(f"{team.path}/accounts").json()["accounts"][0]["invitation"] == "withdrawn"
+
+
+def test_member_who_cannot_sign_in_is_no_approver(team):
+    team.create_flag("a")
+    team.operator.change("PUT", team.environment, {"approvals": 1})
+
+    def is_warned():
+        change = {"operation": "updateFlag", "environment": f"{team.name}/production", "key": "a", "enabled": False}
+        terms = {"proposal": True, "dry_run": True}
+        answer = team.operator.post(f"{team.path}/change-sets", json={"changes": [change]}, params=terms)
+        assert answer.ok, answer.text
+        return "no member can approve" in answer.text
+
+    invite(team, "ana")
+    assert not is_warned()
+    team.operator.change("DELETE", f"{team.path}/members/ana/invitation")
+    assert is_warned()
 
 
 def test_token_adds_no_credential_and_a_reset_ends_its_session(team):
@@ -154,9 +193,16 @@ def test_credential_of_an_operator_ends_with_their_token():
     browser.post(f"{browser.site}/panel/sign-in", data={"token": made["secret"]})
     assert passkey.register(browser).status_code == 303
     assert Browser(SITES[1]).step("passkey", **passkey.assertion()).status_code == 303
+    assert len(browser.step("setup/options").json()["excludeCredentials"]) == 1
     operator.change("DELETE", f"/api/v1/tokens/{name}")
     assert "was revoked" in Browser(SITES[1]).step("passkey", **passkey.assertion()).text
     assert browser.get(f"{browser.site}/panel", allow_redirects=False).headers["location"].startswith("/panel/sign-in")
+
+
+def test_passkey_works_behind_a_proxy_that_changes_the_host(team):
+    browser = Browser()
+    browser.headers.update({"Host": "node-1.internal:8080", "Origin": browser.site, "Sec-Fetch-Site": "same-origin"})
+    assert Passkey().register(browser, invite(team, "ana")).status_code == 303
 
 
 def test_guesses_are_delayed_but_do_not_lock_the_owner_out(team):

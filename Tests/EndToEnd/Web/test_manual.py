@@ -38,3 +38,4 @@ def test_no_link_of_the_panel_or_the_manual_is_dead():
 def test_only_the_manual_is_served():
     assert Client().get("/panel/_manual").url.endswith("/README.md")
     assert Client().get("/panel/_manual/Guides/Missing.md").status_code == 404
+    assert Client().get("/panel/_manual/Guides%2FPanel.md").status_code == 404

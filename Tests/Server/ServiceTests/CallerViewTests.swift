@@ -139,11 +139,11 @@ struct CallerViewTests {
             ("members", .readAccess, { !$0.members(of: $1.organization).isEmpty }),
             ("member", .readAccess, { $0.member("ana", of: $1.organization) != nil }),
             (
-                "account", .readAccess,
+                "accounts", .readAccess,
                 {
-                    $0.account(
-                        of: TeamMember(organization: $1.organization, name: "ana", role: .viewer)
-                    ) != nil
+                    $0.accounts(
+                        of: [TeamMember(organization: $1.organization, name: "ana", role: .viewer)]
+                    ).count == 1
                 }
             ),
             ("member count", .readAccess, { $0.size(of: $1.organization).members > 0 }),

@@ -245,6 +245,7 @@ extension ClientLoop {
         context.timeZone = SystemTimeZones.named
         context.signals = self.surroundings.signals
         context.clientLevels = self.surroundings.clientLevels
+        context.providers = self.surroundings.access.providers
         context.channels = self.surroundings.notifier
         context.allowsDrills = self.surroundings.drills != nil
         context.isBehind = self.isBehind

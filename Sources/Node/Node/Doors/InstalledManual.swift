@@ -21,12 +21,17 @@ enum InstalledManual {
     }
 
     private static func files(in folder: String) -> [String: [UInt8]] {
+        // A folder that is itself a symbolic link would appear empty.
+        let folder = URL(fileURLWithPath: folder).resolvingSymlinksInPath().path
         var files: [String: [UInt8]] = [:]
         for path in (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
         where Manual.includes(path) {
-            files[path] = FileManager.default.contents(atPath: "\(folder)/\(path)").map {
-                Array($0)
+            let file = "\(folder)/\(path)"
+            // A symbolic link could publish any file that the node can read.
+            guard (try? FileManager.default.destinationOfSymbolicLink(atPath: file)) == nil else {
+                continue
             }
+            files[path] = FileManager.default.contents(atPath: file).map { Array($0) }
         }
         return files
     }

@@ -13,7 +13,7 @@ package struct AccessPolicy: Sendable {
     /// Of the configuration file, by lower-case hexadecimal SHA-256.
     private let tokens: [String: Caller]
     /// The fingerprints of the configured identity providers, by organization.
-    let providers: [String: String]
+    package let providers: [String: String]
 
     /// A bearer token that is accepted in place of a certificate.
     package struct Token: Sendable, Equatable {

@@ -30,7 +30,8 @@ package struct UsedTokens {
                     return nil
                 }
                 let age = store.lastUse(of: token).map(now.milliseconds(since:)) ?? .max
-                guard age >= Self.precisionMilliseconds else { return nil }
+                // A use from when the cluster's clock was ahead must not stay until that time.
+                guard abs(age) >= Self.precisionMilliseconds else { return nil }
                 let use = Resource(
                     kind: Self.kind,
                     name: id,
@@ -40,12 +41,23 @@ package struct UsedTokens {
                 return ResourceEdit(resource: use, isUnconditional: true)
             }
             guard !edits.isEmpty else { return nil }
+            let hasNew = edits.contains {
+                store.resource(Self.kind, $0.resource.name, of: organization) == nil
+            }
+            let removals = hasNew ? Self.removals(of: organization, store) : []
             let change = ResourceChange(
                 organization: organization,
-                edits: Array(edits.prefix(Self.editsMax))
+                edits: Array((removals + edits).prefix(Self.editsMax))
             )
             return WriteRequest(command: .tenancy(TenancyCommand(kind: .changeResources(change))))
         }
+    }
+
+    /// Removes the uses of tokens that the store has forgotten, which would reach the limit of resources.
+    private static func removals(of organization: String, _ store: FlagStore) -> [ResourceEdit] {
+        store.resources(Self.kind, of: organization)
+            .filter { store.token($0.name, of: organization) == nil }
+            .map { ResourceEdit(resource: $0, isRemoval: true, isUnconditional: true) }
     }
 }
 

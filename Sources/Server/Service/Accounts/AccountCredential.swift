@@ -46,6 +46,14 @@ package struct AccountCredential: Sendable {
         self.certificate = used?.certificate ?? session.certificate
         self.tokenHash = used?.tokenHash ?? (session.isByAccount ? "" : session.tokenHash)
     }
+
+    /// Whether it ends with the same identity as a credential that the session would add.
+    package func isBound(to session: SignIn, of account: Account) -> Bool {
+        var new = self
+        new.bind(to: session, of: account)
+        return new.certificate?.serial == self.certificate?.serial
+            && new.tokenHash == self.tokenHash
+    }
 }
 
 extension AccountCredential: Documented {

@@ -8,6 +8,8 @@ extension AnonymousView {
 
     /// The account with a password; an empty organization stands for the operators.
     package func account(named name: String, of organization: String) -> Account? {
+        // Swift takes the kelvin sign for a K; the history would not.
+        guard name.utf8.allSatisfy({ $0 < 0x80 }) else { return nil }
         let actors =
             organization.isEmpty
             ? ["operator/\(name)", "token//\(name)"]
@@ -19,9 +21,10 @@ extension AnonymousView {
     package func account(invitedWith code: String) -> Account? {
         guard let actor = Base64Address.decode(String(code.prefix { $0 != "." })),
             let account = self.account(of: String(decoding: actor, as: UTF8.self)),
-            account.invitation?.sha256 == SHA256.hex(Array(code.utf8))
+            account.invitation?.sha256 == SHA256.hex(Array(code.utf8)),
+            let member = self.store.member(account.name, of: account.organization)
         else { return nil }
-        return account
+        return self.store.accounts(of: [member]).first
     }
 
     /// The account with the user handle of a passkey.

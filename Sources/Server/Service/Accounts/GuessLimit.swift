@@ -69,6 +69,16 @@ package final class GuessLimit: Sendable {
         }
     }
 
+    /// Takes back the count of an attempt whose password was not checked.
+    package func cancel(_ subjects: [Subject]) {
+        self.failures.withLock { failures in
+            for subject in subjects {
+                guard let failure = failures[subject] else { continue }
+                failures[subject] = failure.count > 1 ? (failure.count - 1, failure.last) : nil
+            }
+        }
+    }
+
     /// Takes a place among the passwords that wait for their key; `endCheck` returns it.
     package func beginCheck() throws(Status) {
         let hasRoom = self.checks.withLock { count in

@@ -17,6 +17,7 @@ package struct Invitation: Sendable {
     let expiresAt: Timestamp
     /// Never `expired`, which depends on the time.
     var state = State.open
+    var inviter: Inviter?
 
     package init(code: String, now: Timestamp) {
         self.sha256 = SHA256.hex(Array(code.utf8))
@@ -36,7 +37,7 @@ extension Invitation: Documented {
     package var document: Value {
         .document([
             "sha256": .string(self.sha256), "expires_at": .moment(self.expiresAt),
-            "state": .string(self.state.rawValue),
+            "state": .string(self.state.rawValue), "inviter": self.inviter?.document ?? .null,
         ])
     }
 
@@ -45,6 +46,7 @@ extension Invitation: Documented {
         self.sha256 = try reader.text("sha256")
         self.expiresAt = try reader.moment("expires_at")
         self.state = try reader.choice("state")
+        self.inviter = try reader.itemIfAny("inviter")
     }
 }
 
@@ -54,6 +56,7 @@ extension InviteRequest: ServedRequest {
         let code = "\(Base64Address.encode(Array(account.actor.utf8))).\(Base64Address.random())"
         let invitation = Invitation(code: code, now: context.now)
         account.invitation = invitation
+        account.invitation?.inviter = Inviter(context)
         let path = self.isDryRun ? "" : "/panel/sign-in/setup?code=\(code)"
         return try context.commit(account, .invited, self.reason, isDryRun: self.isDryRun) {
             InviteResponse(revision: $0, origin: $1, path: path, expiresAt: invitation.expiresAt)
@@ -84,8 +87,8 @@ extension AccountsRequest: ServedRequest {
     ) throws(Status) -> AnswerSource<AccountsResponse> {
         let (store, now) = (context.store, context.now)
         return .computed(for: self.organization) {
-            let accounts = store.members(of: self.organization).compactMap {
-                store.account(of: $0.actor)?.summary(at: now)
+            let accounts = store.accounts(of: store.members(of: self.organization)).map {
+                $0.summary(at: now)
             }
             return AccountsResponse(revision: store.applied, accounts: accounts)
         }

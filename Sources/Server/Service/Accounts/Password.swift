@@ -23,7 +23,9 @@ package struct Password: Sendable {
         let rows =
             "01234567890123456789 abcdefghijklmnopqrstuvwxyz 1234567890qwertyuiopasdfghjklzxcvbnm"
         let known = [rows, name.lowercased(), "passwordpassword123456789", "contraseña123456789"]
-        return Self.lengths.contains(self.text.unicodeScalars.count) && Set(folded).count > 4
+        let letters = Array(folded)
+        return Self.lengths.contains(self.text.unicodeScalars.count) && Set(letters).count > 4
+            && !(1...letters.count / 2).contains { letters.starts(with: letters[$0...]) }
             && !known.contains { text in text.indices.contains { text[$0...].hasPrefix(folded) } }
     }
 

@@ -20,6 +20,7 @@ package struct Approvers {
         after approvals: [Hand] = [],
         in places: [EnvironmentID],
         _ store: FlagStore,
+        providers: [String: String],
         now: Timestamp
     ) {
         let organization = places.first?.organization ?? ""
@@ -40,16 +41,29 @@ package struct Approvers {
             },
             by: \.member
         )
-        let independent = Self.membersWithOwnCredentials(of: organization, store)
-        for member in store.members(of: organization) {
+        let (members, hasProvider) = (
+            store.members(of: organization), providers[organization] != nil
+        )
+        var independent = Set(
+            store.accounts(of: members).filter { $0.admits(at: now, hasProvider: hasProvider) }.map(
+                \.actor
+            )
+        )
+        if hasProvider {
+            independent.formUnion(
+                store.signIns(of: organization).filter(\.isByProvider).map(\.actor)
+            )
+        }
+        for member in members {
             let actor = "member/\(organization)/\(member.name)"
             guard store.authority(ofMember: actor).map(mayRelease) == true,
                 !earlier.contains(where: { store.person(behind: $0.actor) == actor })
             else {
                 continue
             }
-            // A member without tokens can only ever come with a credential of their own.
-            let isIndependent = independent.contains(actor) || tokens[member.name] == nil
+            // A member without tokens can only come through the identity provider.
+            let isIndependent =
+                independent.contains(actor) || (hasProvider && tokens[member.name] == nil)
             let usable = (tokens[member.name] ?? []).filter {
                 store.authority(of: $0, now: now).map(mayRelease) == true
             }
@@ -74,15 +88,13 @@ package struct Approvers {
             ? .inviteApprover(lack)
             : .approversShareTokens(lack, self.excluded.prefix(3).joined(separator: ", "))
     }
+}
 
-    private static func membersWithOwnCredentials(
-        of organization: String,
-        _ store: FlagStore
-    ) -> Set<String> {
-        // An account holds a passkey, a password, or the invitation to make one.
-        let owners = store.resources(Account.kind, of: organization)
-            .map { "member/\(organization)/\($0.member)" }
-        return Set(owners + store.signIns(of: organization).filter(\.isByProvider).map(\.actor))
+extension Account {
+    /// Whether its member has a credential, can still make one, or has accepted by single sign-on.
+    fileprivate func admits(at now: Timestamp, hasProvider: Bool) -> Bool {
+        let state = self.invitation?.state(at: now)
+        return !self.credentials.isEmpty || state == .open || (state == .used && hasProvider)
     }
 }
 
@@ -162,7 +174,14 @@ extension CallerView {
         guard self.caller.mayReadNames,
             let store = places.first.flatMap({ self.store(.readReleases, in: $0) })
         else { return nil }
-        return Approvers(of: author, after: approvals, in: places, store, now: self.now)
+        return Approvers(
+            of: author,
+            after: approvals,
+            in: places,
+            store,
+            providers: self.providers,
+            now: self.now
+        )
     }
 }
 
@@ -171,11 +190,26 @@ extension FlagStore {
     func approverWarnings(
         for caller: Caller,
         in places: [EnvironmentID],
+        providers: [String: String],
         now: Timestamp
     ) -> [Phrase] {
         guard caller.mayReadNames, !places.isEmpty,
             places.allSatisfy({ caller.authority.permits(.readReleases, in: $0) })
         else { return [] }
-        return Approvers(of: caller.hand, in: places, self, now: now).warning.map { [$0] } ?? []
+        let approvers = Approvers(of: caller.hand, in: places, self, providers: providers, now: now)
+        return approvers.warning.map { [$0] } ?? []
+    }
+}
+
+extension WriteRequest {
+    /// The warning that too few members could approve the write, if it is a proposal.
+    func approverWarnings(in context: ServiceContext) -> [Phrase] {
+        guard self.isProposal, let place = ChangePart(self.command).place else { return [] }
+        return context.store.approverWarnings(
+            for: context.caller,
+            in: [place],
+            providers: context.providers,
+            now: context.now
+        )
     }
 }

@@ -77,6 +77,7 @@ extension ChangeSetsRequest: ServedRequest {
             now: context.now
         )
         (own.timeZone, own.clientLevels) = (context.timeZone, context.clientLevels)
+        own.providers = context.providers
         var terms = ChangeTerms()
         (terms.reason, terms.listed) = (set.reason, self.listed)
         terms.isProposal = set.state == .proposed

@@ -70,6 +70,7 @@ package struct ChangeSetPlan: Sendable {
             self.warnings += self.before.approverWarnings(
                 for: context.caller,
                 in: self.reviewedPlaces,
+                providers: context.providers,
                 now: context.now
             )
         }

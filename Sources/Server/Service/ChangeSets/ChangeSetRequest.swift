@@ -86,6 +86,8 @@ package struct PlanningContext: Sendable {
     /// The records, which hold at least the state; `nil` unless the request reads them.
     package var ledger: Ledger?
     var clientLevels: ClientLevels?
+    /// The fingerprints of the identity providers, by organization.
+    var providers: [String: String] = [:]
 
     package init(store: FlagStore, caller: Caller, now: Timestamp) {
         self.store = store
@@ -98,6 +100,7 @@ package struct PlanningContext: Sendable {
         self.cluster = context.cluster
         self.timeZone = context.timeZone
         self.clientLevels = context.clientLevels
+        self.providers = context.providers
     }
 
     /// The time zone of an organization.

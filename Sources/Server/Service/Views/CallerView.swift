@@ -33,6 +33,9 @@ package struct CallerView: Sendable {
     /// The cluster's format level.
     package var format: UInt32 { self.store.cluster.format }
 
+    /// The fingerprints of the identity providers, by organization.
+    var providers: [String: String] { self.access.providers }
+
     /// The store, if the caller has a permission in an environment.
     func store(_ action: AccessAction, in environment: EnvironmentID) -> FlagStore? {
         self.caller.authority.permits(action, in: environment) ? self.store : nil
@@ -77,6 +80,7 @@ extension CallerView {
     ) throws(Status) -> (plan: ChangeSetPlan, after: CallerView) {
         var context = PlanningContext(store: self.store, caller: self.caller, now: self.now)
         (context.timeZone, context.clientLevels) = (timeZone, self.clientLevels)
+        context.providers = self.providers
         context.ledger = records?.ledger
         let draft = try request.draft(in: context)
         let plan = try ChangeSetPlan(draft, of: request.organization, request.terms, in: context)
@@ -194,10 +198,10 @@ extension CallerView {
         return Dictionary(sessions.map { ($0.actor, $0.openedAt) }) { $1 }
     }
 
-    /// A member's invitation and kinds of credentials.
-    package func account(of member: TeamMember) -> AccountSummary? {
-        self.store(.readAccess, of: member.organization)?.account(of: member.actor)?
-            .summary(at: self.now)
+    /// The invitations and kinds of credentials of some members of one organization.
+    package func accounts(of members: [TeamMember]) -> [AccountSummary] {
+        let store = members.first.flatMap { self.store(.readAccess, of: $0.organization) }
+        return store?.accounts(of: members).map { $0.summary(at: self.now) } ?? []
     }
 
     /// The caller's own passkeys and password, without their secrets.

@@ -36,7 +36,8 @@ package struct PanelSite: Sendable {
         }
         response.headers += self.visit.headers
         // Answers to forms can contain secrets, which their compressed length could reveal.
-        if self.request.verb == "GET", !self.isLive {
+        let isCompressed = response.headers.contains { $0.1 == "image/png" }
+        if self.request.verb == "GET", !self.isLive, !isCompressed {
             response.compress(for: self.request) { Gzip.compress($0, level: 4) }
         }
         return response

@@ -39,6 +39,8 @@ package final class Manual: Sendable {
         guard !parts.isEmpty else {
             return .redirect(to: Self.link(Self.index, in: visit.language()))
         }
+        // An encoded slash would render the page, for everybody, with the links of another folder.
+        guard !parts.contains(where: { $0.contains("/") }) else { throw Status(code: .notFound) }
         let path = parts.joined(separator: "/")
         let isSpanish = parts[0] == "es"
         guard let bytes = self.files[path] else {
@@ -50,6 +52,10 @@ package final class Manual: Sendable {
             let headers: [WebResponse.Field] = [
                 ("content-type", type), ("x-content-type-options", "nosniff"),
                 ("cache-control", "public, max-age=3600"),
+                (
+                    "content-security-policy",
+                    "default-src 'none'; style-src 'unsafe-inline'; sandbox"
+                ),
             ]
             return WebResponse(status: 200, headers: headers, body: bytes)
         }

@@ -13,7 +13,7 @@ struct InviteMemberAction: PanelAction {
         let name = form["member"]
         let title = self.say("Invite \(name)", "Invitar a \(name)")
         let account = self.store.member(name, of: self.environment.organization)
-            .flatMap(self.store.account)
+            .flatMap { self.store.accounts(of: [$0]).first }
         let warning = self.say(
             "Using this link replaces the passkeys and the password of \(name), and ends their sessions. Their tokens stay valid.",
             "Usar este enlace reemplaza las passkeys y la contraseña de \(name), y termina sus sesiones. Sus tokens siguen vigentes."

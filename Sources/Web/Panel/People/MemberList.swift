@@ -49,24 +49,25 @@ struct MemberList: PanelView {
         guard !self.found.isEmpty else { return self.nobody }
         let pages = Pagination(self.context, total: self.found.count)
         let shown = self.found[pages.range]
+        let accounts = self.store.accounts(of: Array(shown))
+        let rows = shown.map { member in self.row(member, accounts.first { $0.name == member.name })
+        }
         let table: HTML = """
             <table class="firms"><thead><tr><th>\(self.say("Member", "Miembro"))</th><th>\(self.say("Role", "Rol"))</th>\
             \(each: self.columns, { "<th>\(self.say("Role in", "Rol en")) \($0)</th>" })\
-            <th>\(self.say("Sign-in", "Acceso"))</th><th class="r">\(self.sessionLabel)</th>\
+            <th>\(self.say("Sign-in", "Acceso"))</th>\
             <th><span class="sr">\(self.say("Action", "Acción"))</span></th></tr></thead>
-            <tbody>\(shown.map(self.row))</tbody></table>
+            <tbody>\(rows)</tbody></table>
             """
         return """
             <form id="member-roles" method="post" action="\(self.link(to: ChangeRolesAction.self))" data-edit>
             \(PanelForm.base(RoleCells(shown)))\(HTML.scrolling(self.say("Members", "Miembros"), table))
-            \(pages.footer(csv: "members"))\(self.saveBar(needs: .manageAccess))</form>
+            \(pages.footer(csv: nil))\(self.saveBar(needs: .manageAccess))</form>
             <form id="remove-member" method="post" action="\(self.link(to: RemoveMemberAction.self))"></form>
             <form id="invite-member" method="post" action="\(self.link(to: InviteMemberAction.self))"></form>
             <form id="withdraw-invitation" method="post" action="\(self.link(to: WithdrawInvitationAction.self))"></form>
             """
     }
-
-    private var sessionLabel: String { self.say("Session since", "Sesión desde") }
 
     private var nobody: HTML {
         guard self.context.parameter("q").isEmpty else {
@@ -82,7 +83,7 @@ struct MemberList: PanelView {
         )
     }
 
-    private func row(_ member: TeamMember) -> HTML {
+    private func row(_ member: TeamMember, _ account: AccountSummary?) -> HTML {
         let isReader = member.actor == self.context.caller.actor
         let elsewhere = Self.words(
             member.environmentRoles.filter { !self.columns.contains($0.environment) }
@@ -90,15 +91,14 @@ struct MemberList: PanelView {
         let cells = ([RoleCells.general] + self.columns).map {
             self.cell(member, in: $0, isLocked: isReader)
         }
-        let account = self.store.account(of: member)
         let remove = self.button(self.say("Remove…", "Quitar…"), form: "remove-member", member)
         let you: HTML = "<span class=\"any\">\(self.say("you", "tú"))</span>"
-        let since =
-            self.signedIn[member.actor].map(self.format.time) ?? "<span class=\"any\">–</span>"
+        let since = self.signedIn[member.actor].map { start -> HTML in
+            "<small>\(self.say("Session since", "Sesión desde")) \(self.format.time(start))</small>"
+        }
         return """
-            <tr id="member:\(member.name)"><th scope="row">\(member.name)\(if: !elsewhere.isEmpty, "<small>\(elsewhere)</small>")</th>
+            <tr id="member:\(member.name)"><th scope="row">\(member.name)\(if: !elsewhere.isEmpty, "<small>\(elsewhere)</small>")\(since ?? "")</th>
             \(cells)<td>\(self.credentials(of: member, account))<div class="invite">\(self.invitationButtons(member, account))</div></td>\
-            <td class="r num" data-l="\(self.sessionLabel)">\(since)</td>\
             <td class="r">\(isReader ? you : remove)</td></tr>
             """
     }

@@ -24,8 +24,8 @@ struct PeoplePage: PanelPage {
         let create: HTML = "\(icon: .key)\(self.say("New token…", "Nuevo token…"))"
         let all = self.say("Also revoked and expired", "También revocados y vencidos")
         return """
-            <div class="head"><h1>\(self.title)</h1>\
-            \(self.opener(add, dialog: AddMembersAction.name, needs: .manageAccess, class: "button go"))</div>
+            <div class="head"><h1>\(self.title)</h1><div class="acts">\(self.downloads)\
+            \(self.opener(add, dialog: AddMembersAction.name, needs: .manageAccess, class: "button go"))</div></div>
             <form class="filters" id="filters" role="search" aria-label="\(self.title)" data-filter>
             \(self.searchField(self.say("Search members and tokens", "Buscar miembros y tokens"), placeholder: self.say("Name or role", "Nombre o rol")))
             \(self.filter("tokens", any: self.say("Valid tokens", "Tokens vigentes"), [("all", all)]))\(self.filterButton)</form>
@@ -36,6 +36,20 @@ struct PeoplePage: PanelPage {
             \(self.tokens.html)</section>
             \(AddMembersAction(context: self.context).html)
             \(CreateTokenAction(context: self.context).html(members: self.members.found))
+            """
+    }
+
+    /// The menu of the three tables, with the filters of the page.
+    private var downloads: HTML {
+        let tables = [
+            ("members", self.say("Members", "Miembros")), ("tokens", "Tokens"), ("roles", "Roles"),
+        ]
+        let links = tables.map { table -> HTML in
+            "<a href=\"\(self.link(changing: ["download": table.0, "page": ""]))\" download>\(table.1)</a>"
+        }
+        return """
+            <details class="menu more"><summary class="button">\(self.say("Download CSV", "Descargar CSV"))\(icon: .down)</summary>
+            <div class="sheet">\(links)</div></details>
             """
     }
 

@@ -28,7 +28,7 @@ struct RoleGuide: PanelView {
         return """
             <table class="roles"><thead><tr><th>\(self.say("Role", "Rol"))</th>\
             <th>\(self.say("Permissions", "Permisos"))</th></tr></thead><tbody>\(rows)</tbody></table>
-            <div class="foot"><span>\(note)</span>\(self.csvLink("roles"))</div>
+            <div class="foot"><span>\(note)</span></div>
             """
     }
 

@@ -62,7 +62,7 @@ struct TokenList: PanelView {
             <th><span class="sr">\(self.say("Action", "Acción"))</span></th></tr></thead>
             <tbody>\(self.found[pages.range].map(self.row))</tbody></table>
             """
-        return "\(HTML.scrolling("Tokens", table))\(pages.footer(csv: "tokens"))"
+        return "\(HTML.scrolling("Tokens", table))\(pages.footer(csv: nil))"
     }
 
     private var labels: [String] {

@@ -44,6 +44,8 @@ struct AccountSetup {
     /// `GET` changes nothing: previews in chats and mail scanners fetch links.
     func response(to step: String) async throws -> WebResponse? {
         let page = SignInPage(self.route, self.view)
+        // An invitation must not serve to test guesses of the password that it replaces.
+        if step == "change", self.session == nil { return nil }
         let totp = Base64Address.decode(self.form["seed"]).flatMap { TOTP(seed: $0) } ?? TOTP()
         do {
             switch (self.route.request.verb, step) {
@@ -62,9 +64,11 @@ struct AccountSetup {
         }
     }
 
-    /// The passkeys that stay beside a new one.
+    /// The passkeys that stay beside a new one; those of an operator's ended identities do not.
     private var keptPasskeys: [AccountCredential] {
-        self.session == nil ? [] : self.account.passkeys
+        self.session == nil
+            ? []
+            : self.account.passkeys.filter { self.view.caller(of: $0, of: self.account) != nil }
     }
 
     /// The options of `navigator.credentials.create`.
@@ -74,7 +78,10 @@ struct AccountSetup {
         let algorithms = [-7, -257].map {
             Value.document(["type": "public-key", "alg": .whole($0)])
         }
-        let known = self.keptPasskeys.map {
+        // An operator with a new certificate must be able to use the same device again.
+        let known = self.keptPasskeys.filter { passkey in
+            self.session.map { passkey.isBound(to: $0.signIn, of: self.account) } == true
+        }.map {
             Value.document(["type": "public-key", "id": .string($0.passkeyID)])
         }
         return .json([
@@ -127,7 +134,7 @@ struct AccountSetup {
         let opened = try await signIn.checkPassword(of: self.account, named: name, self.view) {
             $0.open(with: $1)
         }
-        guard let opened, self.session != nil else {
+        guard let opened else {
             throw signIn.denial(.wrongCurrentPassword, of: self.account)
         }
         return try await self.save(password, seed: opened.seed, step: opened.step)
@@ -173,6 +180,9 @@ struct AccountSetup {
         var event: Account.Event = credential.kind == .passkey ? .passkeyAdded : .passwordSet
         if let session = self.session {
             credential.bind(to: session.signIn, of: account)
+            for old in account.credentials where self.view.caller(of: old, of: account) == nil {
+                account.remove(old)
+            }
         } else {
             event = account.accept()
         }

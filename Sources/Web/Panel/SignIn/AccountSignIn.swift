@@ -71,7 +71,13 @@ struct AccountSignIn {
         guard wait == 0 else {
             throw self.denial(.delayed(seconds: (wait + 999) / 1_000), of: account)
         }
-        let key = try await self.backend.key(from: self.form.password("password"), salt: stored.id)
+        let key: String
+        do {
+            key = try await self.backend.key(from: self.form.password("password"), salt: stored.id)
+        } catch {
+            self.backend.guesses.cancel(subjects)
+            throw error
+        }
         guard let found = check(stored, key) else { return nil }
         self.backend.guesses.forgive(subjects)
         return found
@@ -111,7 +117,13 @@ struct AccountSignIn {
         if let forwarded, address == "::1" || privateStarts.contains(where: address.hasPrefix) {
             address = String(decoding: forwarded.trimmed.utf8.prefix(64), as: UTF8.self)
         }
-        return address.split(separator: ":").prefix(4).joined(separator: ":")
+        // Some proxies add the port, and `::` can stand within the network's part.
+        let groups = address.drop { $0 == "[" }.split(
+            separator: ":",
+            omittingEmptySubsequences: false
+        )
+        if let version4 = groups.first(where: { $0.contains(".") }) { return String(version4) }
+        return groups.prefix(4).prefix(while: { !$0.isEmpty }).joined(separator: ":")
     }
 }
 

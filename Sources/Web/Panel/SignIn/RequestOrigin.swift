@@ -20,8 +20,11 @@ struct RequestOrigin {
         let text =
             host == settings.address
             ? settings.origin : "\(self.isSecure ? "https" : "http")://\(host.lowercased())"
-        self.text = text
-        if let site = request.header("sec-fetch-site") {
+        let site = request.header("sec-fetch-site")
+        // The browser knows its address better than a proxy that changes the host or its port.
+        self.text =
+            sender.flatMap { site == "same-origin" && $0.hasPrefix("http") ? $0 : nil } ?? text
+        if let site {
             self.isForeign = site != "same-origin" && site != "none"
         } else {
             self.isForeign = sender != nil && sender != text

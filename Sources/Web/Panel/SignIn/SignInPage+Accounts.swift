@@ -48,8 +48,10 @@ extension SignInPage {
     {
         let (account, isInvited) = (setup.account, !setup.code.isEmpty)
         let code = isInvited ? [("code", setup.code)] : []
+        // Single sign-on would leave lost credentials in place.
         let hasProvider =
-            isInvited && self.route.backend.settings.providers[account.organization] != nil
+            isInvited && account.credentials.isEmpty
+            && self.route.backend.settings.providers[account.organization] != nil
         let label = HTML.field(
             self.say("Name of the passkey (optional)", "Nombre de la passkey (opcional)"),
             "label",
