@@ -60,7 +60,8 @@ struct AuditRows {
         }
     }
 
-    private static func groups(of rows: [AuditRow], nestsParts: Bool) -> [Group] {
+    /// The actions of rows that are ordered from the newest.
+    static func groups(of rows: [AuditRow], nestsParts: Bool) -> [Group] {
         var groups: [Group] = []
         for row in rows {
             // One command can record the same action for a flag and for its release.

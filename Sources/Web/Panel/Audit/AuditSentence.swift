@@ -27,24 +27,34 @@ struct AuditSentence: PanelView {
         self.after = (try? JSONReader.value(row.after)) ?? .null
     }
 
-    /// The sentence, with a link to the object if that still exists.
-    var html: HTML {
-        guard let link = self.objectLink else { return self.unlinked }
-        return "\(self.sentence("<a href=\"\(link)\">\(self.object)</a>"))\(self.reason)"
+    /// The sentence without the reason, with a link to the object if that still exists.
+    var linked: HTML {
+        let lead = self.lead
+        guard let link = lead.objectLink else { return self.bare }
+        return lead.sentence("<a href=\"\(link)\">\(lead.object)</a>")
     }
 
     /// The sentence for places that cannot contain a link.
-    var unlinked: HTML { "\(self.bare)\(self.reason)" }
+    var unlinked: HTML { "\(self.bare)\(self.quotation)" }
 
     /// The sentence without the reason.
     var bare: HTML {
-        // The only part of a plain set says more than the set.
-        if self.changeSet?.source == "", self.changeSet?.count == 1, self.parts.count == 1,
-            self.parts[0].isPartOfSet
-        {
-            return AuditSentence(context: self.context, row: self.parts[0]).bare
+        let lead = self.lead
+        return lead.sentence("<b>\(lead.object)</b>")
+    }
+
+    /// The sentence of the part that says more than its plain set does, or else this one.
+    var lead: AuditSentence {
+        guard let set = self.changeSet, set.source.isEmpty else { return self }
+        let main = self.parts.first { part in
+            let action = HistoryAction(rawValue: part.action)
+            // Turning a flag on accompanies its release, and environments a new organization.
+            let isRelease = part.kind == "flag" && action == .releaseStart && set.flags.count == 1
+            let isFounding = part.kind == "organization" && action == .create
+            let isOnly = set.count == 1 && self.parts.count == 1
+            return part.isPartOfSet && (isOnly || isRelease && set.count <= 2 || isFounding)
         }
-        return self.sentence("<b>\(self.object)</b>")
+        return main.map { AuditSentence(context: self.context, row: $0) } ?? self
     }
 
     /// The set that the row's proposal is about; `nil` for a single change, and once the store has forgotten it.
@@ -129,14 +139,8 @@ struct AuditSentence: PanelView {
         return self.experimentEntry?.verb ?? AuditWords.verb(self.row.action, kind: self.row.kind)
     }
 
-    /// The cluster records its own reasons in English.
-    private var reason: HTML {
-        guard RecordedActor(self.row.actor).isCluster, !self.row.reason.isEmpty else {
-            return self.quotation(ofReason: self.row.reason)
-        }
-        let text = self.decision ?? self.cause(ofFailure: self.row.reason)
-        return " <span class=\"any\">(\(text))</span>"
-    }
+    /// The reason, to follow the sentence.
+    var quotation: HTML { self.reason(self.row.reason, of: self.row.actor) { self.decision } }
 
     /// The decision of a guardrail or an experiment that led to the action.
     private var decision: String? {

@@ -13,7 +13,7 @@ struct ChangeReview: PanelView {
     private let run: DryRun
     private let form: PanelForm
     private let difference: HTML
-    private let notes: [ChangeImpact.Note]
+    private let impact: ChangeImpact
 
     init(_ context: PanelContext, _ change: PanelChange, _ run: DryRun, _ form: PanelForm) {
         self.context = context
@@ -21,17 +21,18 @@ struct ChangeReview: PanelView {
         self.run = run
         self.form = form
         self.difference = change.summary ?? DifferenceView(context: context).html(run.previews)
-        let impact =
+        self.impact =
             run.plan?.impact
             ?? run.store.impact(
                 of: run.previews,
                 since: context.store,
                 in: context.environment
             )
-        self.notes = (run.needsApproval ? impact.onceApproved : impact).notes
     }
 
-    private var losses: [String] { self.notes.filter { $0.kind == .loss }.map(\.text.english) }
+    private var losses: [String] {
+        self.impact.notes.filter { $0.kind == .loss }.map(\.text.english)
+    }
 
     /// Whether the reader can choose a time for the change.
     var isSchedulable: Bool { self.canSchedule(self.change, self.run) }
@@ -113,24 +114,23 @@ struct ChangeReview: PanelView {
         let reach = ReachView(context: self.context).effect(of: self.run)
         // A long difference would push the affected users out of view.
         let isLong = self.difference.text.utf8.count > PanelLimits.differenceLettersMax
+        let notes = self.consequences(
+            self.impact,
+            isProposed: self.run.needsApproval,
+            isScheduled: self.run.plan?.at != nil
+        )
         return """
             \(if: !self.change.effect.isEmpty, "<p>\(self.change.effect)</p>")
-            \(each: self.notes, { self.html($0) })
+            \(notes)
             \(each: FlagCautions(context: self.context, run: self.run).all, { .notice(.warn, "\($0)") })
             \(self.warnings)
             \(isLong ? [reach, self.difference] : [self.difference, reach])\(self.sentences)
+            \(each: self.change.advice, { "<p class=\"any\">\($0)</p>" })
             """
     }
 
     private var warnings: HTML {
         "\(each: self.run.warnings, { .notice(.warn, self.clusterMessage($0)) })"
-    }
-
-    private func html(_ note: ChangeImpact.Note) -> HTML {
-        let text = self.clusterMessage(note.text)
-        let isWarning = note.kind == .loss || note.kind == .pending
-        return
-            "<p data-impact=\"\(note.kind.rawValue)\">\(if: isWarning, "<b>\(text).</b>")\(if: !isWarning, "\(text).")</p>"
     }
 
     private var sentences: HTML {
@@ -139,5 +139,20 @@ struct ChangeReview: PanelView {
 
     private func prompt(_ name: String) -> String {
         self.say("Type \(name) to confirm", "Escribe \(name) para confirmar")
+    }
+}
+
+extension PanelView {
+    /// The sentences about who gains and loses a flag, and when.
+    func consequences(_ impact: ChangeImpact, isProposed: Bool, isScheduled: Bool) -> HTML {
+        let notes = (isProposed && !isScheduled ? impact.onceApproved : impact).notes
+        let lines = notes.map { note -> HTML in
+            let text = self.clusterMessage(note.text)
+            let isWarning = note.kind == .loss || note.kind == .pending
+            return
+                "<p data-impact=\"\(note.kind.rawValue)\">\(if: isWarning, "<b>\(text).</b>")\(if: !isWarning, "\(text).")</p>"
+        }
+        let lead = self.tell("<p>At the scheduled time:</p>", "<p>A la hora programada:</p>")
+        return "\(if: isScheduled && !lines.isEmpty, lead)\(lines)"
     }
 }

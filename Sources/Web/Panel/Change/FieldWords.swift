@@ -64,6 +64,8 @@ struct FieldWords: PanelView {
             return Int64(exactly: time).map { [Timestamp(milliseconds: $0).rfc3339] } ?? []
         case ("status", .string(let text)):
             return [FlagStatus(rawValue: text).map(words.name) ?? text]
+        case ("bucket_by", .string(let attribute)) where !attribute.isEmpty:
+            return [words.attribute(attribute)]
         case ("logo", .string(let url)):
             return [EmbeddedLogo(url: url).map { "\($0.format.rawValue) \($0.fingerprint)" } ?? url]
         case (_, .string(let id)) where NameKind(field: name) != nil:

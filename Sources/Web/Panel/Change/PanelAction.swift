@@ -34,6 +34,8 @@ struct PanelChange {
     var call: (() async throws -> Revision)?
     /// What else will happen, in a sentence.
     var effect = ""
+    /// Hints that follow the differences.
+    var advice: [String] = []
     /// Replaces the list of differences; it may contain further inputs.
     var summary: HTML?
     /// The page to open afterwards, given the last revision; `nil` stays on the page.
@@ -61,6 +63,12 @@ struct PanelChange {
 extension PanelView {
     /// A verb with the environment: "Save in production".
     func here(_ english: String, _ spanish: String) -> String {
-        self.say("\(english) in ", "\(spanish) en ") + self.environment.environment
+        self.say("\(english) in ", "\(spanish) en ") + self.placeName(self.environment)
+    }
+
+    /// The name of an environment within a sentence; its ID if that differs only in letter case.
+    func placeName(_ id: EnvironmentID) -> String {
+        let name = self.store.environment(id)?.name ?? ""
+        return name.isEmpty || name.lowercased() == id.environment ? id.environment : name
     }
 }

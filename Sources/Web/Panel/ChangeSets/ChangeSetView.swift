@@ -77,10 +77,13 @@ struct ChangeSetView: PanelView {
             objects.count > 1 || objects.contains { $0.kind != "flag" || $0.subject != self.title }
         let lines = shown.map { self.part($0, isNamed: isNamed) }
         let hidden = page == nil ? objects.count - shown.count + preview.omitted : 0
-        let impact = self.set.state == .proposed ? preview.impact.onceApproved : preview.impact
-        let effects = (showsEffects ? impact.notes : []).map { note -> HTML in
-            "<p>\(self.clusterMessage(note.text)).</p>"
-        }
+        let effects: HTML =
+            showsEffects
+            ? self.consequences(
+                preview.impact,
+                isProposed: self.set.state == .proposed,
+                isScheduled: self.set.at != nil
+            ) : ""
         let problem = preview.problem.map { HTML.notice(.warn, self.clusterMessage($0)) }
         return """
             \(lines)\(each: preview.commands, self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden)) \(self.allChanges)</p>")\

@@ -166,11 +166,14 @@ struct ImportPreview: PanelView {
                     plan: "",
                     region: ""
                 )
+            // A plan that the import creates has no name in the store yet.
+            var after = item.after
+            after.plan = self.found.newPlans.first { $0.id == item.after.plan }?.name ?? after.plan
             let kind = item.before == nil ? self.say("New", "Nueva") : self.say("Update", "Cambio")
             return Self.row(
                 item.row,
                 item.after.id,
-                "<b>\(kind)</b>\(difference.lines(before.document, item.after.document))"
+                "<b>\(kind)</b>\(difference.lines(before.document, after.document))"
             )
         }
         let rest = errors.count + self.found.items.count - rows.count

@@ -52,8 +52,8 @@ struct FirstSteps: PanelView {
                 isDone: size.environments > 0,
                 title: self.say("Set up environments", "Configura los entornos"),
                 text: self.say(
-                    "Each has its own flags and tokens.",
-                    "Cada uno tiene sus flags y tokens."
+                    "Each has its own flags, tokens and approvals.",
+                    "Cada uno tiene sus flags, tokens y aprobaciones."
                 )
             ),
             Step(
@@ -76,7 +76,7 @@ struct FirstSteps: PanelView {
             ),
             Step(
                 section: .people,
-                isDone: size.members > 0,
+                isDone: size.members > 1,
                 title: self.say("Invite your team", "Invita a tu equipo"),
                 text: self.say(
                     "Approvals need a second person.",

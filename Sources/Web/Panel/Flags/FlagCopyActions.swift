@@ -12,7 +12,11 @@ struct FlagPromoteAction: PanelAction {
     let context: PanelContext
 
     func change(_ form: PanelForm) -> PanelChange {
-        let (key, source, target) = (form["key"], form["from"], self.environment.environment)
+        let (key, organization) = (form["key"], self.environment.organization)
+        let source = self.placeName(
+            EnvironmentID(organization: organization, environment: form["from"])
+        )
+        let target = self.placeName(self.environment)
         return PanelChange(
             title: self.say(
                 "Promote \(key) from \(source) to \(target)",
@@ -21,9 +25,9 @@ struct FlagPromoteAction: PanelAction {
             verb: self.say("Promote to \(target)", "Promover a \(target)"),
             writes: [],
             request: PromoteRequest(
-                organization: self.environment.organization,
-                from: source,
-                to: target,
+                organization: organization,
+                from: form["from"],
+                to: self.environment.environment,
                 flags: [key],
                 include: Self.optionalFields.filter(form.all("include").contains),
                 replaceSegments: form.has("segments"),

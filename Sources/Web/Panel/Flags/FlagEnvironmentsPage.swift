@@ -42,7 +42,7 @@ struct FlagEnvironmentsPage: PanelPage {
     private var existsHere: Bool { self.columns[0].fields != nil }
 
     var contents: HTML {
-        let here = self.environment.environment
+        let here = self.placeName(self.environment)
         let missing = self.say(
             "\(self.key) does not exist in \(here). Promote it from another environment.",
             "\(self.key) no existe en \(here). Promuévelo desde otro entorno."
@@ -117,8 +117,8 @@ struct FlagEnvironmentsPage: PanelPage {
         let there = self.context.moved(to: target)
         let label =
             source == self.environment
-            ? self.say("Promote to ", "Promover a ") + target.environment
-            : self.say("Promote from ", "Promover desde ") + source.environment
+            ? self.say("Promote to ", "Promover a ") + self.placeName(target)
+            : self.say("Promote from ", "Promover desde ") + self.placeName(source)
         return """
             <button class="button" name="from" value="\(source.environment)" \
             formaction="\(there.link(to: FlagPromoteAction.self))"\(there.needs(.prepare))>\(label)…</button>

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Experiments
 internal import Flags
 internal import Gateway
 internal import Markup
@@ -61,10 +62,14 @@ struct FlagHistoryPage: PanelPage {
         let difference = row.before.map {
             DifferenceView(context: self.context).lines($0.document, row.after.document)
         }
+        let reason = self.reason(row.reason, of: row.actor) {
+            let cause = self.store.alert(row.revision).flatMap { AlertCause($0, in: self.store) }
+            return cause.map { self.wording.sentence($0.decision, of: $0.experiment) }
+        }
         return """
             <li id="r\(row.revision.description)">\(self.format.time(row.time))
             <div><p><b>\(self.person(row.actor))</b> \(words.verb) \(self.flag.key.rawValue)\(words.fields)\
-            \(self.quotation(ofReason: row.reason))</p>\(difference ?? "")</div>
+            \(reason)</p>\(difference ?? "")</div>
             <small class="num">\(self.format.revision(row.revision))</small><div>\(self.control(row))</div></li>
             """
     }

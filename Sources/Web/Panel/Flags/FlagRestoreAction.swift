@@ -21,14 +21,19 @@ struct FlagRestoreAction: PanelAction {
             from: revision
         )
         let name = self.format.revision(revision)
+        // A restore that waits for approval is neither urgent nor the cause of an alert.
+        let isDirect = self.store.environment(self.environment)?.approvals ?? 0 == 0
+        let direct = self.say(
+            "It goes ahead of other changes, ends a running release, and raises an alert.",
+            "Pasa antes que otros cambios, termina un lanzamiento en curso y genera una alerta."
+        )
         return PanelChange(
             title: self.say("Restore \(flag.key) to \(name)", "Restaurar \(flag.key) a \(name)"),
             verb: self.here("Restore", "Restaurar"),
             writes: [WriteRequest(command: command, basedOn: flag.revision)],
-            effect: self.say(
-                "It goes ahead of other changes, ends a running release, and raises an alert.",
-                "Pasa antes que otros cambios, termina un lanzamiento en curso y genera una alerta."
-            )
+            effect: isDirect
+                ? direct
+                : self.say("It ends a running release.", "Termina un lanzamiento en curso.")
         )
     }
 }

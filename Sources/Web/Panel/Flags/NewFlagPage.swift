@@ -27,7 +27,7 @@ struct NewFlagPage: PanelPage {
             ("release", self.say("Release", "Lanzamiento")),
         ]
         let places = [
-            ("here", self.say("Only ", "Solo ") + self.environment.environment),
+            ("here", self.say("Only ", "Solo ") + self.placeName(self.environment)),
             ("every", self.say("All environments", "Todos los entornos")),
         ]
         let hasOthers = self.store.environments(of: self.environment.organization).count > 1

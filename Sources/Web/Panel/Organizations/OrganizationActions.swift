@@ -34,7 +34,11 @@ struct CreateOrganizationAction: PanelAction {
         let environments = self.environments.filter { form.has($0.id) }.map {
             Environment(id: EnvironmentID(organization: id, environment: $0.id), name: $0.name)
         }
-        var change = self.saving(.putOrganization(organization), named: id, basedOn: nil)
+        var change = self.saving(
+            .putOrganization(organization),
+            named: organization.title,
+            basedOn: nil
+        )
         change.verb = change.title
         change.writes += environments.map { WriteRequest(command: .putEnvironment($0)) }
         change.destination = { _ in

@@ -5,9 +5,10 @@ internal import Markup
 
 /// What the forms of organizations, environments, plans and companies share.
 extension PanelView {
-    /// A verb for a change that affects all environments: "Save in acme".
+    /// A verb for a change that affects all environments: "Save in Acme".
     func inOrganization(_ english: String, _ spanish: String) -> String {
-        self.say("\(english) in ", "\(spanish) en ") + self.environment.organization
+        self.say("\(english) in ", "\(spanish) en ")
+            + (self.context.organization?.title ?? self.environment.organization)
     }
 
     /// The object, or the error `notFound`.

@@ -112,11 +112,13 @@ struct AttentionList: PanelView {
         let (words, id) = (AlertWords(context: self.context, alert: alert), alert.id.description)
         let details: HTML =
             "<a href=\"\(self.link(.alerts, id))\">\(self.say("Details", "Detalles"))</a>"
+        let isGuarded = alert.kind.isRollback && AlertCause(alert, in: self.store) != nil
+        let breach = self.say(". A guardrail was breached", ". Se incumplió un guardrail")
         return self.item(
             "alert-\(id)",
             alert.kind.isRollback ? .rolledBack : .warn,
             words.title,
-            "\(words.origin)\(words.reason). \(details)",
+            "\(words.origin)\(isGuarded ? breach : words.reason). \(details)",
             words.acknowledgement
         )
     }

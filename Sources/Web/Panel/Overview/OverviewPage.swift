@@ -14,7 +14,7 @@ struct OverviewPage: PanelPage {
     private let activeCount: Int
     /// `nil` while the records cannot be read: the health must be shown even then.
     private var tiles: OverviewTiles?
-    private var changes: [AuditRow] = []
+    private var changes: [AuditRows.Group] = []
 
     init(_ context: PanelContext) async throws {
         let id = context.environment
@@ -28,16 +28,8 @@ struct OverviewPage: PanelPage {
         // One change can have rows for its flag, its release and its alert.
         latest.limit = UInt32(PanelLimits.highlightsMax * 3)
         latest.newestFirst = true
-        for row in (try? await context.ask(latest))?.rows ?? [] {
-            // The row of a change set stands for its parts.
-            if row.isPartOfSet, self.changes.last?.kind == ChangeSet.kind,
-                self.changes.last?.changeSet == row.changeSet
-            {
-                continue
-            }
-            if self.changes.last?.revision == row.revision { self.changes.removeLast() }
-            self.changes.append(row)
-        }
+        let rows = (try? await context.ask(latest))?.rows ?? []
+        self.changes = AuditRows.groups(of: rows, nestsParts: true)
         self.tiles = try? await OverviewTiles(context)
     }
 
@@ -119,12 +111,13 @@ struct OverviewPage: PanelPage {
         """
     }
 
-    private func change(_ row: AuditRow) -> HTML {
-        let sentence = AuditSentence(context: self.context, row: row)
+    private func change(_ group: AuditRows.Group) -> HTML {
+        let sentence = AuditSentence(context: self.context, row: group.row, parts: group.parts)
+        let (row, lead) = (group.row, sentence.lead)
         var step = ""
-        if row.kind == "flag",
-            case .number(let old)? = sentence.before.fields["rollout_percentage"],
-            case .number(let new)? = sentence.after.fields["rollout_percentage"], old != new
+        if lead.row.kind == "flag",
+            case .number(let old)? = lead.before.fields["rollout_percentage"],
+            case .number(let new)? = lead.after.fields["rollout_percentage"], old != new
         {
             let (from, to) = (
                 self.format.percent(old / 100, digits: 3), self.format.percent(new / 100, digits: 3)
@@ -133,7 +126,7 @@ struct OverviewPage: PanelPage {
         }
         return """
             <li id="change-\(String(row.id))">\(self.format.time(row.time))\
-            <span>\(sentence.html)\(step)</span>\
+            <span>\(sentence.linked)\(step)\(sentence.quotation)</span>\
             <small class="num">\(self.format.revision(row.revision))</small></li>
             """
     }

@@ -54,7 +54,7 @@ struct MemberList: PanelView {
         }
         let table: HTML = """
             <table class="firms"><thead><tr><th>\(self.say("Member", "Miembro"))</th><th>\(self.say("Role", "Rol"))</th>\
-            \(each: self.columns, { "<th>\(self.say("Role in", "Rol en")) \($0)</th>" })\
+            \(each: self.columns, { "<th>\(self.say("Role in", "Rol en")) \(self.placeName(EnvironmentID(organization: self.environment.organization, environment: $0)))</th>" })\
             <th>\(self.say("Sign-in", "Acceso"))</th>\
             <th><span class="sr">\(self.say("Action", "Acción"))</span></th></tr></thead>
             <tbody>\(rows)</tbody></table>

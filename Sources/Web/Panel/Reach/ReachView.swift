@@ -16,7 +16,7 @@ struct ReachView: PanelView {
         self.store.overview(of: self.environment.organization)
     }
 
-    /// `about 31,000 users in 1,240 companies`; a percentage while no user was counted.
+    /// `about 31,000 users in 1,240 companies`; a percentage while too few users were counted.
     func words(_ part: SampleShare) -> HTML {
         guard part.users > 0 else {
             return self.tell("nobody in the sample", "nadie de la muestra")
@@ -25,7 +25,7 @@ struct ReachView: PanelView {
         let users = Self.rounded(part.users * Double(totals?.users ?? 0))
         let companies = Self.rounded(part.companies * Double(totals?.companies ?? 0))
         let who =
-            users > 0
+            users >= max(1, companies)
             ? self.count(users, ("user", "users"), ("usuario", "usuarios"))
             : self.format.percent(part.users, digits: part.users < 0.01 ? 2 : 0)
                 + self.say(" of users", " de los usuarios")

@@ -27,7 +27,7 @@ struct ReleaseStartAction: PanelAction {
         let advice = self.wording.advice(
             on: plan.guardrails,
             lastRollout: plan.steps.compactMap(\.rollout).last
-        ).map { " " + $0 }.joined()
+        )
         return PanelChange(
             title: self.say(
                 "Start the release of \(flag.key)",
@@ -35,7 +35,8 @@ struct ReleaseStartAction: PanelAction {
             ),
             verb: self.here("Start", "Iniciar"),
             writes: writes,
-            effect: self.say("Steps: ", "Pasos: ") + steps + advice,
+            effect: self.say("Steps: ", "Pasos: ") + steps,
+            advice: advice,
             destination: { _ in self.link(.releases) }
         )
     }

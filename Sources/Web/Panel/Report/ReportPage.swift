@@ -69,7 +69,7 @@ struct ReportPage: PanelPage {
             <button class="button go scripted" type="button" data-print>\(icon: .print)\
             \(self.say("Print, or save as PDF", "Imprimir o guardar en PDF"))</button></div>
             <article class="sheetof"><header><span><b>\(self.context.organization?.title ?? "")</b> \
-            \(self.environment.environment)</span><span>\(self.say("Releases in", "Lanzamientos en")) \(name)\
+            \(self.placeName(self.environment))</span><span>\(self.say("Releases in", "Lanzamientos en")) \(name)\
             \(isOpen ? self.say(", to date", ", a la fecha") : "")</span></header>
             <h1>\(self.headline)</h1>\(if: self.isCut, self.incompleteNotice)
             <dl class="strip">\(self.figures)</dl>

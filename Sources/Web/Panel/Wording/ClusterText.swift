@@ -65,7 +65,8 @@ extension PanelView {
         // The times of change sets read as they were entered, in the organization's zone.
         let isSchedule = text.contains(self.say("hange set ", "onjunto de cambios "))
         let zone = " (\(scheduling.zone.name))"
-        let bare = isSchedule ? text.replacing(zone, with: "") : text
+        let place = self.say(" in ", " en ") + "\(self.environment): "
+        let bare = (isSchedule ? text.replacing(zone, with: "") : text).replacing(place, with: ": ")
         return ClusterText.replacingWords(in: bare) { word in
             if word.contains("T"), let time = try? Timestamp(parsing: word) {
                 return isSchedule ? scheduling.moment(time) + zone : self.format.moment(time)
@@ -94,6 +95,15 @@ extension PanelView {
         }
         let text = (reason.isEmpty ? "" : " “\(reason)”") + approval
         return "\(if: !text.isEmpty, " <span class=\"any\">\(String(text.dropFirst()))</span>")"
+    }
+
+    /// The reason of a recorded action; a decision replaces the cluster's own, which is in one language.
+    func reason(_ recorded: String, of actor: String, decision: () -> String?) -> HTML {
+        guard RecordedActor(actor).isCluster, !recorded.isEmpty else {
+            return self.quotation(ofReason: recorded)
+        }
+        let text = decision() ?? self.cause(ofFailure: recorded)
+        return " <span class=\"any\">(\(text))</span>"
     }
 
     /// The cluster's reason for ending a change set.
