@@ -4,8 +4,8 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from statistics import median
 
-from cluster import NODES, Client
-from panel import EXAMPLE_PAGES
+from cluster import NODES, Client, bandera
+from panel import EXAMPLE_PAGES, SECTIONS
 from react_app import application, load  # noqa: F401
 
 # Resolves with the time of the first frame in which an element contains a text.
@@ -19,6 +19,8 @@ WATCH = """([query, text]) => {
         observer.observe(document.body, { subtree: true, childList: true, characterData: true })
     })
 }"""
+
+FETCH = "async (url) => { const start = Date.now(); await (await fetch(url)).text(); return Date.now() - start }"
 
 
 def report(name, times):
@@ -67,13 +69,20 @@ def test_sizes_of_the_scripts():
         print(f"{name + '.js':20} {len(response.content):6} {response.raw.tell():6}")
 
 
-def test_pages_with_an_empty_cache(reader):
+def weigh(reader, paths, organization="acme"):
+    """Prints the first visit of each page, which must stay within the budget."""
+    weights = {}
     print(f"\n{'page':36} requests   bytes  first paint")
-    for path in EXAMPLE_PAGES:
-        visitor = reader().open(path)
-        weight = visitor.weight()
+    for path in paths:
+        visitor = reader(organization).open(path)
+        weight = weights[path] = visitor.weight()
         visitor.page.close()
         print(f"{path.split('?')[0] or 'overview':36} {weight['requests']:8} {weight['bytes']:7} {weight['paint']:9.0f} ms")
+    assert [path for path, weight in weights.items() if weight["bytes"] >= 100_000] == []
+
+
+def test_pages_with_an_empty_cache(reader):
+    weigh(reader, EXAMPLE_PAGES)
 
 
 def test_search_of_10000_flags(tenant, reader):
@@ -90,7 +99,41 @@ def test_search_of_10000_flags(tenant, reader):
         ana.main.get_by_label("Search flags").fill(f"funcion {number}")
         times.append(ana.page.evaluate("async () => (await window.seen) - window.typed"))
     report("keystroke to result, 10,000 flags", times)
-    fetch = "async (url) => { const start = Date.now(); await (await fetch(url)).text(); return Date.now() - start }"
-    report("search request, 10,000 flags", [ana.page.evaluate(fetch, f"?q=funcion+{1000 + n}") for n in range(50)])
+    report("search request, 10,000 flags", [ana.page.evaluate(FETCH, f"?q=funcion+{1000 + n}") for n in range(50)])
     tenant.change_flag("feature_00001", rollout_percentage=1)
     report("write to visible, 10,000 flags", follow(tenant, ana.open("flags"), "feature_00001", "#flag-feature_00001"))
+    weigh(reader, [*SECTIONS, "flags/feature_00001", "flags/feature_00001/edit"], tenant.name)
+
+
+def test_suggestion_among_50000_companies(tenant, reader, tmp_path):
+    file = tmp_path / "companies.csv"
+    file.write_text("id,name\n" + "".join(f"c{number:05},Compañía {number:05}\n" for number in range(50_000)))
+    bandera("company", "import", str(file), "-e", f"{tenant.name}/production")
+    tenant.catch_up()
+    ana = reader(tenant.name).open("playground")
+    ana.page.evaluate("addEventListener('input', () => { window.typed = Date.now() }, true)")
+    times = []
+    for number in range(500, 50_000, 1_000):
+        ana.page.evaluate(WATCH, ["#suggestions", f"Compañía {number:05}"])
+        ana.main.locator("[data-suggest=company]").fill(f"compania {number:05}")
+        times.append(ana.page.evaluate("async () => (await window.seen) - window.typed"))
+    report("keystroke to suggestion, 50,000 companies", times)
+    weigh(reader, ["", "companies", "plans"], tenant.name)
+
+
+def test_platform_of_2000_organizations(tenant, reader):
+    names = [f"{tenant.name}-{number}" for number in range(2_000)]
+
+    def create(name):
+        tenant.operator.change("PUT", f"/api/v1/organizations/{name}", {})
+        tenant.operator.change("PUT", f"/api/v1/environments/{name}/production", {})
+        tenant.operator.change("POST", f"/api/v1/environments/{name}/production/flags", {"key": "search"})
+
+    with ThreadPoolExecutor(8) as pool:
+        try:
+            list(pool.map(create, names))
+            ana = reader().open("platform")
+            report("platform page, 2,000 organizations", [ana.page.evaluate(FETCH, f"?page={n % 40 + 1}") for n in range(50)])
+            weigh(reader, ["platform", "organizations"])
+        finally:
+            list(pool.map(lambda name: tenant.operator.delete(f"/api/v1/organizations/{name}?confirm={name}"), names))
