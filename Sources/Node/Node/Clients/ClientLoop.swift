@@ -130,9 +130,12 @@ final class ClientLoop: DoorHost {
         // Usage, clocks and the health of nodes change without a write.
         self.repeats(every: NodeLimits.subscriberInterval) { $0.notifySubscribers(of: nil) }
         self.repeats(every: NodeLimits.waiterInterval) { $0.checkWaiters() }
-        self.repeats(every: NodeLimits.usageInterval) { $0.postTokenUses() }
         // The nodes of a cluster that was started at once report at different times.
         let jitter = Int64.random(in: 0..<NodeLimits.usageInterval.nanoseconds)
+        // Loops that looked at the same moment would all write the same uses.
+        self.repeats(every: NodeLimits.usageInterval, first: .nanoseconds(jitter)) {
+            $0.postTokenUses()
+        }
         if self.index == 0 {
             self.repeats(every: NodeLimits.usageInterval, first: .nanoseconds(jitter)) {
                 $0.postUsage()

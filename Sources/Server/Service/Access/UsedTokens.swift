@@ -7,8 +7,10 @@ package struct UsedTokens {
     fileprivate static let kind = "token_use"
     /// A use is replicated only if the stored one is older, so that calls cause few writes.
     private static let precisionMilliseconds: Int64 = 600_000
-    /// The uses of one organization in one write; the others follow with their next call.
+    /// The uses of one organization in one write.
     private static let editsMax = 1_000
+    /// The writes at one time: the uses of all organizations can become outdated together.
+    package static let writesMax = 128
 
     /// The IDs of the tokens, by organization.
     private var tokens: [String: Set<String>] = [:]
@@ -21,43 +23,56 @@ package struct UsedTokens {
     }
 
     /// Takes out the uses, and returns a write for each organization with outdated ones.
+    ///
+    /// Uses beyond the limits stay for the next time.
     package mutating func drain(_ store: FlagStore, now: Timestamp) -> [WriteRequest] {
-        defer { self.tokens = [:] }
+        let shown = self.tokens
+        self.tokens = [:]
         guard store.cluster.format >= FormatLevel.events else { return [] }
-        return self.tokens.compactMap { organization, ids in
-            let edits = ids.compactMap { id -> ResourceEdit? in
-                guard let token = store.token(id, of: organization), token.revokedAt == nil else {
-                    return nil
-                }
+        var writes: [WriteRequest] = []
+        for (organization, ids) in shown {
+            guard writes.count < Self.writesMax else {
+                self.tokens[organization] = ids
+                continue
+            }
+            let outdated = ids.compactMap { store.token($0, of: organization) }.filter { token in
                 let age = store.lastUse(of: token).map(now.milliseconds(since:)) ?? .max
-                // A use from when the cluster's clock was ahead must not stay until that time.
-                guard abs(age) >= Self.precisionMilliseconds else { return nil }
-                let use = Resource(
-                    kind: Self.kind,
-                    name: id,
-                    member: token.member,
-                    unrecorded: .number(Double(now.milliseconds))
-                )
-                return ResourceEdit(resource: use, isUnconditional: true)
+                return token.revokedAt == nil && age.magnitude >= Self.precisionMilliseconds
             }
-            guard !edits.isEmpty else { return nil }
-            let hasNew = edits.contains {
-                store.resource(Self.kind, $0.resource.name, of: organization) == nil
+            guard !outdated.isEmpty else { continue }
+            if outdated.count > Self.editsMax {
+                self.tokens[organization] = Set(outdated.dropFirst(Self.editsMax).map(\.id))
             }
-            let removals = hasNew ? Self.removals(of: organization, store) : []
-            let change = ResourceChange(
-                organization: organization,
-                edits: Array((removals + edits).prefix(Self.editsMax))
-            )
-            return WriteRequest(command: .tenancy(TenancyCommand(kind: .changeResources(change))))
+            let edits = Self.edits(of: outdated.prefix(Self.editsMax), in: organization, store, now)
+            writes.append(WriteRequest(ResourceChange(organization: organization, edits: edits)))
         }
+        return writes
     }
 
-    /// Removes the uses of tokens that the store has forgotten, which would reach the limit of resources.
-    private static func removals(of organization: String, _ store: FlagStore) -> [ResourceEdit] {
-        store.resources(Self.kind, of: organization)
-            .filter { store.token($0.name, of: organization) == nil }
-            .map { ResourceEdit(resource: $0, isRemoval: true, isUnconditional: true) }
+    /// The edits that record uses; a first use also removes those of tokens that the cluster has forgotten.
+    private static func edits(
+        of tokens: ArraySlice<AccessToken>,
+        in organization: String,
+        _ store: FlagStore,
+        _ now: Timestamp
+    ) -> [ResourceEdit] {
+        let uses = tokens.map { token in
+            let use = Resource(
+                kind: Self.kind,
+                name: token.id,
+                member: token.member,
+                unrecorded: .number(Double(now.milliseconds))
+            )
+            return ResourceEdit(resource: use, isUnconditional: true)
+        }
+        guard tokens.contains(where: { store.resource(Self.kind, $0.id, of: organization) == nil })
+        else { return uses }
+        let forgotten = store.resources(Self.kind, of: organization).filter {
+            store.token($0.name, of: organization) == nil
+        }
+        return forgotten.prefix(Self.editsMax).map {
+            ResourceEdit(resource: $0, isRemoval: true, isUnconditional: true)
+        } + uses
     }
 }
 
