@@ -46,8 +46,6 @@ package enum NotificationLimits {
     static let tenantSecretBytesMax = 256
     /// Entries in the log of one channel of an organization.
     package static let tenantDeliveriesMax = 30
-    /// Events that a failing channel of an organization reads for one attempt.
-    package static let tenantRetryPageMax = 10
     /// Test messages of one organization on one node, per minute.
     package static let tenantTestsMax = 10
     /// Channels of organizations that send at the same time: so many failing ones, and so many others.

@@ -11,6 +11,10 @@ struct TenantWorker: Sendable {
     private(set) var saved: UInt64
     /// Whether the log showed a failure when the worker began.
     private var wasFailing: Bool
+    /// The events that the next round reads.
+    ///
+    /// It follows what the receiver takes: a read passes the rows of all organizations, and computes impacts.
+    private var pageSize: Int
 
     /// Begins just before `row`, the first pending event.
     init(_ channel: TenantChannel, at row: UInt64, in store: FlagStore, node: UInt64) {
@@ -19,6 +23,7 @@ struct TenantWorker: Sendable {
         self.progress.adopt(row - 1)
         self.saved = row - 1
         self.wasFailing = ChannelLog(of: channel, in: store).isFailing
+        self.pageSize = self.wasFailing ? 1 : NotificationLimits.roundAttemptsMax
     }
 
     var isFailing: Bool { self.wasFailing || self.progress.isRetrying }
@@ -48,20 +53,20 @@ struct TenantWorker: Sendable {
 
     private mutating func send(through last: UInt64, on host: NotificationHost) async {
         let channel = self.channel
-        let limit =
-            self.isFailing ? NotificationLimits.tenantRetryPageMax : NotificationLimits.pageMax
         guard
             let page = await host.events(
                 channel.filter,
                 after: self.progress.cursor,
                 through: Revision(last >> 3),
-                limit: limit
+                limit: self.pageSize
             )
         else { return }
         let waiting = await self.progress.send(page, batchMax: 1, on: host) {
             await host.send($0, to: channel)
         }
         self.wasFailing = false
+        let taken = page.items.firstIndex { $0.row == waiting?.row }
+        self.pageSize = taken.map { max(1, 2 * $0) } ?? NotificationLimits.roundAttemptsMax
         // A retry must not search the rows of other organizations again.
         if let waiting { self.progress.skip(to: waiting.row - 1) }
         // The last row can be gone, if the history was pruned.
