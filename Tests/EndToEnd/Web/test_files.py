@@ -100,6 +100,18 @@ def test_a_reverted_file_names_the_set_that_still_waits(shop, options, command):
     assert "still waits" not in shop.apply(second, *options).stderr + shop.apply({"flags": [{"key": "b"}]}).stderr
 
 
+def test_a_reverted_new_flag_names_the_set_that_still_waits(shop):
+    shop.apply({"flags": [{"key": "a"}]})
+    id = json.loads(shop.apply({"flags": [{"key": "a"}, {"key": "b"}]}, "--at", "2d").stdout)["change_set"]
+    assert f"bandera schedule cancel {id}" in shop.apply({"flags": [{"key": "a"}]}).stderr
+
+
+def test_a_later_schedule_names_the_earlier_one(shop):
+    shop.create_flag("pay")
+    assert "first, at" not in shop.run("flag", "rollout", "pay", "60", "--at", "2d").stderr
+    assert "changes pay first, at" in shop.run("flag", "rollout", "pay", "30", "--at", "3d").stderr
+
+
 def test_a_file_is_scheduled(shop):
     document = {"flags": [{"key": "a"}]}
     shop.apply(document, "--at", "2001-01-01 09:00", status=1)
@@ -158,6 +170,8 @@ def test_limited_tokens_compare_and_apply(shop, limit):
     assert json.loads(shop.run("flag", "get", "new").stdout)["client_side"] is False
     shop.change_flag("pay", enabled=False)
     assert "others changed 1 object" in shop.apply(exported, token=token, status=1).stderr
+    comment = shop.run("diff", "-f", "-", "--markdown", text=json.dumps(exported), token=token, status=1).stdout
+    assert "! apply will fail" in comment
     shop.apply({"plans": [{"id": "PRO"}]}, token=token, status=4)
     dated = {"flags": [{"key": "new", "start_date": "2040-01-01 09:00"}]}
     shop.run("organization", "put", shop.name, "--time-zone", "America/Mexico_City")

@@ -30,8 +30,18 @@ package struct FilePlan: Sendable {
             try ApplyPlan.checkRollbacks(in: self.steps, from: self.current)
             return []
         } catch {
-            return ["apply will fail with: \(error.what)"]
+            return [Self.warning(ofRefusal: error.what)]
         }
+    }
+
+    /// The warning that `apply` will be refused with this message.
+    package static func warning(ofRefusal message: String) -> String {
+        "apply will fail with: \(message)"
+    }
+
+    /// The objects that the steps change.
+    package var changedObjects: Set<ChangedObject> {
+        Set(self.steps.flatMap(\.commands).map { ChangePart($0).object })
     }
 
     /// The flags and segments in the files that need no step.
@@ -43,8 +53,7 @@ package struct FilePlan: Sendable {
         let segments = desired.segments.map {
             ChangedObject(.segment, $0.definition.key, in: $0.environment.environment)
         }
-        let changed = self.steps.flatMap(\.commands).map { ChangePart($0).object }
-        return Set(flags + segments).subtracting(changed)
+        return Set(flags + segments).subtracting(self.changedObjects)
     }
 
     /// Whether any of the files is an export.

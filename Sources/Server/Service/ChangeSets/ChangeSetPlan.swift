@@ -66,6 +66,7 @@ package struct ChangeSetPlan: Sendable {
             in: organization,
             show: text
         )
+        self.warnings += self.earlierScheduleWarnings(show: text)
         if terms.isProposal, !self.parts.isEmpty {
             self.warnings += self.before.approverWarnings(
                 for: context.caller,
@@ -159,6 +160,21 @@ package struct ChangeSetPlan: Sendable {
             clients: context.clientLevels
         )
         return self.draft.writes.count > 1 ? all.map { .aboutObject(part.phrase, $0) } : all
+    }
+}
+
+extension ChangeSetPlan {
+    /// Warnings about scheduled sets that change the same objects first: the plan starts from the present state.
+    fileprivate func earlierScheduleWarnings(show: (Timestamp) -> String) -> [Phrase] {
+        guard let at = self.at else { return [] }
+        return self.before.changeSets(of: self.organization).reversed().compactMap { set in
+            guard set.isWaiting, set.conflict == nil, let time = set.at, time <= at,
+                let parts = self.before.changeSet(set.id, of: self.organization)?.parts,
+                let object = parts.lazy.map(\.object).first(where: self.changed.contains),
+                time < at || !parts.elementsEqual(self.parts, by: { $0.command == $1.command })
+            else { return nil }
+            return .runsEarlier(set.id, object.subject, show(time))
+        }
     }
 }
 

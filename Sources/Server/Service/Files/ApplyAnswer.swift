@@ -24,12 +24,18 @@ extension ApplyRequest: ServedRequest {
     private func work(in context: PlanningContext) throws(Status) -> NodeWork {
         let (plan, owner) = try self.plan(in: context)
         let found = self.comparison(plan, of: owner, in: context)
-        guard !self.comparesOnly, !plan.steps.isEmpty else { return .reply(found) }
+        guard !plan.steps.isEmpty else { return .reply(found) }
+        let searches = plan.searches(by: context.caller.actor, in: context.readableCluster)
+        guard !self.comparesOnly else {
+            guard !searches.isEmpty else { return .reply(found) }
+            return .consult(for: owner) { ledger in
+                .reply(Self.foretelling(searches, in: found, ledger, context))
+            }
+        }
         try Status.declaring { () throws(FileFailure) in
             try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
         }
         let job = self.job(plan.steps, of: owner, found, in: context)
-        let searches = plan.searches(by: context.caller.actor, in: context.readableCluster)
         guard !searches.isEmpty else { return .changeSet(job) }
         return .consult(for: owner) { ledger throws(Status) in
             try Self.run(searches, on: ledger, in: context)
@@ -156,6 +162,24 @@ extension ApplyRequest: ServedRequest {
         return job
     }
 
+    /// A comparison with a warning if applying would undo the changes of others, as far as the caller can read them.
+    private static func foretelling(
+        _ searches: [HistorySearch],
+        in comparison: ChangeResponse,
+        _ ledger: Ledger,
+        _ context: PlanningContext
+    ) -> ChangeResponse {
+        var answer = comparison
+        do throws(Status) {
+            try Self.run(searches, on: ledger, in: context)
+        } catch {
+            guard error.code == .failedPrecondition else { return answer }
+            let cause = error.message.prefix { $0 != "\n" }
+            answer.warnings.insert(FilePlan.warning(ofRefusal: String(cause)), at: 0)
+        }
+        return answer
+    }
+
     /// Refuses to undo the changes that others made after an export.
     private static func run(
         _ searches: [HistorySearch],
@@ -196,12 +220,18 @@ extension FilePlan {
             $0.isWaiting && $0.conflict == nil && $0.source == Self.source
         }
         guard !waiting.isEmpty else { return [] }
-        let unchanged = self.unchangedObjects
+        let (unchanged, changed) = (self.unchangedObjects, self.changedObjects)
+        let places = Set(self.files.merged.places)
         return waiting.reversed().compactMap { set in
-            let parts = context.store.changeSet(set.id, of: owner)?.parts
-            guard let object = parts?.lazy.map(\.object).first(where: unchanged.contains) else {
-                return nil
+            let part = context.store.changeSet(set.id, of: owner)?.parts.first { part in
+                guard case .createFlag = part.command else {
+                    return unchanged.contains(part.object)
+                }
+                // A new flag that the same author's files no longer have.
+                return set.author == context.caller.actor && !changed.contains(part.object)
+                    && part.place.map(places.contains) == true
             }
+            guard let object = part?.object else { return nil }
             let command = set.state == .proposed ? "proposal reject" : "schedule cancel"
             return "change set \(set.id), from other files, still waits to change "
                 + "\(object.kind.rawValue) \(object.subject), which these files leave as it is; "

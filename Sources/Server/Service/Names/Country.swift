@@ -1,8 +1,8 @@
 internal import Flags
 
 /// A country of ISO 3166-1, whose code is the usual value of a region.
-struct Country: Sendable {
-    let code: String
+package struct Country: Sendable {
+    package let code: String
     let english: String
     let spanish: String
 
@@ -21,7 +21,7 @@ struct Country: Sendable {
     private static let ambiguous: Set<String> = ["AF", "AS", "LA", "ME", "NA", "SA"]
 
     /// The country with a name in either language.
-    static func named(_ name: String) -> Country? { self.byName[TextSearch.folded(name)] }
+    package static func named(_ name: String) -> Country? { self.byName[TextSearch.folded(name)] }
 
     /// The name of a region; the region itself unless it is clearly a country.
     static func name(of region: String, in language: Language) -> String {

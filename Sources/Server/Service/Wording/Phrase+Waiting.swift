@@ -8,6 +8,12 @@ extension Phrase {
         es:
             "el flag {0} está encendido, y esta fecha de inicio lo apaga hasta el {1}: para hacer un cambio más tarde, prográmalo (con «Más tarde…» en el panel, o --at en la línea de comandos)"
     )
+    static let runsEarlier = Phrase(
+        en:
+            "change set {0} changes {1} first, at {2}: the differences and effects shown here start from the present state",
+        es:
+            "el conjunto de cambios {0} cambia {1} antes, el {2}: las diferencias y los efectos mostrados parten del estado actual"
+    )
     static let alreadyProposed = Phrase(
         en: "you already proposed this change: it is the same proposal, {0}",
         es: "ya propusiste este cambio: es la misma propuesta, {0}"

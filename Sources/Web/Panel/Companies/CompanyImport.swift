@@ -50,12 +50,16 @@ struct CompanyImport {
             sheet.problems.sorted { $0.row ?? 0 < $1.row ?? 0 }.prefix(SheetLimits.problemsMax)
         )
         guard !self.hasTooManyProblems else { return }
-        let skipped = self.skippedRows
+        let (skipped, regions) = (self.skippedRows, Set(known.map(\.region)))
         for entry in sheet.entries where !skipped.contains(entry.row) {
             let before = store.company(entry.id, of: organization)
-            let after = entry.changes.applied(
+            var after = entry.changes.applied(
                 to: before ?? Company(new: entry.id, of: organization)
             )
+            // Applications send a country's code, unless the organization uses its name already.
+            if !regions.contains(after.region), let country = Country.named(after.region) {
+                after.region = country.code
+            }
             if after == before {
                 self.unchangedCount += 1
             } else {
