@@ -94,7 +94,7 @@ extension FlagStore {
         }
     }
 
-    /// The row of a changed resource. A member's resource is a change of the member, so that erasing finds it.
+    /// The row of a changed resource; a member's resource is a change of the member, so that erasing finds it.
     private func history(
         from before: Resource?,
         to after: Resource?,

@@ -6952,10 +6952,10 @@ package struct OverviewRequest: Hashable, Sendable {
     package var organization: String
     /// Answer once the node has applied this.
     package var atLeast: Revision
-    /// The start of the period of `uptime`, rounded down to a day in UTC. Without it, 30 days
+    /// The start of the period of `uptime`, rounded down to a day in UTC; without it, 30 days
     /// ago.
     package var from: Timestamp?
-    /// The end of that period, rounded up to a day in UTC. Without it, now.
+    /// The end of that period, rounded up to a day in UTC; without it, now.
     package var to: Timestamp?
 
     package init(
