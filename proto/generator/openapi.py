@@ -463,7 +463,7 @@ EXPORT = written(
         parameter("at_least", "query", WHOLE, False, "Answer once the node has applied this."),
     ],
 )
-EXPORT["responses"]["200"]["content"] |= YAML
+EXPORT["responses"]["200"]["content"]["application/yaml"] = {"schema": OBJECT}
 BY_HAND: Paths = {
     **CHANGE_SETS,
     f"{IN_PLACE}/apply": {"post": APPLY},

@@ -90,6 +90,7 @@ def test_production_waits_for_a_person(team, assistant, requires_approvals):
     arguments, changes = json.loads(ARGUMENTS.replace("acme", team.name)), json.loads(RESULT)["changes"]
     preview = assistant.data("update_flag", **arguments, dry_run=True)
     assert [effect["kind"] for effect in preview.pop("effects")] == ["gain"]
+    assert all("no member can approve" in warning for warning in preview.pop("warnings", []))
     assert preview == {"outcome": "preview", "needs_approval": True, "changes": changes}
     assert assistant.data("list_proposals", environment=team.production)["proposals"] == []
     assert "proposal" in assistant.error("update_flag", **arguments, proposal=False)

@@ -161,17 +161,24 @@ def schedule(site):
     return json.loads(result.stdout)["change_set"]
 
 
-def finish(site, node, earlier, proposed, scheduled):
-    """Checks that the waiting sets run once, and that the abandoned one runs only when it is sent again."""
+def finish(site, node, earlier, proposed, scheduled, is_overdue=False):
+    """Checks that the waiting sets run once, and that the abandoned one runs only when it is sent again.
+
+    A set whose time passed before a restore raises an alert instead.
+    """
     decision = f"http://{site.nodes[node].web}/api/v1/environments/acme/production/proposals/{proposed}/decision"
     wait_until(lambda: site.http.post(decision, json={"approve": True}, timeout=60).status_code in (200, 409), 60)
-    wait_until(lambda: scheduled in [one["id"] for one in site.applied_sets(node)], 120)
+    if is_overdue:
+        wait_until(lambda: site.json("alert list")["alerts"], 120)
+    else:
+        wait_until(lambda: scheduled in [one["id"] for one in site.applied_sets(node)], 120)
     staged = site.json("apply -f staged.json -e acme/staging")
     assert len(staged["applied"]) == 30
-    assert [one["id"] for one in site.applied_sets(node)] == [*earlier, proposed, scheduled, staged["change_set"]]
-    for key in "proposed-1", "proposed-2", "scheduled-1", "scheduled-2":
+    waited = [proposed] if is_overdue else [proposed, scheduled]
+    assert [one["id"] for one in site.applied_sets(node)] == [*earlier, *waited, staged["change_set"]]
+    for key in ["proposed-1", "proposed-2", "scheduled-1", "scheduled-2"][: 2 * len(waited)]:
         assert len(site.json(f"flag history {key} --endpoints {site.nodes[node].client}")["history"]) == 1
-    assert site.json("alert list")["alerts"] == []
+    assert [f"set {scheduled}" in alert["message"] for alert in site.json("alert list")["alerts"]] == [True] * is_overdue
     assert site.json("cluster verify")["intact"]
 
 
@@ -199,7 +206,7 @@ def test_unfinished_sets_outlive_a_snapshot_and_a_restore(site):
     site.json(f"cluster restore saved --config {first.config}")
     assert {abandoned, proposed} <= unfinished_sets(first)
     site.open(first)
-    finish(site, 0, earlier, proposed, scheduled)
+    finish(site, 0, earlier, proposed, scheduled, is_overdue=True)
 
 
 @pytest.fixture(scope="module")

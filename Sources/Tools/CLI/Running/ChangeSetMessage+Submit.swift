@@ -60,13 +60,13 @@ extension ClusterSession {
         (try? await OrganizationTime.zone(of: organization, in: self)) ?? .utc
     }
 
-    /// The time zones of organizations, by ID; those that are unset or cannot be read are missing.
+    /// The time zones of organizations, by ID; one that is missing stands for UTC.
     func displayZones(of organizations: Set<String>) async -> [String: TimeZoneRules] {
-        guard let first = organizations.first,
-            let found = try? await self.client.tenancy(
-                organization: organizations.count == 1 ? first : ""
-            ).organizations
-        else { return [:] }
+        guard let first = organizations.first else { return [:] }
+        guard organizations.count > 1 else { return [first: await self.displayZone(of: first)] }
+        guard let found = try? await self.client.tenancy(organization: "").organizations else {
+            return [:]
+        }
         let shown = found.filter { organizations.contains($0.id) && !$0.timeZone.isEmpty }
         var zones: [String: TimeZoneRules] = [:]
         for (name, owners) in Dictionary(grouping: shown, by: \.timeZone) {

@@ -2653,7 +2653,7 @@ enum APIDocuments {
         },
         "application/yaml": {
         "schema": {
-        "type": "string"
+        "type": "object"
         }
         }
         }
