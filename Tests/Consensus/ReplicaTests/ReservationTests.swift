@@ -142,7 +142,12 @@ struct ReservationTests {
             self.cluster.write(1, WriteRequest(command: .tenancy(command)))
         }
         func applied(on id: UInt64) -> [ChangeSet] {
-            self.cluster.replica(id).store.changeSets(of: "acme").filter { $0.state == .applied }
+            if let job = self.cluster.nodes[NodeID(id)]?.applyJob.take() {
+                self.cluster.nodes[NodeID(id)]?.replica?.applied(job.performed())
+            }
+            return self.cluster.replica(id).store.changeSets(of: "acme").filter {
+                $0.state == .applied
+            }
         }
         self.cluster.run(20_000) { !applied(on: 1).isEmpty }
         let call = self.cluster.write(1, WriteRequest(command: .openSession))

@@ -209,7 +209,7 @@ def test_a_bad_query_is_rejected_at_the_start(cluster, expression, problem):
             assert response.status_code == 400 and re.search(f"guardrail 2 .*{problem}", response.text)
     panel, browser = f"http://{cluster.nodes[0].web}/panel", Client()
     browser.post(f"{panel}/sign-in", data={"token": flag.token(role="release_manager").token})
-    form = {"key": flag.key, "guardrail": expression, "test": "query", "limit": "1"}
+    form = {"key": flag.key, "plan": "custom", "rollout": "50", "guardrail": expression, "test": "query", "limit": "1"}
     review = browser.post(f"{panel}/{flag.place}/do/release-start", data=form, headers={"Accept-Language": "es"})
     assert re.search(f"guardrail 1 no se puede revisar.*{problem}", review.text)
 
