@@ -36,7 +36,8 @@ extension ExperimentWording {
         if experiment.isRelease, let text = self.headline(ofRelease: experiment, result) {
             return text
         }
-        let (leader, control) = (result.leader, experiment.plan.variations.first?.variation ?? "")
+        let leader = self.quoted(variation: result.leader)
+        let control = self.quoted(variation: experiment.plan.variations.first?.variation ?? "")
         let decide =
             experiment.isRunning ? self.say(" You can decide now.", " Ya puedes decidir.") : ""
         let wait = experiment.isRunning ? self.say(" Keep measuring.", " Sigue midiendo.") : ""
@@ -65,31 +66,19 @@ extension ExperimentWording {
             )
         case .guardrailBreached: self.say("A guardrail was breached.", "Se incumplió un guardrail.")
         case .ship:
-            self.say(
-                "\(self.quoted(variation: leader)) is better.",
-                "\(self.quoted(variation: leader)) es mejor."
-            ) + decide
+            self.say("\(leader) is better.", "\(leader) es mejor.") + decide
         case .promising:
-            self.say(
-                "\(self.quoted(variation: leader)) is ahead.",
-                "\(self.quoted(variation: leader)) lleva ventaja."
-            ) + wait
+            self.say("\(leader) is ahead.", "\(leader) lleva ventaja.") + wait
         case .keepControl:
-            self.say(
-                "The control \(self.quoted(variation: control)) is better.",
-                "El control \(self.quoted(variation: control)) es mejor."
-            )
+            self.say("The control \(control) is better.", "El control \(control) es mejor.")
                 + decide
         case .inconclusive:
             self.say(
                 "No improvement was found at the planned size.",
                 "No se encontró una mejora con el tamaño planificado."
             )
-        case .keepMeasuring where !leader.isEmpty:
-            self.say(
-                "\(self.quoted(variation: leader)) is probably the best.",
-                "\(self.quoted(variation: leader)) es probablemente la mejor."
-            )
+        case .keepMeasuring where !result.leader.isEmpty:
+            self.say("\(leader) is probably the best.", "\(leader) es probablemente la mejor.")
         case .keepMeasuring where experiment.lacksComparison:
             self.say(
                 "The result is unknown: a comparison is not possible.",
