@@ -438,7 +438,6 @@ CHANGE_SETS: Paths = {
     },
 }
 SWITCH: Schema = {"type": "boolean"}
-YAML = {"application/yaml": {"schema": TEXT}}
 APPLY = written(
     "applyFile",
     "Make the cluster match a YAML or JSON file, entirely or not at all.",
@@ -450,7 +449,7 @@ APPLY = written(
     ],
     OBJECT,
 )
-APPLY["requestBody"]["content"] |= YAML
+APPLY["requestBody"]["content"]["application/yaml"] = {"schema": TEXT}
 EXPORT = written(
     "exportFile",
     "The flags and segments of an environment as a file.",
