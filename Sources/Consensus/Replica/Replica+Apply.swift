@@ -72,7 +72,8 @@ extension Replica {
             (turn.applyJob, self.applying) = (job, (job, []))
             return
         }
-        let applied = self.store.apply(write.request.command, stamp: write.stamp(at: revision))
+        let request = write.request
+        let applied = self.store.apply(request.command, stamp: write.stamp(at: revision))
         self.follow(write, applied, at: revision)
     }
 
