@@ -102,7 +102,7 @@ import Testing
         )
         var connections = client.changes.makeAsyncIterator()
         var changes = client.changes.makeAsyncIterator()
-        await self.wait(for: home.endpoint, in: &connections)
+        // The event of the first connection can come before the iterators exist.
         // Changes from here on are told one by one: those before come with the snapshot.
         try await client.waitUntilReady()
         var revisions = [cluster.change("a")]
