@@ -38,4 +38,11 @@ struct PhraseTests {
         #expect(MemoryLayout<Phrase>.size == MemoryLayout<Int>.size)
         #expect(MemoryLayout<FlagsError>.size <= 3 * MemoryLayout<Int>.size)
     }
+
+    @Test func theSpanishArticleJoinsAPrepositionUnlessAUserWroteIt() {
+        let depends = Phrase(en: "it depends on {0}", es: "depende de {0}")
+        let flag = Phrase(en: "flag {0}", es: "el flag {0}")
+        #expect(depends(flag("x")).text(in: .spanish) == "depende del flag x")
+        #expect(depends("el dorado").text(in: .spanish) == "depende de el dorado")
+    }
 }

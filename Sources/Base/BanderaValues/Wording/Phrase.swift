@@ -73,7 +73,9 @@ package struct Phrase: Sendable {
         case .filled(let entry, let arguments):
             let texts = arguments.compactMap { $0[language] }
             guard texts.count == arguments.count else { return nil }
-            return Self.filling(entry.text[language], with: texts)
+            return Self.filling(entry.text[language], with: texts) {
+                language != .english && arguments[$0].id != nil
+            }
         }
     }
 
@@ -81,7 +83,13 @@ package struct Phrase: Sendable {
     package func text(in language: Language) -> String { self[language] ?? self.english }
 
     /// Replaces the placeholders in one pass, so that braces in an argument are left alone.
-    private static func filling(_ template: String, with arguments: [String]) -> String {
+    ///
+    /// - Parameter isSpanish: whether an argument is a phrase whose `el` joins a `de` or an `a` before it.
+    private static func filling(
+        _ template: String,
+        with arguments: [String],
+        isSpanish: (Int) -> Bool
+    ) -> String {
         let bytes = Array(template.utf8)
         var text: [UInt8] = []
         var position = 0
@@ -91,7 +99,11 @@ package struct Phrase: Sendable {
                 case let index = Int(bytes[position + 1] &- UInt8(ascii: "0")),
                 index < arguments.count
             {
-                text += arguments[index].utf8
+                let isJoined =
+                    isSpanish(index) && arguments[index].hasPrefix("el ")
+                    && [" de ", " a "].contains { text.suffix($0.count).elementsEqual($0.utf8) }
+                if isJoined { text.removeLast() }
+                text += arguments[index].utf8.dropFirst(isJoined ? 1 : 0)
                 position += 3
             } else {
                 text.append(bytes[position])
