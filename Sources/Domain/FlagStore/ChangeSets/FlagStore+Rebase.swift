@@ -40,8 +40,7 @@ extension FlagStore {
     }
 
     /// A command that makes the same edit in this state as in `before`; throws if its result is invalid.
-    private func rebased(_ command: Command, since before: FlagStore) throws(FlagsError) -> Command
-    {
+    func rebased(_ command: Command, since before: FlagStore) throws(FlagsError) -> Command {
         switch command {
         case .updateFlag(let environment, let key, var patch):
             guard let base = before.flag(environment, key)?.flag,

@@ -39,6 +39,12 @@ extension FlagStore {
                 set.at.map { .scheduledSet(id, set.author, show($0)) }
                 ?? .proposedSet(id, set.author)
             if let mine = change.at, let theirs = set.at {
+                // Only an approved set can prepare the way for another.
+                if let conflict = conflicts[id], mine < theirs, change.proposer == nil,
+                    set.state == .proposed || set.isApproved
+                {
+                    return .stopsSchedule(name, conflict.object)
+                }
                 guard let object = own.sharedObject(with: claims, among: FlagPatch.lists) else {
                     return nil
                 }

@@ -9,8 +9,8 @@ internal import TimeZones
 package struct ChangeSetPlan: Sendable {
     package let organization: String
     package let draft: ChangeDraft
-    /// The state that the plan starts from.
-    package let before: FlagStore
+    /// The state that the plan starts from; for a schedule, that after the earlier ones of its objects.
+    package private(set) var before: FlagStore
     /// The state after all changes, as if they were approved.
     package private(set) var after: FlagStore
     /// The time for which it is scheduled.
@@ -26,6 +26,8 @@ package struct ChangeSetPlan: Sendable {
     package private(set) var environmentToAsk: EnvironmentID?
     /// The objects of the parts so far.
     private var changed: Set<ChangedObject> = []
+    /// Whether `before` includes earlier schedules.
+    private var anticipates = false
 
     /// Plans a draft; throws the refusal of the first change that would fail.
     package init(
@@ -43,7 +45,9 @@ package struct ChangeSetPlan: Sendable {
         }
         let stamp = WriteRequest(command: .openSession, reason: terms.reason)
             .stamp(after: context.store, by: context.caller, at: context.now)
-        var run = ChangeSetRun(draft.writes.count, of: organization, on: context.store, stamp)
+        let text = { context.store.text($0, of: organization, context.timeZone) }
+        if let schedule { self.anticipate(until: schedule, in: context, show: text) }
+        var run = ChangeSetRun(draft.writes.count, of: organization, on: self.before, stamp)
         var effects: [Effect] = []
         for (write, count) in draft.writes.combiningOverrides() {
             effects += try self.add(write, to: &run, in: context)
@@ -51,12 +55,7 @@ package struct ChangeSetPlan: Sendable {
         }
         (self.after, self.environmentToAsk) = (run.store, run.environmentToAsk)
         self.at = schedule?.time(repeating: self.parts, of: organization, in: context)
-        let text = { context.store.text($0, of: organization, context.timeZone) }
-        self.impact = run.store.impact(
-            of: effects,
-            since: context.store,
-            at: self.at ?? context.now
-        )
+        self.impact = run.store.impact(of: effects, since: self.before, at: self.at ?? context.now)
         let asked = draft.writes.map { ChangePart($0.command, basedOn: $0.basedOn) }
         var intended = IntendedChange(asked, effects: effects)
         (intended.at, intended.source) = (self.at, draft.source)
@@ -66,7 +65,6 @@ package struct ChangeSetPlan: Sendable {
             in: organization,
             show: text
         )
-        self.warnings += self.earlierScheduleWarnings(show: text)
         if terms.isProposal, !self.parts.isEmpty {
             self.warnings += self.before.approverWarnings(
                 for: context.caller,
@@ -93,9 +91,7 @@ package struct ChangeSetPlan: Sendable {
 
     /// The changed objects that an answer lists.
     func listed(_ terms: ChangeTerms) -> ArraySlice<ChangedObjects.Item> {
-        self.objects.items.prefix(
-            terms.listed == 0 ? ServiceLimits.listedChanges : Int(terms.listed)
-        )
+        self.objects.items.prefix(terms.listedCount)
     }
 
     /// The environment that lists its proposal and its alert; `nil` if the organization has none.
@@ -133,7 +129,11 @@ package struct ChangeSetPlan: Sendable {
         )
         let effects: [Effect]
         do throws(Refusal) {
-            effects = try run.apply(part)
+            effects = try run.apply(
+                self.anticipates
+                    ? self.before.anticipating(part, source: self.draft.source, from: context.store)
+                    : part
+            )
         } catch {
             throw Status(error, to: context.caller.authority, in: context.store)
         }
@@ -164,18 +164,36 @@ package struct ChangeSetPlan: Sendable {
 }
 
 extension ChangeSetPlan {
-    /// Warnings about scheduled sets that change the same objects first: the plan starts from the present state.
-    fileprivate func earlierScheduleWarnings(show: (Timestamp) -> String) -> [Phrase] {
-        guard let at = self.at else { return [] }
-        return self.before.changeSets(of: self.organization).reversed().compactMap { set in
-            guard set.isWaiting, set.conflict == nil, let time = set.at, time <= at,
-                let parts = self.before.changeSet(set.id, of: self.organization)?.parts,
-                let object = parts.lazy.map(\.object).first(where: self.changed.contains),
-                time < at || !parts.elementsEqual(self.parts, by: { $0.command == $1.command })
-            else { return nil }
-            return .runsEarlier(set.id, object.subject, show(time))
+    /// Starts the plan from the results of the schedules that change the same objects first, and says so.
+    fileprivate mutating func anticipate(
+        until schedule: ScheduledTime,
+        in context: PlanningContext,
+        show: (Timestamp) -> String
+    ) {
+        let store = context.store
+        let parts = self.draft.writes.map { ChangePart($0.command) }.filter(\.isAllowed)
+        let objects = Set(parts.map(\.object))
+        for stored in store.changeSets(
+            of: self.organization,
+            changing: objects,
+            until: schedule.time
+        ) {
+            // A repeated request must not build on itself.
+            guard let at = stored.set.at,
+                !schedule.isNear(at) || stored.set.author != context.caller.actor
+                    || Set(stored.parts.map(\.object)) != objects,
+                let object = stored.parts.lazy.map(\.object).first(where: objects.contains),
+                let later = self.before.anticipating(stored, from: store)
+            else { continue }
+            (self.before, self.anticipates) = (later, true)
+            self.warnings.append(.runsEarlier(stored.set.id, object.subject, show(at)))
         }
     }
+}
+
+extension ChangeTerms {
+    /// The number of changes that an answer lists at most.
+    var listedCount: Int { self.listed == 0 ? ServiceLimits.listedChanges : Int(self.listed) }
 }
 
 extension PlanningContext {

@@ -36,6 +36,11 @@ struct ScheduledTime {
         self.tolerance = min(duration / 10, ServiceLimits.repeatedScheduleMillisecondsMax)
     }
 
+    /// Whether a set for `earlier` can be from the same request.
+    func isNear(_ earlier: Timestamp) -> Bool {
+        (0...self.tolerance).contains(self.time.milliseconds(since: earlier))
+    }
+
     /// The time of the caller's waiting set with the same parts, if this request repeats it; otherwise its own.
     func time(
         repeating parts: [ChangePart],
@@ -46,7 +51,7 @@ struct ScheduledTime {
         let earlier = context.store.changeSets(of: organization).first { set in
             guard let at = set.at, set.isWaiting, set.conflict == nil,
                 set.author == context.caller.actor, set.count == parts.count,
-                (0...self.tolerance).contains(self.time.milliseconds(since: at)),
+                self.isNear(at),
                 let stored = context.store.changeSet(set.id, of: organization)
             else { return false }
             return stored.parts.elementsEqual(parts) { $0.command == $1.command }

@@ -10,9 +10,9 @@ extension Phrase {
     )
     static let runsEarlier = Phrase(
         en:
-            "change set {0} changes {1} first, at {2}: the differences and effects shown here start from the present state",
+            "change set {0} changes {1} first, at {2}: the differences and effects shown here assume that it runs",
         es:
-            "el conjunto de cambios {0} cambia {1} antes, el {2}: las diferencias y los efectos mostrados parten del estado actual"
+            "el conjunto de cambios {0} cambia {1} antes, el {2}: las diferencias y los efectos mostrados suponen que se ejecuta"
     )
     static let alreadyProposed = Phrase(
         en: "you already proposed this change: it is the same proposal, {0}",
