@@ -98,7 +98,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases BanderaTLS
             BanderaUsage BanderaWire Declarative Experiments FlagStore Flags Ledger Notifications
-            PeerProtocol Raft Replica TimeZones
+            PeerProtocol Raft Replica Spreadsheets TimeZones
             """
         ),
         library(
@@ -330,7 +330,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             """
             ArgumentParser BanderaChecksum BanderaClient BanderaClientProtocol BanderaReleases
             BanderaTLS BanderaValues BanderaWire CLI Declarative Drills FlagStore Flags LocalCluster
-            PropertyTestKit RepositoryTestKit Service
+            PropertyTestKit RepositoryTestKit Service TimeZones
             """
         ),
         tests("LinearizabilityTests", "Linearizability RepositoryTestKit"),

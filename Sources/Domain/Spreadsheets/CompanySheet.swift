@@ -158,6 +158,15 @@ package struct CompanySheet: Sendable {
         }
     }
 
+    /// Reads the table again with other regions; call it before `resolve`.
+    package mutating func replaceRegions(by replacement: (String) -> String) {
+        let (_, uses, decimalSign) = self.source
+        var sheet = self.source.sheet
+        guard let index = uses.firstIndex(of: .region) else { return }
+        sheet.replace(column: index, by: replacement)
+        self = CompanySheet(sheet, uses: uses, decimalSign: decimalSign)
+    }
+
     /// Adapts plans, and the names and types of attributes, to those of an organization.
     package mutating func resolve(plans: [Plan], companies: some Collection<Company>) {
         var kinds: [String: Set<Value.Kind?>] = [:]

@@ -12,7 +12,9 @@ extension Sheet {
             guard error.row == nil, let first = self.widestRow(try SheetText.utf8(bytes)).first
             else { throw error }
             let anchor = columns.first { $0.isNamed(first) } ?? SheetColumn("", first)
-            return try Sheet(bytes, columns: [anchor] + columns)
+            if let sheet = try? Sheet(bytes, columns: [anchor] + columns) { return sheet }
+            // In `Company;Name`, both headings can mean the name, so the first is the ID.
+            return try Sheet(bytes, columns: [SheetColumn(columns[0].name, first)] + columns)
         }
     }
 

@@ -24,7 +24,7 @@ package struct Sheet: Sendable {
     /// One for each column that has a heading or a text.
     package let headings: [Heading]
     /// Each with a cell for every heading.
-    package let rows: [SheetRow]
+    package private(set) var rows: [SheetRow]
 
     static let separators = Array(",;\t|".utf8)
 
@@ -58,6 +58,15 @@ package struct Sheet: Sendable {
         }
         self.headings = headings
         self.rows = rows
+    }
+
+    /// Replaces the cells of a column.
+    mutating func replace(column index: Int, by replacement: (String) -> String) {
+        self.rows = self.rows.map { row in
+            var cells = row.cells
+            cells[index] = replacement(cells[index])
+            return SheetRow(number: row.number, cells: cells)
+        }
     }
 
     /// The headings in a row; `nil` if it is no header.

@@ -80,4 +80,7 @@ package enum ServiceLimits {
     static let levelsExpiryMilliseconds: UInt64 = 8_000
     /// The time within which the same changes with the same duration are a repeated request.
     static let repeatedScheduleMillisecondsMax: Int64 = 300_000
+
+    /// Plans that an import of companies creates.
+    static let importPlansMax = 20
 }

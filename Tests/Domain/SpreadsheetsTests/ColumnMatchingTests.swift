@@ -10,6 +10,12 @@ struct ColumnMatchingTests {
         )
     }
 
+    @Test func theFirstOfTwoNamesIsTheID() throws {
+        let bytes = Array("Empresa;Nombre\na;Peña\n".utf8)
+        let table = try Sheet.guessingHeader(bytes, columns: CompanySheet.columns)
+        #expect(table.suggestedUses == [.id, .name])
+    }
+
     @Test func aHeaderWithoutAKnownIDIsFoundBelowATitle() throws {
         let table = try self.table()
         #expect(table.headings.map { CompanyColumn($0) } == [.attribute, .name, .attribute])

@@ -39,60 +39,26 @@ struct CompanyImport {
         store.visitCompanies(of: organization) { known.append($0) }
         var sheet = CompanySheet(table, uses: uses, decimalSign: decimalSign)
         let plans = store.plans(of: organization)
-        self.missingPlans = Self.plans(
-            named: sheet.entries.compactMap(\.changes.plan),
-            besides: plans,
-            of: organization
-        )
+        sheet.useCountryCodes(except: Set(known.map(\.region)))
+        self.missingPlans = sheet.plans(besides: plans, of: organization)
         sheet.resolve(plans: plans + (createsPlans ? self.missingPlans : []), companies: known)
         self.types = sheet.types
         self.problems = Array(
             sheet.problems.sorted { $0.row ?? 0 < $1.row ?? 0 }.prefix(SheetLimits.problemsMax)
         )
         guard !self.hasTooManyProblems else { return }
-        let (skipped, regions) = (self.skippedRows, Set(known.map(\.region)))
+        let skipped = self.skippedRows
         for entry in sheet.entries where !skipped.contains(entry.row) {
             let before = store.company(entry.id, of: organization)
-            var after = entry.changes.applied(
+            let after = entry.changes.applied(
                 to: before ?? Company(new: entry.id, of: organization)
             )
-            // Applications send a country's code, unless the organization uses its name already.
-            if !regions.contains(after.region), let country = Country.named(after.region) {
-                after.region = country.code
-            }
             if after == before {
                 self.unchangedCount += 1
             } else {
                 self.items.append(Item(row: entry.row, before: before, after: after))
             }
         }
-    }
-
-    /// A plan for each new name; its ID is the name, as far as IDs allow.
-    private static func plans(
-        named names: [String],
-        besides known: [Plan],
-        of organization: String
-    ) -> [Plan] {
-        let isAlphanumeric = { (byte: UInt8) in
-            (0x61...0x7A).contains(byte) || (0x30...0x39).contains(byte)
-        }
-        let words = { (name: String) in TextSearch.folded(name).split { !isAlphanumeric($0) } }
-        var seen = Set(
-            (known.flatMap { [$0.id, $0.name] } + [""]).map { Array(words($0).joined()) }
-        )
-        var plans: [Plan] = []
-        for name in names where seen.insert(Array(words(name).joined())).inserted {
-            guard plans.count < PanelLimits.importPlansMax else { return [] }
-            var plan = Plan(organization: organization, id: name, name: name)
-            if (try? plan.validate()) == nil {
-                plan.id = words(name).map { String(decoding: $0, as: UTF8.self) }.joined(
-                    separator: "_"
-                )
-            }
-            if (try? plan.validate()) != nil { plans.append(plan) }
-        }
-        return plans
     }
 
     /// The plans to create before the companies.

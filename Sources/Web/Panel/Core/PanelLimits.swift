@@ -34,8 +34,6 @@ enum PanelLimits {
     /// Test users that a browser keeps, and the bytes of their cookie.
     static let testUsersMax = 5
     static let testUserBytesMax = 3_000
-    /// Plans that an import of companies creates.
-    static let importPlansMax = 20
 
     /// Rows of usage, and of the history, that one figure is computed from.
     static let usageRowsMax = 1_000_000

@@ -3,6 +3,7 @@ internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Declarative
 internal import Flags
+internal import Service
 internal import Spreadsheets
 
 /// The command `bandera company import`.
@@ -68,6 +69,12 @@ struct CompanyImportCommand: AsyncParsableCommand {
     )
     var decimalSign: String?
 
+    @ArgumentParser.Flag(help: "Create the plans that the file names and the organization lacks.")
+    var createPlans = false
+
+    @ArgumentParser.Flag(help: "Store countries in the column region by their codes: México as MX.")
+    var countryCodes = false
+
     @ArgumentParser.Flag(
         help: "Print every change, also if there are more than \(ProgramLimits.changesPrintedMax)."
     )
@@ -79,13 +86,16 @@ struct CompanyImportCommand: AsyncParsableCommand {
 
     func run() async throws {
         var sheet = try self.sheet()
+        if self.countryCodes { sheet.useCountryCodes() }
         let doing = Texts.cannot("import", self.file)
         try await ClusterSession.run(self.connection, doing: doing, limiting: .bulk) { session in
             let owner = try self.owner.id(session.settings)
             var desired = DesiredState()
             desired.companies = sheet.entries.map { Company(new: $0.id, of: owner) }
             let current = try await CurrentState(for: desired, from: session.client)
-            sheet.resolve(plans: Array(current.plans.values), companies: current.companies.values)
+            let plans = Array(current.plans.values)
+            if self.createPlans { desired.plans = sheet.plans(besides: plans, of: owner) }
+            sheet.resolve(plans: plans + desired.plans, companies: current.companies.values)
             try self.check(sheet)
             Self.printTypes(of: sheet)
             desired.companies = sheet.entries.map { entry in
@@ -149,7 +159,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
             "\(self.file) has errors; nothing was changed\(lines)",
             next:
                 "correct these rows and import the file again; --ignore leaves out a column, --text "
-                + "reads one as text"
+                + "reads one as text, --create-plans adds missing plans, --country-codes reads México as MX"
         )
     }
 }
