@@ -19,7 +19,8 @@ extension WriteRequest {
         on store: inout FlagStore,
         by caller: Caller,
         at now: Timestamp,
-        clients: ClientLevels?
+        clients: ClientLevels?,
+        show: (Timestamp) -> String
     ) throws(Status) -> WriteRehearsal {
         let warnings = self.warnings(in: store, at: now, clients: clients)
         let canConflict =
@@ -48,7 +49,7 @@ extension WriteRequest {
         let conflicts = before?.warnings(
             about: IntendedChange([ChangePart(self.command)], effects: applied.effects),
             in: self.command.organization,
-            show: \.rfc3339
+            show: show
         )
         return WriteRehearsal(
             previews: applied.effects.compactMap { WritePreview($0) },

@@ -159,6 +159,8 @@ def test_a_change_is_scheduled_in_the_time_zone_of_the_organization(tenant, read
     expect(ana.main.locator("#coming")).to_contain_text(f"Mar 1, {NEXT_YEAR}, 09:00 (America/Bogota)")
     expect(ana.main.locator("#timeline")).to_contain_text("Scheduled")
     ana.check("state-coming")
+    ana.open(f"playground?flag=search&user=u&at={NEXT_YEAR}-04-01T00:00")
+    expect(ana.main.locator("#explanation")).to_contain_text("does not include the changes that are scheduled")
     ana.open("flags/search")
     expect(ana.main.locator("#coming ins")).to_have_text("100 %")
     ana.check("state-flag-coming")

@@ -313,6 +313,13 @@ def test_numbers_are_never_changed_silently(tenant, reader):
         assert ana.page.request.post(f"{ana.root}/do/flag-create", form=form).status == 400
 
 
+def test_a_point_before_three_digits_is_ambiguous_in_spanish(tenant, reader):
+    ana = reader(tenant.name, locale="es-CO").open("flags")
+    form = {"key": "limit", "type": "number", "on": "1.500", "off": "0"}
+    answer = ana.page.request.post(f"{ana.root}/do/flag-create", form=form, headers={"Accept-Language": "es"})
+    assert answer.status == 400 and "escribe 1500 o 1.5" in answer.text()
+
+
 def test_the_save_bar_leaves_the_slider_visible(tenant, reader):
     tenant.create_flag("search", rollout_percentage=10)
     ana = reader(tenant.name).open("flags/search")

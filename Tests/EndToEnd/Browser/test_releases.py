@@ -46,6 +46,15 @@ def test_a_change_waits_for_approval(tenant, reader):
     assert tenant.flag("search")["enabled"] is False
 
 
+def test_emergency_rollback_takes_the_name_of_a_flag(tenant, reader):
+    tenant.create_flag("search", name="Búsqueda nueva")
+    tenant.create_flag("other", name="Búsqueda nueva 2")
+    ana = reader(tenant.name).open("flags")
+    form = {"key": "busqueda nueva", "_reason": "it fails"}
+    assert ana.page.request.post(f"{ana.root}/do/emergency-rollback", form=form).ok
+    assert [tenant.flag(key)["status"] for key in ("search", "other")] == ["rolled_back", "active"]
+
+
 def test_emergency_rollback_while_the_leader_is_killed(tenant, reader):
     tenant.create_flag("search")
     doomed = leader()

@@ -66,10 +66,21 @@ extension CallerView {
     }
 
     /// Applies a write to this view alone, with the caller's permissions.
-    package mutating func rehearse(_ write: WriteRequest) throws(Status) -> WriteRehearsal {
+    ///
+    /// - Parameter show: writes the times in warnings.
+    package mutating func rehearse(
+        _ write: WriteRequest,
+        show: (Timestamp) -> String = { $0.rfc3339 }
+    ) throws(Status) -> WriteRehearsal {
         try write.checkCommand(at: self.format)
         return try (write.completed(on: self.store) ?? write)
-            .rehearse(on: &self.store, by: self.caller, at: self.now, clients: self.clientLevels)
+            .rehearse(
+                on: &self.store,
+                by: self.caller,
+                at: self.now,
+                clients: self.clientLevels,
+                show: show
+            )
     }
 
     /// The plan of a request, with the caller's permissions, and the view after it.

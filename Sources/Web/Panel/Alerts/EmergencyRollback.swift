@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import Flags
 internal import Markup
+internal import Service
 
 /// Turns a flag off everywhere; typing or picking its key is the confirmation.
 struct EmergencyRollbackAction: PanelAction {
@@ -9,7 +10,7 @@ struct EmergencyRollbackAction: PanelAction {
     let context: PanelContext
 
     func change(_ form: PanelForm) throws -> PanelChange {
-        let flag = try self.flag(named: form["key"])
+        let flag = try self.flag(typed: form["key"])
         return PanelChange(
             title: self.say("\(flag.key) was rolled back", "\(flag.key) fue revertido"),
             verb: "",
@@ -17,6 +18,16 @@ struct EmergencyRollbackAction: PanelAction {
             destination: { self.link(.alerts, $0.description) },
             isImmediate: true
         )
+    }
+
+    /// The flag with a key, or else the only one with that name.
+    private func flag(typed text: String) throws -> Flag {
+        if let flag = self.store.flag(self.environment, FlagKey(text)) { return flag }
+        let name = TextSearch.folded(text)
+        let named = FlagSelection(self.context) { $0 == "q" ? text : "" }.keys
+            .compactMap { self.store.flag(self.environment, $0) }
+            .filter { !name.isEmpty && TextSearch.folded($0.name) == name }
+        return try named.count == 1 ? named[0] : self.flag(named: text)
     }
 
     /// The form, for the dialog of every page and for a page of its own.

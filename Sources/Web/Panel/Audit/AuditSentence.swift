@@ -31,7 +31,7 @@ struct AuditSentence: PanelView {
     var linked: HTML {
         let lead = self.lead
         guard let link = lead.objectLink else { return self.bare }
-        return lead.sentence("<a href=\"\(link)\">\(lead.object)</a>")
+        return self.noting(lead.sentence("<a href=\"\(link)\">\(lead.object)</a>"))
     }
 
     /// The sentence for places that cannot contain a link.
@@ -40,7 +40,13 @@ struct AuditSentence: PanelView {
     /// The sentence without the reason.
     var bare: HTML {
         let lead = self.lead
-        return lead.sentence("<b>\(lead.object)</b>")
+        return self.noting(lead.sentence("<b>\(lead.object)</b>"))
+    }
+
+    /// Adds that the author did not act at the time of the row.
+    private func noting(_ sentence: HTML) -> HTML {
+        guard self.changeSet?.state == .applied, self.changeSet?.at != nil else { return sentence }
+        return "\(sentence), \(self.say("as scheduled", "según lo programado"))"
     }
 
     /// The sentence of the part that says more than its plain set does, or else this one.

@@ -3,6 +3,7 @@ internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Service
+internal import TimeZones
 
 /// The effects of writes, found by applying them to a copy of the caller's view.
 struct DryRun {
@@ -50,7 +51,7 @@ struct DryRun {
             try Task.checkCancellation()
             // The limits of the wire protocol apply to forms, too.
             _ = try WriteRequest.decode(write.encode())
-            let trial = try self.store.rehearse(write)
+            let trial = try self.store.rehearse(write) { context.organizationFormat.zone.text($0) }
             guard !trial.previews.isEmpty else { continue }
             write.isProposal = trial.needsApproval
             self.writes.append(write)

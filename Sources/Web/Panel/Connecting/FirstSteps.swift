@@ -88,7 +88,7 @@ struct FirstSteps: PanelView {
 
     private func flagSteps(in environments: [EnvironmentID]) -> [Step] {
         let found = ([self.environment] + environments).lazy.compactMap { id in
-            FlagFilter(self.context.moved(to: id)) { _ in "" }.keys.first.map {
+            FlagSelection(self.context.moved(to: id)) { _ in "" }.keys.first.map {
                 PanelAddress(id, .flags, [$0.rawValue, "connect"]).link
             }
         }.first

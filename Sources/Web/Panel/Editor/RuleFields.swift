@@ -109,6 +109,9 @@ struct RuleFields: PanelView {
             clause.values =
                 Self.takesTexts(clause) && !form.has("typed")
                 ? form.texts("values").map(Value.string) : form.lines("values").map(ValueText.value)
+            if comparison.rawValue.hasPrefix("number_") {
+                try form.lines("values").forEach(self.checkIsUnambiguous)
+            }
             if comparison.rawValue.hasPrefix("number_"),
                 case .string(let text) = clause.values.first(where: { $0.kind == .string })
             {

@@ -63,6 +63,7 @@ struct ValueFields: PanelView {
 
     private func value(_ text: String, kind: Value.Kind) throws -> Value {
         if kind == .string { return .string(text) }
+        if kind == .number { try self.checkIsUnambiguous(text) }
         let isJSON = kind == .object && !text.trimmed.isEmpty
         let value = isJSON ? try ValueText.json(text) : ValueText.value(text)
         if value.kind == kind { return value }

@@ -44,7 +44,7 @@ struct FlagBulkAction: PanelAction {
     let context: PanelContext
 
     /// The controls; the first button is the one that Enter presses.
-    func bar(for found: FlagFilter, isArchived: Bool) -> HTML {
+    func bar(for found: FlagSelection, isArchived: Bool) -> HTML {
         let (percentage, tag) = (
             self.say("Percentage", "Porcentaje"), self.say("Add a tag", "Agregar etiqueta")
         )
@@ -67,7 +67,7 @@ struct FlagBulkAction: PanelAction {
     }
 
     /// The choice of the flags on all pages; it carries the filters, and their latest change.
-    private func selectAll(_ found: FlagFilter) -> HTML {
+    private func selectAll(_ found: FlagSelection) -> HTML {
         guard found.keys.count > PanelLimits.rowsMax else { return "" }
         let (all, limit) = (
             self.format.whole(found.keys.count), self.format.whole(PanelLimits.bulkFlagsMax)
@@ -81,7 +81,7 @@ struct FlagBulkAction: PanelAction {
         return """
             <label><input type="checkbox" name="all" value="\(found.revision.description)" data-total="\(all)"> \
             \(self.say("Select all \(all) that match", "Seleccionar los \(all) que coinciden"))</label>\
-            \(HTML.hidden(FlagFilter.parameters.map { ("filter-\($0)", self.context.parameter($0)) }))
+            \(HTML.hidden(FlagSelection.parameters.map { ("filter-\($0)", self.context.parameter($0)) }))
             """
     }
 
@@ -91,7 +91,9 @@ struct FlagBulkAction: PanelAction {
         if form.has("all") {
             let parameter = { (name: String) in form.all("filter-\(name)").last ?? "" }
             let stale = try await StaleFlagList(self.context, parameter: parameter).flags
-            keys = FlagFilter(self.context, stale: stale, parameter: parameter).keys.map(\.rawValue)
+            keys = FlagSelection(self.context, stale: stale, parameter: parameter).keys.map(
+                \.rawValue
+            )
         }
         guard keys.count <= PanelLimits.bulkFlagsMax else {
             let limit = self.format.whole(PanelLimits.bulkFlagsMax)

@@ -8,14 +8,14 @@ internal import Service
 struct FlagsPage: PanelPage {
     let context: PanelContext
     private let stale: StaleFlagList
-    private let found: FlagFilter
+    private let found: FlagSelection
     private let pagination: Pagination
     private let sparklines: FlagSparklines
 
     init(_ context: PanelContext) async throws {
         self.context = context
         self.stale = try await StaleFlagList(context, parameter: context.parameter)
-        self.found = FlagFilter(context, stale: self.stale.flags, parameter: context.parameter)
+        self.found = FlagSelection(context, stale: self.stale.flags, parameter: context.parameter)
         self.pagination = Pagination(context, total: self.found.keys.count)
         self.sparklines = await FlagSparklines(
             context,
@@ -81,14 +81,17 @@ struct FlagsPage: PanelPage {
         let states =
             [("", self.say("All", "Todos"))]
             + FlagStatus.allCases.map { ($0.rawValue, self.flagWords.name($0)) }
-            + [(FlagFilter.archived, self.say("Archived", "Archivado"))]
+            + [(FlagSelection.archived, self.say("Archived", "Archivado"))]
         var tabs = states.map { state, name -> (String, HTML) in
             (state, "\(name) <small>\(self.format.whole(self.found.counts[state] ?? 0))</small>")
         }
         // Finding stale flags is slow, so only their own tab counts them.
         let number: HTML = " <small>\(self.format.whole(self.found.keys.count))</small>"
         tabs.append(
-            (FlagFilter.stale, "\(self.say("Stale", "Obsoleto"))\(if: self.stale.isShown, number)")
+            (
+                FlagSelection.stale,
+                "\(self.say("Stale", "Obsoleto"))\(if: self.stale.isShown, number)"
+            )
         )
         let placeholder = self.say(
             "Key, name, tag or owner",

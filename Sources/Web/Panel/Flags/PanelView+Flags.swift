@@ -96,6 +96,23 @@ extension PanelView {
         )
     }
 
+    /// Refuses `1.500` in Spanish, where the point often separates thousands.
+    func checkIsUnambiguous(_ text: String) throws {
+        let parts = text.trimmed.split(separator: ".")
+        // The panel itself never writes a number with a last zero.
+        guard self.format.language != .english, parts.count == 2, parts[1].count == 3,
+            parts[1].last == "0", let whole = Int(parts[0]), (1...999).contains(whole.magnitude),
+            let number = Double(text.trimmed)
+        else { return }
+        let (large, small) = (parts.joined(), Value.number(number).json)
+        throw InputError(
+            self.say(
+                "“\(text)” is ambiguous: write \(large) or \(small).",
+                "«\(text)» es ambiguo: escribe \(large) o \(small)."
+            )
+        )
+    }
+
     /// Reads a percentage: `25`, `12,5 %`.
     func percentage(_ text: String) throws -> RolloutPercentage {
         let number = String(text.filter { $0 != "%" }.map { $0 == "," ? "." : $0 }).trimmed
@@ -108,6 +125,16 @@ extension PanelView {
             )
         }
         return percentage
+    }
+}
+
+extension FlagSelection {
+    /// The flags that the parameters of the page's address select.
+    init(_ context: PanelContext) { self.init(context, parameter: context.parameter) }
+
+    init(_ context: PanelContext, stale: [FlagKey: StaleFlag] = [:], parameter: (String) -> String)
+    {
+        self.init(context.store.view(of: context.environment), stale: stale, parameter: parameter)
     }
 }
 

@@ -15,7 +15,7 @@ struct StaleFlagList: PanelView {
 
     init(_ context: PanelContext, parameter: (String) -> String) async throws {
         self.context = context
-        self.isShown = parameter("state") == FlagFilter.stale
+        self.isShown = parameter("state") == FlagSelection.stale
         self.days = UInt16(parameter("days")).map { UInt32($0) } ?? Self.usualDays
         var request = StaleFlagsRequest(environment: context.environment, days: self.days)
         while self.isShown {

@@ -52,7 +52,8 @@ struct SearchPage: PanelPage {
     private var flags: [Entry] {
         let exact = FlagKey(self.context.parameter("q").trimmed)
         let keys =
-            [exact] + FlagFilter(self.context).keys.prefix(Self.entriesMax).filter { $0 != exact }
+            [exact]
+            + FlagSelection(self.context).keys.prefix(Self.entriesMax).filter { $0 != exact }
         return keys.compactMap { self.store.flag(self.environment, $0) }.map { flag in
             let note = "\(self.flagWords.stateName(flag)), \(self.flagWords.percent(flag.rollout))"
             return (

@@ -136,7 +136,7 @@ struct CreateTokenAction: PanelAction {
         }
         guard token.role == .serverSDK else { return "" }
         let context = self.context.moved(to: id)
-        let key = flag.isEmpty ? FlagFilter(context) { _ in "" }.keys.first : FlagKey(flag)
+        let key = flag.isEmpty ? FlagSelection(context) { _ in "" }.keys.first : FlagKey(flag)
         guard let found = key.flatMap({ self.store.flag(id, $0) }) else { return "" }
         return await ConnectionGuide(context, flag: found).result(for: token.id)
     }

@@ -11,6 +11,8 @@ struct ExplanationView: PanelView {
     private var answer: (flag: Flag, evaluation: Evaluation, steps: [StepWords])?
     private var hints: [ContextHint] = []
     private var failure: HTML = ""
+    /// Whether a scheduled change comes before the moment.
+    private var omitsSchedule = false
 
     init(_ context: PanelContext, key: String) async {
         self.context = context
@@ -28,6 +30,10 @@ struct ExplanationView: PanelView {
                     ? nil : try WrittenTime(parsing: at).moment(in: context.format.zone)
             )
             let response = try await context.ask(request)
+            if let time = request.time {
+                let coming = ComingChanges(context, of: flag.key).sets
+                self.omitsSchedule = coming.contains { $0.at ?? time <= time }
+            }
             var rules = 0
             let steps = (response.explanation?.steps ?? []).compactMap { step -> StepWords? in
                 if step.name == "rule" { rules += 1 }
@@ -49,9 +55,13 @@ struct ExplanationView: PanelView {
     var verdict: HTML {
         guard let (flag, evaluation, steps) = self.answer, let user else { return self.failure }
         let label = self.say("Hint", "Sugerencia")
+        let scheduled = self.tell(
+            "This answer does not include the changes that are scheduled until then: see the flag's page.",
+            "Esta respuesta no incluye los cambios programados hasta entonces: consulta la página del flag."
+        )
         return """
             <p class="verdict"><b>\(user.name)</b> \(self.say("gets", "recibe")) \(self.result(evaluation, of: flag))</p><p>\(steps.last?.outcome ?? "")</p>
-            \(user.assumptions)
+            \(user.assumptions)\(if: self.omitsSchedule, .notice(.warn, scheduled))
             \(each: self.hints, { .notice(.warn, "\(label): \($0.phrase.text(in: self.format.language)).") })
             """
     }

@@ -90,7 +90,7 @@ struct FlagQuestion: PanelView {
 
     /// The flags that changed last and are free to start.
     private var recent: HTML {
-        let free = FlagFilter(self.context).keys.lazy
+        let free = FlagSelection(self.context).keys.lazy
             .compactMap { self.store.flag(self.environment, $0) }
             .filter { $0.release == nil && $0.phase == nil }
             .filter { $0.status != .completed && $0.status != .rolledBack }

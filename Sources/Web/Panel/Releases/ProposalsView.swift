@@ -84,6 +84,10 @@ struct ProposalsView: PanelView {
         if let set = self.changeSet(of: proposal) {
             return self.difference(set, showsEffects: false)
         }
+        // Against a later state, the changes of others would look like its own.
+        guard proposal.state != .outdated || proposal.flag == nil && proposal.segment == nil else {
+            return ""
+        }
         if let plan = proposal.experiment {
             return
                 "<p class=\"diff\">\(ExperimentStartPage(self.context).title)</p>\(ExperimentPlanView(context: self.context, plan: plan).html)"

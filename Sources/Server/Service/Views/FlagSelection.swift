@@ -1,36 +1,33 @@
-internal import FlagStore
-internal import Flags
-internal import Service
+package import FlagStore
+package import Flags
 
-/// The flags of an environment that the parameters of an address select, last changed first.
-struct FlagFilter {
+/// The flags of an environment that named parameters select, last changed first.
+package struct FlagSelection {
     /// The value of `state` for archived flags, which no other value includes.
-    static let archived = "archived"
+    package static let archived = "archived"
     /// The value of `state` for stale flags.
-    static let stale = "stale"
+    package static let stale = "stale"
     /// The names of its parameters.
-    static let parameters = ["q", "plan", "region", "owner", "tag", "state", "days"]
+    package static let parameters = ["q", "plan", "region", "owner", "tag", "state", "days"]
 
-    private(set) var keys: [FlagKey] = []
+    package private(set) var keys: [FlagKey] = []
     /// How many flags each value of `state` would select; the empty one stands for all.
-    private(set) var counts: [String: Int] = [:]
+    package private(set) var counts: [String: Int] = [:]
     /// What the filters can be set to.
-    private(set) var plans: Set<String> = []
-    private(set) var regions: Set<String> = []
-    private(set) var owners: Set<String> = []
-    private(set) var tags: Set<String> = []
+    package private(set) var plans: Set<String> = []
+    package private(set) var regions: Set<String> = []
+    package private(set) var owners: Set<String> = []
+    package private(set) var tags: Set<String> = []
     /// The latest change of the selected flags.
-    private(set) var revision = Revision.zero
-
-    init(_ context: PanelContext) { self.init(context, parameter: context.parameter) }
+    package private(set) var revision = Revision.zero
 
     /// - Parameter stale: the stale flags, if `state` asks for them.
-    init(
-        _ context: PanelContext,
-        stale: [FlagKey: StaleFlag] = [:],
+    package init(
+        _ view: EnvironmentView?,
+        stale: [FlagKey: StaleFlag],
         parameter: (String) -> String
     ) {
-        guard let view = context.store.view(of: context.environment) else { return }
+        guard let view else { return }
         let search = TextSearch(parameter("q"))
         let (plan, region, tag) = (parameter("plan"), parameter("region"), parameter("tag"))
         let (owner, wanted) = (parameter("owner"), parameter("state"))
