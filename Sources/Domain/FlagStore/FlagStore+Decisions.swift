@@ -1,5 +1,5 @@
 package import BanderaReleases
-internal import Flags
+package import Flags
 internal import HashTreeCollections
 
 /// Proposals that are approved, made or rejected.
@@ -79,6 +79,14 @@ extension FlagStore {
             self.places(of: proposal).contains(environment)
         else { throw .missing(.proposal(id), in: environment) }
         return proposal
+    }
+
+    /// The revision at which the proposal of a single change was applied; `nil` for any other ID.
+    package func revision(applying id: Revision, of organization: String) -> Revision? {
+        guard let proposal = self.tenants[organization]?.proposals[id],
+            proposal.state == .applied, proposal.kind != ChangeSet.kind
+        else { return nil }
+        return proposal.revision
     }
 
     /// The open proposals of an organization that the stamp's actor can approve, oldest first.

@@ -28,6 +28,10 @@ package enum FileTexts {
         "'\(name)' has no value: write one, or leave out the member"
     }
 
+    static func emptyListToPrune(_ name: String) -> String {
+        "'\(name)' has no value: to prune all \(name), write '\(name): []'"
+    }
+
     static func memberTwice(_ name: String) -> String {
         "the member '\(name)' is there twice in the same object: remove one of them"
     }

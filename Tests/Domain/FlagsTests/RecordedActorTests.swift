@@ -14,6 +14,7 @@ import Testing
             #expect(!luis.matches(typed), "\(typed)")
         }
         #expect(RecordedActor("operator/ana").matches("ana"))
+        #expect(RecordedActor("member/acme/luis@example.com#ci").matches("luis"))
         #expect(RecordedActor("anonymous").matches("anonymous"))
         #expect(RecordedActor("token/acme/ci").matches("ci"))
     }

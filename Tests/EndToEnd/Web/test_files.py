@@ -112,6 +112,68 @@ def test_a_later_schedule_names_the_earlier_one(shop):
     assert "changes pay first, at" in shop.run("flag", "rollout", "pay", "30", "--at", "3d").stderr
 
 
+def test_a_schedule_starts_from_the_result_of_an_earlier_one(shop):
+    shop.run("flag", "create", "pay")
+    shop.run("flag", "pause", "pay", "--at", "3d", status=1)
+    shop.run("flag", "activate", "pay", "--at", "2d")
+    shop.run("flag", "pause", "pay", "--at", "1d", status=1)
+    first, again = (json.loads(shop.run("flag", "pause", "pay", "--at", "3d").stdout) for _ in range(2))
+    assert (first["state"], again["id"]) == ("scheduled", first["id"])
+    assert first["changes"][0]["before"]["status"] == "active"
+
+
+def test_a_schedule_needs_the_approvals_of_its_time(shop):
+    shop.run("flag", "create", "pay")
+    shop.operator.change("PUT", shop.environment, {"approvals": 1})
+    launch = json.loads(shop.run("flag", "activate", "pay", "--at", "2d", "--propose").stdout)["id"]
+    assert "--propose" in shop.run("flag", "rollout", "pay", "50", "--at", "3d", status=1).stderr
+    assert f"this stops change set {launch}" in shop.run("flag", "rollout", "pay", "50", "--at", "1d").stderr
+
+
+def test_a_comparison_and_an_answer_name_the_schedule_that_a_file_stops(shop):
+    shop.apply({"flags": [{"key": "a"} | LIVE]})
+    id = json.loads(shop.run("flag", "rollout", "a", "60", "--at", "2d").stdout)["id"]
+    document = {"flags": [{"key": "a"} | LIVE | {"rollout_percentage": 5}]}
+    assert f"change set {id}" in shop.run("diff", "-f", "-", text=json.dumps(document), status=1).stderr
+    assert f"change set {id}" in " ".join(json.loads(shop.apply(document).stdout)["warnings"])
+
+
+def test_a_list_without_a_value_prunes_nothing(shop):
+    shop.apply({"flags": [{"key": "a"}]})
+    assert "flags: []" in shop.run("apply", "-f", "-", "--prune", text="flags:\n", status=2).stderr
+    shop.run("apply", "-f", "-", "--prune", text="flags: []\n")
+    assert json.loads(shop.run("flag", "list").stdout)["flags"] == []
+
+
+def test_an_approved_proposal_is_undone_by_its_id(shop):
+    shop.apply({"flags": [{"key": "a"} | LIVE]})
+    for name in "ana", "eva":
+        shop.operator.change("PUT", f"{shop.path}/members/{name}", {"role": "release_manager"})
+    ana, eva = (shop.token(role="release_manager", member=name) for name in ("ana", "eva"))
+    shop.operator.change("PUT", shop.environment, {"approvals": 1})
+    id = json.loads(shop.run("flag", "rollout", "a", "60", "--propose", token=ana).stdout)["revision"]
+    shop.run("proposal", "approve", id, "--yes", token=eva)
+    (change,) = json.loads(shop.run("undo", id, "--propose").stdout)["changes"]
+    assert change["after"]["rollout_percentage"] == 100
+
+
+def test_tables_show_the_time_of_the_organization(shop):
+    shop.operator.change("PUT", shop.path, {"time_zone": "America/Bogota"})
+    shop.apply({"flags": [{"key": "a"} | LIVE]})
+    shop.apply({"flags": [{"key": "b"} | LIVE]}, "--propose")
+    for command in ["audit"], ["flag", "history", "a"], ["proposal", "list"]:
+        assert "-05:00" in (table := shop.run(*command, "-o", "table").stdout)
+    assert "1 flag: b" in table
+
+
+def test_an_import_creates_plans_and_reads_countries(shop, tmp_path):
+    (file := tmp_path / "companies.csv").write_text("id;plan;región\na;Plan Básico;México\n")
+    assert "--country-codes" in shop.run("company", "import", file, status=2).stderr
+    shop.run("company", "import", file, "--create-plans", "--country-codes")
+    (company,) = json.loads(shop.run("export", "--all").stdout)["companies"]
+    assert (company["plan"], company["region"]) == ("plan_basico", "MX")
+
+
 def test_a_file_is_scheduled(shop):
     document = {"flags": [{"key": "a"}]}
     shop.apply(document, "--at", "2001-01-01 09:00", status=1)

@@ -1,6 +1,7 @@
 import BanderaClientProtocol
 import Flags
 import Testing
+import TimeZones
 
 @testable import CLI
 
@@ -82,7 +83,8 @@ import Testing
             after: after
         )
         let document = FlagRendering.document(
-            HistoryResponse(rows: [row], revision: Revision(43), hasMore: true)
+            HistoryResponse(rows: [row], revision: Revision(43), hasMore: true),
+            in: .utc
         )
         #expect(
             document.rendered(.table) == """

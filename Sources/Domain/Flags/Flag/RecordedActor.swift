@@ -25,11 +25,12 @@ package struct RecordedActor: Hashable, Sendable {
     }
 
     /// Whether `typed` names this actor: all of it, its end from a `/` on, such as `luis` of
-    /// `member/acme/luis`, or the token that was shown.
+    /// `member/acme/luis` or `member/acme/luis@example.com`, or the token that was shown.
     package func matches(_ typed: String) -> Bool {
         guard !typed.isEmpty else { return false }
+        let withoutDomain = String(self.actor.prefix { $0 != "@" })
         return self.token == typed
-            || [self.actor, self.text].contains { "/\($0)".hasSuffix("/\(typed)") }
+            || [self.actor, self.text, withoutDomain].contains { "/\($0)".hasSuffix("/\(typed)") }
     }
 
     /// What a row says.

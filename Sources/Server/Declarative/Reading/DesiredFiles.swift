@@ -100,7 +100,14 @@ extension DesiredFiles {
             throw .invalid(error.message)
         }
         try self.init(files) { file throws(FileFailure) in
-            try DesiredState(file, in: environment, zones: zones)
+            // A file that was cut off there must not archive everything.
+            for name in request.prune ? ["flags", "segments"] : [] {
+                guard let node = file.root.member(name), case .scalar(.null) = node.content else {
+                    continue
+                }
+                throw file.failure(at: node.line, FileTexts.emptyListToPrune(name))
+            }
+            return try DesiredState(file, in: environment, zones: zones)
         }
         guard request.checksEnvironment, let environment else { return }
         for part in self.parts { try part.state.check(environment, path: part.path) }

@@ -22,13 +22,14 @@ extension UndoRequest: ChangeSetRequest {
         {
             throw .notApplied(set)
         }
-        let changes = try PastChange.all(of: self.id, in: self.organization, ledger)
+        let id = context.store.revision(applying: self.id, of: self.organization) ?? self.id
+        let changes = try PastChange.all(of: id, in: self.organization, ledger)
         guard changes.contains(where: { ![.organization, .environment].contains($0.object.kind) })
         else { throw nothing }
         var undoing = Undoing(context: context, ledger: ledger, organization: self.organization)
         for change in changes.reversed() { try undoing.add(change) }
         var draft = ChangeDraft(undoing.writes, source: "undo")
-        (draft.warnings, draft.undoes) = (undoing.warnings, self.id)
+        (draft.warnings, draft.undoes) = (undoing.warnings, id)
         return draft
     }
 }

@@ -110,10 +110,10 @@ extension ApplyRequest: ServedRequest {
         of owner: String,
         in context: PlanningContext
     ) -> ChangeResponse {
-        let listed = self.terms.listed == 0 ? ServiceLimits.listedChanges : Int(self.terms.listed)
-        let warnings =
-            (self.comparesOnly ? plan.refusals : []) + plan.supersededSets(of: owner, in: context)
-            + plan.warnings
+        // The plan of the change set has exact warnings of its own.
+        let foretold =
+            self.comparesOnly ? plan.refusals + plan.overlaps(of: owner, in: context) : []
+        let warnings = foretold + plan.supersededSets(of: owner, in: context) + plan.warnings
         let shown = warnings.prefix(ServiceLimits.fileWarningsMax)
         let rest = warnings.count - shown.count
         var answer = ChangeResponse(
@@ -125,7 +125,7 @@ extension ApplyRequest: ServedRequest {
         }
         .sorted { $0.key.lexicographicallyPrecedes($1.key) }
         .map { ChangeTally(action: $0.key[0], kind: $0.key[1], count: .init($0.value.count)) }
-        answer.changes = plan.steps.prefix(listed).map(\.change)
+        answer.changes = plan.steps.prefix(self.terms.listedCount).map(\.change)
         answer.warnings = Array(shown) + (rest > 0 ? ["there are \(rest) more warnings"] : [])
         answer.effects = plan.current.effects(of: plan.steps, now: context.now)
         answer.subject = plan.files.merged.subject
@@ -212,6 +212,20 @@ extension ApplyRequest: ServedRequest {
 }
 
 extension FilePlan {
+    /// Warnings about scheduled sets that change the same objects as the files.
+    fileprivate func overlaps(of owner: String, in context: PlanningContext) -> [String] {
+        let (store, changed) = (context.store, self.changedObjects)
+        return store.changeSets(of: owner, changing: changed, until: FlagsLimits.timestampMax)
+            .compactMap { stored in
+                guard let at = stored.set.at,
+                    let object = stored.parts.lazy.map(\.object).first(where: changed.contains)
+                else { return nil }
+                return
+                    "change set \(stored.set.id) is scheduled to change \(object.phrase.english) "
+                    + "at \(store.text(at, of: owner, context.timeZone)); a change of the same fields stops it"
+            }
+    }
+
     /// Warnings about sets from earlier files that still wait to change what these files leave as it is.
     ///
     /// A commit that is reverted before its approval, for example, must not be applied unnoticed.

@@ -7,6 +7,7 @@ struct ApplyAnswer: JSONAnswer {
     let steps: [ApplyStep]
     let outcome: ApplyOutcome
     let effects: [UserEffect]
+    let warnings: [String]
 
     func write(to json: inout JSONWriter) {
         json.beginObject()
@@ -31,6 +32,7 @@ struct ApplyAnswer: JSONAnswer {
             json.endObject()
         }
         self.effects.writeMember(to: &json)
+        json.members("warnings", self.warnings) { warning, json in json.value(.string(warning)) }
         json.endObject()
     }
 }

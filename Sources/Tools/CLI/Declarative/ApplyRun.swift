@@ -27,6 +27,7 @@ struct ApplyRun: Sendable {
         check: () async throws -> Void = {},
         confirm: () throws -> Void = {}
     ) async throws {
+        var shown: Set<String> = []
         func answer(_ outcome: ApplyOutcome) {
             session.answer(
                 ApplyRendering.document(
@@ -34,12 +35,12 @@ struct ApplyRun: Sendable {
                     outcome,
                     in: subject,
                     effects: self.effects,
+                    warnings: shown.sorted(),
                     isVerbose: isVerbose
                 )
             )
         }
         let sets = StepSet.all(of: self.steps)
-        var shown: Set<String> = []
         guard !self.terms.isDryRun else {
             answer(ApplyOutcome())
             try await check()

@@ -99,6 +99,7 @@ enum ApplyRendering {
         _ outcome: ApplyOutcome,
         in subject: String,
         effects: [UserEffect] = [],
+        warnings: [String] = [],
         isVerbose: Bool = true
     ) -> Document {
         var lines: [String] = []
@@ -113,7 +114,12 @@ enum ApplyRendering {
                 outcome.state == ChangeResponse.unchanged ? 0 : steps.count + outcome.unlisted
             lines.append(self.summary(count, in: subject, isDryRun: outcome.isDryRun))
         }
-        let answer = ApplyAnswer(steps: steps, outcome: outcome, effects: effects)
+        let answer = ApplyAnswer(
+            steps: steps,
+            outcome: outcome,
+            effects: effects,
+            warnings: warnings
+        )
         return Document(text: lines.joined(separator: "\n"), json: answer)
     }
 }

@@ -1,9 +1,11 @@
 internal import BanderaClientProtocol
 internal import Flags
+internal import TimeZones
 
 /// Prints events of the audit log, a line each; a table has the parts of a change set below its row.
 struct AuditEventRendering: Sendable {
     private let format: OutputFormat
+    private let zone: TimeZoneRules
     /// Whether the rows of change sets are among the events.
     private let groups: Bool
     /// The first parts of a set, which wait for its row, and the number of all.
@@ -16,10 +18,11 @@ struct AuditEventRendering: Sendable {
         .words("DETAILS"),
     ]
     /// Fixed widths that fit most rows, because later rows are not known yet.
-    private static let widths = [24, 6, 28, 16, 36, 0]
+    private static let widths = [29, 6, 28, 16, 36, 0]
 
-    init(format: OutputFormat, groups: Bool = true) {
+    init(format: OutputFormat, in zone: TimeZoneRules = .utc, groups: Bool = true) {
         self.format = format
+        self.zone = zone
         self.groups = groups && format == .table
     }
 
@@ -43,7 +46,7 @@ struct AuditEventRendering: Sendable {
 
     /// The lines of parts whose set's row was not selected.
     mutating func rest() -> [String] {
-        let rendering = Self(format: self.format)
+        let rendering = Self(format: self.format, in: self.zone)
         return self.takeParts { rendering.line(.change($0)) }
     }
 
@@ -68,7 +71,7 @@ struct AuditEventRendering: Sendable {
     /// The line for an event.
     func line(_ event: AuditEvent) -> String {
         guard self.format == .table else { return event.json }
-        let start = [event.time.rfc3339, event.kind.rawValue, event.actor.text]
+        let start = [self.zone.rfc3339(event.time), event.kind.rawValue, event.actor.text]
         switch event {
         case .change(let row):
             let set = row.isPartOfSet ? "[change set \(row.changeSet)]" : ""

@@ -60,7 +60,7 @@ enum FlagRendering {
     }
 
     /// The history of a flag, a row for each change.
-    static func document(_ response: HistoryResponse) -> Document {
+    static func document(_ response: HistoryResponse, in zone: TimeZoneRules) -> Document {
         let table = Table(
             [
                 .numbers("REVISION"), .words("TIME"),
@@ -69,7 +69,7 @@ enum FlagRendering {
             ],
             rows: response.rows.map { row in
                 [
-                    row.revision.description, row.time.rfc3339,
+                    row.revision.description, zone.rfc3339(row.time),
                     RecordedActor(actor: row.actor, token: row.token).words,
                     row.action.rawValue, self.difference(row.before, row.after), row.reason,
                 ]

@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import FlagStore
 internal import Flags
+internal import TimeZones
 
 /// Prints proposals.
 enum ProposalRendering {
@@ -9,9 +10,13 @@ enum ProposalRendering {
     ///
     /// - Parameters:
     ///   - needed: how many must approve each.
-    ///   - sets: the change sets of those that are approved.
-    static func document(_ response: ProposalsResponse, needed: Int, sets: [ChangeSet]) -> Document
-    {
+    ///   - sets: the change sets that they propose.
+    static func document(
+        _ response: ProposalsResponse,
+        needed: Int,
+        sets: [ChangeSet],
+        in zone: TimeZoneRules
+    ) -> Document {
         let byID = Dictionary(sets.map { ($0.id, $0) }) { $1 }
         let table = Table(
             [
@@ -20,9 +25,9 @@ enum ProposalRendering {
             ],
             rows: response.proposals.map { proposal in
                 [
-                    proposal.id.description, self.sentence(proposal),
+                    proposal.id.description, self.sentence(proposal, byID[proposal.id]),
                     self.state(proposal, byID[proposal.id]),
-                    "\(proposal.proposedAt.rfc3339) \(proposal.proposedBy)",
+                    "\(zone.rfc3339(proposal.proposedAt)) \(proposal.proposedBy)",
                     self.approvals(of: proposal, needed: needed), proposal.reason,
                 ]
             }
@@ -71,7 +76,12 @@ enum ProposalRendering {
     }
 
     /// Proposals of several environments, a row each.
-    static func inbox(_ proposals: [Proposal]) -> Document {
+    static func inbox(
+        _ proposals: [Proposal],
+        sets: [ChangeSet],
+        in zone: TimeZoneRules
+    ) -> Document {
+        let byID = Dictionary(sets.map { ($0.id, $0) }) { $1 }
         let table = Table(
             [
                 .numbers("ID"), .words("ENVIRONMENT"), .words("CHANGE"), .words("PROPOSED"),
@@ -80,8 +90,8 @@ enum ProposalRendering {
             rows: proposals.map { proposal in
                 [
                     proposal.id.description, proposal.environment.description,
-                    self.sentence(proposal),
-                    "\(proposal.proposedAt.rfc3339) \(proposal.proposedBy)", proposal.reason,
+                    self.sentence(proposal, byID[proposal.id]),
+                    "\(zone.rfc3339(proposal.proposedAt)) \(proposal.proposedBy)", proposal.reason,
                 ]
             }
         )
@@ -141,9 +151,10 @@ enum ProposalRendering {
     }
 
     /// Such as `rollout_update of flag new_checkout`.
-    private static func sentence(_ proposal: Proposal) -> String {
+    private static func sentence(_ proposal: Proposal, _ set: ChangeSet?) -> String {
         proposal.kind == ChangeSet.kind
-            ? "change set" : "\(proposal.action) of \(proposal.kind) \(proposal.subject)"
+            ? set.map(ScheduleRendering.summary) ?? "change set"
+            : "\(proposal.action) of \(proposal.kind) \(proposal.subject)"
     }
 
     /// The proposal without what will come of it.

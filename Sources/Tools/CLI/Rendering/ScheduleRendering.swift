@@ -33,17 +33,22 @@ struct ScheduleRendering {
                 .words("CHANGES"), .words("AUTHOR"), .words("REASON"),
             ],
             rows: response.changeSets.map { set in
-                let flags = set.flags.prefix(3).joined(separator: ", ")
-                let more = set.flags.count > 3 ? ", …" : ""
-                return [
+                [
                     set.id.description, set.at.map(self.zone.rfc3339) ?? "", set.state.rawValue,
                     set.environments.joined(separator: ", "),
-                    self.text(set.counts) + (flags.isEmpty ? "" : ": \(flags)\(more)"), set.author,
+                    Self.summary(set), set.author,
                     set.reason,
                 ]
             }
         )
         return Document(table: table, json: response)
+    }
+
+    /// Such as `update 2 flags: new_search, new_checkout`.
+    static func summary(_ set: ChangeSet) -> String {
+        let flags = set.flags.prefix(3).joined(separator: ", ")
+        let more = set.flags.count > 3 ? ", …" : ""
+        return self.text(set.counts) + (flags.isEmpty ? "" : ": \(flags)\(more)")
     }
 
     /// One change set and its plan.
@@ -65,9 +70,10 @@ struct ScheduleRendering {
         let plan = response.plans.first
         let problem = response.problem.isEmpty ? set.problem : response.problem
         var lines = set.at.map { ["time: \(self.zone.text($0))"] } ?? []
-        lines += plan.map { self.lines(of: $0) } ?? [self.text(set.counts)]
+        lines += plan.map { self.lines(of: $0) } ?? [Self.summary(set)]
         lines += (plan?.warnings ?? []).map { Table.printable("warning: \($0)") }
-        return lines + (problem.isEmpty ? [] : [Table.printable("problem: \(problem)")])
+        let label = set.state == .cancelled ? "reason" : "problem"
+        return lines + (problem.isEmpty ? [] : [Table.printable("\(label): \(problem)")])
     }
 
     private func lines(of response: ChangeResponse) -> [String] {
@@ -78,7 +84,7 @@ struct ScheduleRendering {
             return "\(text[..<end]) (\(change.environment))\(text[end...])"
         }
         let rest = response.counts.reduce(0) { $0 + Int($1.count) } - response.changes.count
-        if rest > 0 { lines.append("and \(rest) more; in all: \(self.text(response.counts))") }
+        if rest > 0 { lines.append("and \(rest) more; in all: \(Self.text(response.counts))") }
         return lines + response.effects.map(\.line)
     }
 
@@ -106,7 +112,7 @@ struct ScheduleRendering {
     }
 
     /// Such as `create 2 flags, update 1 segment`.
-    private func text(_ counts: [ChangeTally]) -> String {
+    private static func text(_ counts: [ChangeTally]) -> String {
         counts.map { tally in
             let plural = tally.kind == "company" ? "companies" : "\(tally.kind)s"
             return "\(tally.action) \(tally.count) \(tally.count == 1 ? tally.kind : plural)"

@@ -60,6 +60,11 @@ extension ClusterSession {
         (try? await OrganizationTime.zone(of: organization, in: self)) ?? .utc
     }
 
+    /// The same for a table; JSON has UTC, and needs no call.
+    func tableZone(of organization: String) async -> TimeZoneRules {
+        self.format == .table ? await self.displayZone(of: organization) : .utc
+    }
+
     /// The time zones of organizations, by ID; one that is missing stands for UTC.
     func displayZones(of organizations: Set<String>) async -> [String: TimeZoneRules] {
         guard let first = organizations.first else { return [:] }

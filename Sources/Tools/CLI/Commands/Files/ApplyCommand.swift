@@ -37,7 +37,7 @@ struct ApplyCommand: AsyncParsableCommand {
 
             JSON fields: state (planned, unchanged, applied, proposed or scheduled), change_set, at, \
             applied (action, kind, environment, subject, revision, change_set, differences), effects \
-            (kind, flag, message). revision is null until a change is applied.
+            (kind, flag, message), warnings. revision is null until a change is applied.
             """
     )
 
@@ -107,6 +107,7 @@ struct ApplyCommand: AsyncParsableCommand {
                     outcome,
                     in: subject,
                     effects: plan.effects,
+                    warnings: plan.warnings,
                     isVerbose: self.verbose
                 )
             )

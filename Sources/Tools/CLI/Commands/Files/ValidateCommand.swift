@@ -62,11 +62,12 @@ struct ValidateCommand: ParsableCommand {
         )
         let (desired, empty) = (files.merged, CurrentState())
         let steps = try ApplyPlan.steps(from: empty, to: desired, isPruning: false)
-        let warnings =
+        let found =
             files.warnings
             + ApplyWarnings.missing(in: steps, from: empty).map { "\($0) from the files" }
             + ApplyWarnings.lostFloats(desired, empty)
             + steps.flatMap(\.commands).flatMap(ClauseWarnings.all)
+        let warnings = found.map { $0.replacing("\(Self.standIn)/", with: "") }
         warnings.forEach(StandardStreams.warn)
         let paths = files.parts.map(\.path)
         let text = paths.count == 1 ? "\(paths[0]) is valid" : "\(paths.count) files are valid"
@@ -80,9 +81,11 @@ struct ValidateCommand: ParsableCommand {
         }
     }
 
+    private static let standIn = EnvironmentID(organization: "default", environment: "default")
+
     /// Reads a file with stand-ins for the default environment and the time zones.
     private static func read(_ file: DeclarativeFile) throws(FileFailure) -> DesiredState {
-        var place = EnvironmentID(organization: "default", environment: "default")
+        var place = Self.standIn
         if case .string(let name)? = file.root.member("organization")?.value {
             place = EnvironmentID(organization: name, environment: place.environment)
         }

@@ -44,7 +44,8 @@ struct FlagHistoryCommand: AsyncParsableCommand {
                 before: Revision(self.before ?? 0),
                 limit: self.limit
             )
-            session.answer(FlagRendering.document(found))
+            let zone = await session.tableZone(of: environment.organization)
+            session.answer(FlagRendering.document(found, in: zone))
         }
     }
 }

@@ -114,7 +114,12 @@ struct AuditCommand: AsyncParsableCommand {
                     )
                 }
             }
-            try await self.print(AuditLog(session.client, selection), for: caller, session.format)
+            let rendering = AuditEventRendering(
+                format: session.format,
+                in: await session.tableZone(of: selection.organization),
+                groups: self.kind.isEmpty && self.subject.isEmpty
+            )
+            try await self.print(AuditLog(session.client, selection), for: caller, rendering)
         }
     }
 
@@ -145,13 +150,9 @@ struct AuditCommand: AsyncParsableCommand {
     private func print(
         _ log: AuditLog,
         for caller: WhoAmIResponse,
-        _ format: OutputFormat
+        _ rendering: AuditEventRendering
     ) async throws {
-        var log = log
-        var rendering = AuditEventRendering(
-            format: format,
-            groups: self.kind.isEmpty && self.subject.isEmpty
-        )
+        var (log, rendering) = (log, rendering)
         var heading = rendering.heading
         func output(_ lines: [String]) {
             for line in [heading].compactMap(\.self) + lines { StandardStreams.output(line + "\n") }

@@ -56,11 +56,19 @@ struct ProposalCommand: AsyncParsableCommand {
             let doing = Texts.cannot("list", "proposals")
             try await self.watch.show(self.connection, doing: doing) { session in
                 let environment = try session.settings.requiredEnvironment()
+                let zone = await session.tableZone(of: environment.organization)
+                func sets(of proposals: [Proposal]) async throws -> [ChangeSet] {
+                    guard proposals.contains(where: { $0.kind == ChangeSet.kind }) else {
+                        return []
+                    }
+                    var request = ChangeSetsRequest(organization: environment.organization)
+                    request.includeFinished = self.finished
+                    return try await session.client.portions(request).changeSets
+                }
                 if self.inbox {
                     let request = InboxRequest(organization: environment.organization)
-                    return ProposalRendering.inbox(
-                        try await session.client.portions(request).proposals
-                    )
+                    let found = try await session.client.portions(request).proposals
+                    return ProposalRendering.inbox(found, sets: try await sets(of: found), in: zone)
                 }
                 let request = ProposalsRequest(
                     environment: environment,
@@ -71,13 +79,12 @@ struct ProposalCommand: AsyncParsableCommand {
                     organization: environment.organization
                 ).environments
                 let needed = environments.first { $0.id == environment }?.approvals
-                var sets: [ChangeSet] = []
-                if response.proposals.contains(where: \.isApprovedSet) {
-                    var request = ChangeSetsRequest(organization: environment.organization)
-                    request.includeFinished = true
-                    sets = try await session.client.portions(request).changeSets
-                }
-                return ProposalRendering.document(response, needed: Int(needed ?? 1), sets: sets)
+                return ProposalRendering.document(
+                    response,
+                    needed: Int(needed ?? 1),
+                    sets: try await sets(of: response.proposals),
+                    in: zone
+                )
             }
         }
     }

@@ -18,7 +18,10 @@ struct UndoCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "The ID of a change set, or the revision of a change. See 'bandera audit'.")
+    @Argument(
+        help:
+            "The ID of a change set or a proposal, or the revision of a change. See 'bandera audit'."
+    )
     var id: UInt64
 
     @OptionGroup var owner: OrganizationOption
