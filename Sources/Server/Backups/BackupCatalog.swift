@@ -8,7 +8,7 @@ package struct BackupCatalog {
     /// A name further in the future comes from a wrong clock.
     ///
     /// It must not postpone backups.
-    private static let skewMillisecondsMax: Int64 = 60_000
+    static let skewMillisecondsMax: Int64 = 60_000
 
     /// Oldest first.
     private let entries: [(time: Timestamp, name: String)]

@@ -20,22 +20,31 @@ package enum BackupSecrets {
         return lines[0]
     }
 
-    /// The default profile of a file in the format of AWS's shared credentials.
-    static func credentials(in path: String) throws -> S3Signature.Credentials {
+    /// The only line of a file with a web identity's token.
+    static func token(in path: String) throws -> String {
+        guard let lines = try self.lines(in: path), lines.count == 1 else {
+            throw BackupError("\(path) must contain one token; check AWS_WEB_IDENTITY_TOKEN_FILE")
+        }
+        return lines[0]
+    }
+
+    /// A profile of a file in the format of AWS's shared credentials.
+    static func credentials(in path: String, profile: String) throws -> S3Signature.Credentials {
         var values: [String: String] = [:]
-        var isDefault = true
+        var isChosen = profile == "default"
         for line in try self.lines(in: path) ?? [] {
-            if line.hasPrefix("[") { isDefault = line == "[default]" }
+            if line.hasPrefix("[") { isChosen = line == "[\(profile)]" }
             let pair = line.split(separator: "=", maxSplits: 1).map(self.trimmed)
-            if isDefault, pair.count == 2 { values[pair[0].lowercased()] = pair[1] }
+            if isChosen, pair.count == 2 { values[pair[0].lowercased()] = pair[1] }
         }
         guard let id = values["aws_access_key_id"], let secret = values["aws_secret_access_key"]
         else {
             throw BackupError(
-                "\(path) must set aws_access_key_id and aws_secret_access_key in [default]"
+                "\(path) must set aws_access_key_id and aws_secret_access_key in [\(profile)]"
             )
         }
-        return S3Signature.Credentials(id: id, secret: secret, token: values["aws_session_token"])
+        let token = values["aws_session_token"]
+        return try S3Signature.Credentials(id: id, secret: secret, token: token).checked(from: path)
     }
 
     /// The lines that are not blank; `nil` if the file is not text.
@@ -50,7 +59,7 @@ package enum BackupSecrets {
         }
     }
 
-    private static func trimmed(_ text: Substring) -> String {
+    static func trimmed(_ text: Substring) -> String {
         var text = text.drop(while: \.isWhitespace)
         while text.last?.isWhitespace == true { text.removeLast() }
         return String(text)

@@ -1,5 +1,4 @@
 package import BanderaValues
-internal import WebClient
 
 /// The part `backup` of a node's configuration.
 package struct BackupSettings: Sendable {
@@ -14,7 +13,7 @@ package struct BackupSettings: Sendable {
     package let intervalMilliseconds: Int64
     /// How many backups stay in the destination.
     package let keep: Int
-    private let destination: Destination
+    let destination: Destination
     private let passphrasePath: String?
 
     /// - Parameter resolve: completes a relative path.
@@ -37,6 +36,11 @@ package struct BackupSettings: Sendable {
         }
     }
 
+    /// Reads the passphrase; `nil` if backups are not encrypted.
+    package func passphrase() throws -> String? {
+        try self.passphrasePath.map(BackupSecrets.passphrase)
+    }
+
     /// Reads the secrets, which may have been rotated, and checks a folder.
     ///
     /// Uses no network.
@@ -46,63 +50,12 @@ package struct BackupSettings: Sendable {
         now: @escaping () -> Timestamp,
         isCancelled: @escaping () -> Bool
     ) throws -> (store: any BackupStore, passphrase: String?) {
-        let passphrase = try self.passphrasePath.map(BackupSecrets.passphrase)
+        let passphrase = try self.passphrase()
         switch self.destination {
         case .folder(let path):
             return (try FolderStore(path: path, passphrase: passphrase), passphrase)
         case .bucket(let settings):
-            let credentials = try BackupSecrets.credentials(in: settings.credentialsPath)
-            let signature = S3Signature(credentials: credentials, region: settings.region)
-            return (
-                S3Bucket(
-                    settings: settings,
-                    signature: signature,
-                    now: now,
-                    isCancelled: isCancelled
-                ), passphrase
-            )
+            return (try S3Bucket(settings, now: now, isCancelled: isCancelled), passphrase)
         }
-    }
-}
-
-/// The part `backup.s3` of a node's configuration.
-struct S3Settings {
-    static let names = ["url", "prefix", "region", "credentials_file", "ca"]
-
-    let scheme: String
-    let host: String
-    /// `/bucket`, or empty if the host names the bucket.
-    let path: String
-    /// Empty, or with a final slash.
-    let prefix: String
-    let region: String
-    let credentialsPath: String
-    let authorityPath: String?
-
-    init(_ reader: DocumentReader, resolve: (String) -> String) throws {
-        let url = try reader.text("url")
-        let parts = url.split(separator: "/").map(String.init)
-        guard RemoteURL(url) != nil, !url.contains("?"), (2...3).contains(parts.count) else {
-            throw BackupError(
-                "\"backup.s3.url\" must be https://HOST/BUCKET or https://BUCKET.HOST; "
-                    + "put folders in \"prefix\""
-            )
-        }
-        (self.scheme, self.host) = (parts[0], parts[1])
-        self.path = parts.count == 3 ? "/" + parts[2] : ""
-        let folders = try reader.text("prefix", default: "").split(separator: "/").map(String.init)
-        self.prefix = folders.map { $0 + "/" }.joined()
-        self.region = try reader.text("region", default: "us-east-1")
-        let words = folders + [self.region] + parts.dropFirst(2)
-        guard words.joined(separator: "/").utf8.count <= 256,
-            words.allSatisfy({ S3Signature.escaped($0) == $0 && !["", ".", ".."].contains($0) })
-        else {
-            throw BackupError(
-                "\"backup.s3\": the bucket, the region and the folders of the prefix may contain "
-                    + "only A-Z, a-z, 0-9 and -._~, and together at most 256 bytes"
-            )
-        }
-        self.credentialsPath = resolve(try reader.text("credentials_file"))
-        self.authorityPath = try reader.textIfAny("ca").map(resolve)
     }
 }

@@ -1,23 +1,34 @@
 internal import BanderaValues
-internal import Glibc
 internal import WebClient
 
 /// Keeps backups in a bucket of an S3-compatible service.
 struct S3Bucket: BackupStore {
-    private static let attemptsMax: UInt32 = 3
     /// A page must fit in a response of `WebClient`.
     private static let keysPerPage = 200
     private static let pagesMax = 500
 
     let settings: S3Settings
-    let signature: S3Signature
-    let now: () -> Timestamp
+    private let credentials: S3Credentials
+    private let now: () -> Timestamp
     var isCancelled: () -> Bool
+
+    /// Finds the credentials; uses no network.
+    init(
+        _ settings: S3Settings,
+        now: @escaping () -> Timestamp,
+        isCancelled: @escaping () -> Bool = { false }
+    ) throws {
+        self.settings = settings
+        self.credentials = try S3Credentials(settings)
+        self.now = now
+        self.isCancelled = isCancelled
+    }
 
     func list(prefix: String) throws -> [String] {
         let folder = self.settings.prefix
         var query = [
             "list-type": "2", "prefix": folder + prefix, "max-keys": "\(Self.keysPerPage)",
+            "delimiter": "/",
         ]
         var names: [String] = []
         for _ in 0..<Self.pagesMax {
@@ -36,12 +47,15 @@ struct S3Bucket: BackupStore {
     func remove(_ name: String) throws { try self.send("DELETE", name) }
 
     /// Sends a request about an object, or the bucket; retries after errors that can pass.
+    ///
+    /// With `offset`, the response has a range of the object, or status 416 after its end.
     @discardableResult
     func send(
         _ verb: String,
         _ name: String?,
         _ parameters: [String: String] = [:],
-        body: [UInt8]? = nil
+        body: [UInt8]? = nil,
+        offset: Int? = nil
     ) throws -> ObjectResponse {
         let settings = self.settings
         var path =
@@ -52,10 +66,9 @@ struct S3Bucket: BackupStore {
         guard let url = RemoteURL(query.isEmpty ? address : "\(address)?\(query)") else {
             throw BackupError("\(verb) \(address): the URL is too long")
         }
-        var problem = "cancelled"
-        for attempt in 0..<Self.attemptsMax where !self.isCancelled() {
-            usleep(attempt * 500_000)
-            let headers = self.signature.headers(
+        return try AWSRetry.run("\(verb) \(address)", isCancelled: self.isCancelled) {
+            let keys = try self.credentials.current(at: self.now(), isCancelled: self.isCancelled)
+            let headers = S3Signature(credentials: keys, region: settings.region).headers(
                 verb,
                 host: settings.host,
                 path: path,
@@ -63,19 +76,20 @@ struct S3Bucket: BackupStore {
                 body: body ?? [],
                 at: self.now()
             )
-            do {
-                let response = try ObjectRequest(verb, url, headers: headers, body: body)
+            let response: ObjectResponse
+            if let offset {
+                response = try ObjectDownload(url, headers: headers, offset: offset)
+                    .send(authorityPath: settings.authorityPath)
+                // The object's own bytes may look like an error.
+                if [200, 206, 416].contains(response.status) { return response }
+            } else {
+                response = try ObjectRequest(verb, url, headers: headers, body: body)
                     .send(authorityPath: settings.authorityPath, isCancelled: self.isCancelled)
-                // The completion of an upload can fail with status 200.
-                let code = response.texts(of: "Code").first
-                if (200..<300).contains(response.status), code == nil { return response }
-                problem = "status \(response.status) \(S3Signature.escaped(code ?? "").prefix(64))"
-                if (300..<500).contains(response.status), response.status != 429 { break }
-            } catch {
-                problem = error.message
             }
+            guard let refusal = AWSRefusal(response, hiding: keys.token) else { return response }
+            if refusal.code == "ExpiredToken" { self.credentials.expire() }
+            throw refusal
         }
-        throw BackupError("\(verb) \(address): \(problem)")
     }
 }
 
@@ -84,13 +98,15 @@ extension ObjectResponse {
     func texts(of element: String) -> [String] {
         let start = Array("\(element)>".utf8)
         return self.body.split(separator: UInt8(ascii: "<")).filter { $0.starts(with: start) }.map {
-            String(decoding: $0.dropFirst(start.count), as: UTF8.self).replacing("&amp;", with: "&")
+            String(decoding: $0.dropFirst(start.count), as: UTF8.self)
+                .replacing("&quot;", with: "\"").replacing("&apos;", with: "'")
+                .replacing("&amp;", with: "&")
         }
     }
 
     func text(of element: String) throws -> String {
         guard let text = self.texts(of: element).first else {
-            throw BackupError("the bucket's response has no \(element); check \"backup.s3.url\"")
+            throw BackupError("the bucket's response has no \(element); check its URL")
         }
         return text
     }

@@ -28,6 +28,10 @@ struct S3Signature {
     ) -> [(name: String, value: String)] {
         let (time, bodyHash) = (now.compact, SHA256.hex(body))
         var headers = [("host", host), ("x-amz-content-sha256", bodyHash), ("x-amz-date", time)]
+        // A bucket with Object Lock rejects parts without it.
+        if !body.isEmpty, let digest = MD5.digest(body) {
+            headers.insert(("content-md5", Base64.encode(digest)), at: 0)
+        }
         if let token = self.credentials.token { headers.append(("x-amz-security-token", token)) }
         let names = headers.map(\.0).joined(separator: ";")
         let lines = headers.map { "\($0):\($1)\n" }.joined()

@@ -24,11 +24,22 @@ import Testing
         #""s3": {"url": "https://s3.example.com/b/c", "credentials_file": "c"}"#,
         #""s3": {"url": "https://s3.example.com", "prefix": "../a", "credentials_file": "c"}"#,
         #""folder": "f", "s3": {}"#,
+        #""s3": {"url": "https://s3.example.com/b", "sts_url": "http://sts.example.com"}"#,
     ])
     func invalidSettingsAreRejected(members: String) throws {
         let part = try JSONReader.settings(Array("{\(members)}".utf8))
         let reader = try DocumentReader(part, "backup", BackupSettings.names)
         #expect(throws: BackupError.self) { try BackupSettings(reader) { $0 } }
+    }
+
+    @Test(arguments: [
+        ("s3://b/x//y", "eu-west-1", "https://b.s3.eu-west-1.amazonaws.com/x/y/"),
+        ("s3://b.c", "", "https://s3.us-east-1.amazonaws.com/b.c/"),
+        ("s3://b/", "cn-north-1", "https://b.s3.cn-north-1.amazonaws.com.cn/"),
+    ])
+    func urlsNameAWSByDefault(folder: String, region: String, address: String) throws {
+        let environment = AWSEnvironment { $0 == "AWS_DEFAULT_REGION" ? region : nil }
+        #expect(try S3Settings(folder: folder, environment: environment).address == address)
     }
 
     /// The example "Get Bucket (List Objects)" of Amazon S3's documentation.
