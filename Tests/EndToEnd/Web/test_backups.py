@@ -70,7 +70,7 @@ def test_a_restored_cluster_has_the_data_and_grows(tmp_path):
         def shell(example):
             subprocess.run(["bash", "-ec", example], cwd=tmp_path, env=cluster.variables, check=True, timeout=60)
 
-        back_up, verify, restore = examples("sh")
+        back_up, verify, restore = examples("sh")[:3]
         first, second = cluster.nodes
         cluster.start()
         organization, environment = f"{cluster.api}/organizations/acme", f"{cluster.api}/environments/acme/production"

@@ -30,6 +30,16 @@ package struct ClusterSeed {
     /// The log's name until a restore is complete: a node does not start without `log`.
     private static let draftLog = "log.draft"
 
+    /// Whether a node has run in the data folder, or a restore into it is complete.
+    package var isFolderInUse: Bool {
+        (try? DiskIdentity.contents(of: self.configuration.data, self.files)) == .log
+    }
+
+    /// Whether no member of the configuration has a lower id than this node.
+    package var isFirstMember: Bool {
+        self.configuration.members.allSatisfy { $0.id.rawValue >= self.configuration.node.rawValue }
+    }
+
     /// Creates the data folder for `restore`; fails if a node has run in it.
     package func prepareFolder() throws(NodeError) {
         try NodeError.wrapping {
@@ -62,6 +72,8 @@ package struct ClusterSeed {
             let data = self.configuration.data
             let log = try self.openLog(Self.draftLog)
             defer { log.close() }
+            // Another restore may have finished before this one got the lock.
+            try self.prepareFolder()
             let folder = self.configuration.ledgerFolder
             folder.holdTemporaryFiles()
             let copy = try folder.adopt(copy: path, at: revision)
@@ -79,6 +91,8 @@ package struct ClusterSeed {
         var status = stat()
         let data = self.configuration.data
         guard unsafe stat(data, &status) == 0, status.st_uid != geteuid() else { return }
+        // A mounted volume often belongs to root, and the node writes to it through its group.
+        if geteuid() != 0, unsafe access(data, W_OK | X_OK) == 0 { return }
         throw NodeError(
             .storage,
             "the data folder \(data) belongs to another user: run this command as its owner, "

@@ -25,4 +25,38 @@ enum BackupRendering {
             json.endObject()
         }
     }
+
+    /// The scheduled backups in the folder at `address`.
+    static func list(_ backups: [BackupName], in address: String) -> Document {
+        let table = Table(
+            [.words("NAME"), .words("CLUSTER"), .words("CREATED"), .numbers("REVISION")],
+            rows: backups.map { [$0.text, $0.cluster, $0.time.rfc3339, "\($0.revision)"] }
+        )
+        let text = backups.isEmpty ? "There are no scheduled backups in \(address)" : table.text
+        return Document(text: text) { json in
+            json.beginObject()
+            json.name("backups")
+            json.beginArray()
+            for backup in backups {
+                json.beginObject()
+                json.member("name", backup.text)
+                json.member("file", address + backup.text)
+                json.member("cluster", backup.cluster)
+                json.member("revision", backup.revision)
+                json.member("created_at", backup.time.rfc3339)
+                json.endObject()
+            }
+            json.endArray()
+            json.endObject()
+        }
+    }
+
+    /// The answer of `cluster restore --if-empty` that has changed nothing.
+    static func skipped(because reason: String) -> Document {
+        Document(text: "Nothing was restored: \(reason).") { json in
+            json.beginObject()
+            json.member("skipped", reason)
+            json.endObject()
+        }
+    }
 }

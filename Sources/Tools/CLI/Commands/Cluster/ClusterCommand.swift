@@ -12,6 +12,7 @@ struct ClusterCommand: AsyncParsableCommand {
             ClusterRemoveCommand.self, ClusterReplaceCommand.self, ClusterTransferCommand.self,
             ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self, ClusterTopCommand.self,
             ClusterBackupCommand.self, ClusterVerifyBackupCommand.self, ClusterRestoreCommand.self,
+            ClusterListBackupsCommand.self,
         ]
     )
 }

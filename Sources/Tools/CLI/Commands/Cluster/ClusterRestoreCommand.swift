@@ -12,14 +12,14 @@ struct ClusterRestoreCommand: ParsableCommand {
             The node becomes the only voter of a new cluster with the same name. Stop all old \
             nodes first, and run this command on one node only, as the node's user. Then start \
             the node, and add the others with 'bandera cluster add'. If the command is \
-            interrupted, repeat it.
+            interrupted, repeat it. An s3:// URL uses the standard AWS_* environment variables.
 
-            JSON fields: \(BackupRendering.fields), resumed_revision.
+            JSON fields: \(BackupRendering.fields), resumed_revision. If --if-empty restores \
+            nothing: only skipped, with the reason.
             """
     )
 
-    @Argument(help: "The backup file.", completion: .file())
-    var file: String
+    @OptionGroup var backup: BackupChoice
 
     @Option(help: ArgumentHelp("The node's configuration file.", valueName: "file"))
     var config: String
@@ -27,27 +27,49 @@ struct ClusterRestoreCommand: ParsableCommand {
     @Option(help: "The reason for the restore, recorded in the history.")
     var reason: String?
 
-    @OptionGroup var passphrase: PassphraseOption
+    @ArgumentParser.Flag(
+        help: ArgumentHelp(
+            "Succeed without restoring unless the cluster is lost. For init containers.",
+            discussion: "Restores only if the data folder is empty, this node is the member with "
+                + "the lowest id, and no other member accepts connections."
+        )
+    )
+    var ifEmpty = false
+
     @OptionGroup var running: RunningNodesOption
     @OptionGroup var output: OutputOptions
 
     func run() throws {
-        let (format, passphrase) = (try self.output.format(), try self.passphrase.read())
-        do {
-            StandardStreams.output(try self.restore(passphrase: passphrase).rendered(format))
-        } catch let failure as CommandFailure {
-            throw failure
-        } catch {
-            let cause = Table.printable("\(error)")
-            throw CommandFailure(.failed, "\(Texts.cannot("restore", self.file)): \(cause)")
+        let format = try self.output.format()
+        try CommandFailure.reporting(Texts.cannot("restore", self.backup.subject)) {
+            let node = try NodeConfiguration.load(path: self.config)
+            let seed = ClusterSeed(
+                configuration: node,
+                actor: node.actor,
+                reason: self.reason ?? ""
+            )
+            if self.ifEmpty, let reason = self.reasonToSkip(node, seed) {
+                StandardStreams.output(BackupRendering.skipped(because: reason).rendered(format))
+                return
+            }
+            StandardStreams.output(try self.restore(node, seed).rendered(format))
+            guard format == .table else { return }
+            StandardStreams.error(
+                "next: start the node, then add nodes with 'bandera cluster add'\n"
+            )
         }
-        guard format == .table else { return }
-        StandardStreams.error("next: start the node, then add nodes with 'bandera cluster add'\n")
     }
 
-    private func restore(passphrase: String?) throws -> Document {
-        let node = try NodeConfiguration.load(path: self.config)
-        let reader = try BackupReader(path: self.file)
+    /// Every node can run the same command line at every start, and at most one may restore.
+    private func reasonToSkip(_ node: NodeConfiguration, _ seed: ClusterSeed) -> String? {
+        if seed.isFolderInUse { return "the data folder \(node.data) contains the data of a node" }
+        if !seed.isFirstMember { return "only the member with the lowest id restores" }
+        return self.running.refusal(for: node)?.what
+    }
+
+    private func restore(_ node: NodeConfiguration, _ seed: ClusterSeed) throws -> Document {
+        let passphrase = try self.backup.readPassphrase(node)
+        let (reader, address) = try self.backup.open(node)
         let header = reader.header
         guard header.cluster == node.cluster else {
             throw BackupError(
@@ -56,11 +78,10 @@ struct ClusterRestoreCommand: ParsableCommand {
             )
         }
         if let refusal = self.running.refusal(for: node) { throw refusal }
-        let seed = ClusterSeed(configuration: node, actor: node.actor, reason: self.reason ?? "")
         try seed.prepareFolder()
         let recovery = try reader.extract(passphrase: passphrase, in: node.data) {
             try seed.restore(recordStore: $0, revision: header.revision)
         }
-        return BackupRendering.document(header, file: self.file, resumed: recovery.resumed)
+        return BackupRendering.document(header, file: address, resumed: recovery.resumed)
     }
 }

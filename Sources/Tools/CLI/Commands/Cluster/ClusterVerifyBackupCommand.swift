@@ -1,31 +1,41 @@
 internal import ArgumentParser
 internal import Backups
+internal import Node
 
 /// The command `bandera cluster verify-backup`.
 struct ClusterVerifyBackupCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify-backup",
-        abstract: "Verify a backup file, and show its cluster, revision and time.",
+        abstract: "Verify a backup, and show its cluster, revision and time.",
         discussion: """
-            Needs no cluster. Exit status: 1 if the file is damaged or the passphrase is wrong.
+            Needs no cluster. Exit status: 1 if the file is damaged or the passphrase is wrong. \
+            An s3:// URL uses the standard AWS_* environment variables.
 
             JSON fields: \(BackupRendering.fields).
             """
     )
 
-    @Argument(help: "The backup file.", completion: .file())
-    var file: String
+    @OptionGroup var backup: BackupChoice
+
+    @Option(
+        help: ArgumentHelp(
+            "A node's configuration file, for --newest and --name.",
+            valueName: "file"
+        )
+    )
+    var config: String?
 
     @Flag(help: "Show the header without verifying the data. Needs no passphrase.")
     var headerOnly = false
 
-    @OptionGroup var passphrase: PassphraseOption
     @OptionGroup var output: OutputOptions
 
     func run() throws {
-        let (format, passphrase) = (try self.output.format(), try self.passphrase.read())
-        do {
-            let reader = try BackupReader(path: self.file)
+        let format = try self.output.format()
+        try CommandFailure.reporting(Texts.cannot("verify", self.backup.subject)) {
+            let node = try self.config.map { try NodeConfiguration.load(path: $0) }
+            let passphrase = self.headerOnly ? nil : try self.backup.readPassphrase(node)
+            let (reader, address) = try self.backup.open(node)
             if self.headerOnly {
                 StandardStreams.warn(
                     "only the header was read: the data may be damaged or incomplete"
@@ -34,10 +44,8 @@ struct ClusterVerifyBackupCommand: ParsableCommand {
                 try reader.read(passphrase: passphrase)
             }
             StandardStreams.output(
-                BackupRendering.document(reader.header, file: self.file).rendered(format)
+                BackupRendering.document(reader.header, file: address).rendered(format)
             )
-        } catch {
-            throw CommandFailure(.failed, "\(Texts.cannot("verify", self.file)): \(error)")
         }
     }
 }
