@@ -6,6 +6,8 @@ internal import WebClient
 package struct ProviderIdentity: Equatable, Sendable {
     /// The value of the configured claim, in ASCII.
     package let name: String
+    /// Whether the name is a login name in the form of an address, whose letter case can vary.
+    package let isLoginAddress: Bool
     /// When the person last presented a credential to the provider; `nil` if unknown.
     package let authenticatedAt: Timestamp?
     /// The fingerprint of the provider.
@@ -49,12 +51,9 @@ struct IDToken {
             .contains { $0.verifies(self.signature, of: self.signed) }
     }
 
-    /// Validates the claims; the caller has checked the signature.
-    func identity(
-        for settings: ProviderSettings,
-        nonce: String,
-        now: Timestamp
-    ) throws(OpenIDError) -> ProviderIdentity {
+    /// Validates the claims about the token itself; the caller has checked the signature.
+    func validate(for settings: ProviderSettings, nonce: String, now: Timestamp) throws(OpenIDError)
+    {
         func require(_ claim: String, _ holds: Bool) throws(OpenIDError) {
             guard holds else {
                 throw OpenIDError("the ID token's claim \(claim) is missing or wrong")
@@ -72,17 +71,68 @@ struct IDToken {
         try require("exp", claims.moment("exp").map { $0 > earliest } ?? false)
         try require("iat", claims.moment("iat").map { $0 <= latest } ?? false)
         try require("nbf", claims.moment("nbf").map { $0 <= latest } ?? true)
-        let name = claims.text(settings.claim) ?? ""
-        // Some other characters compare as equal to ASCII letters.
-        try require(settings.claim, !name.isEmpty && name.utf8.allSatisfy { $0 < 0x80 })
-        let isEmail = settings.claim == "email"
-        let isVerified = [.bool(true), .string("true")].contains(claims["email_verified"])
-        try require("email_verified", isVerified || !isEmail)
+    }
+
+    /// Whether the token has all that names a member; many providers leave that to UserInfo.
+    func hasName(for settings: ProviderSettings) -> Bool {
+        guard self.claims.text(settings.claim) != nil else { return false }
+        return settings.claim != "email" || settings.assumesVerifiedEmail
+            || self.claims.isEmailVerified != nil
+    }
+
+    /// The person of a valid token.
+    ///
+    /// - Parameter userInfo: replaces the token as the source of the name and of its verification.
+    func identity(
+        for settings: ProviderSettings,
+        userInfo: ProviderDocument? = nil,
+        now: Timestamp
+    ) throws(OpenIDError) -> ProviderIdentity {
+        if let userInfo, userInfo.text("sub") == nil || userInfo["sub"] != self.claims["sub"] {
+            throw OpenIDError("UserInfo must be JSON with the same claim sub as the ID token")
+        }
+        let name = try (userInfo ?? self.claims).memberName(for: settings)
         return ProviderIdentity(
-            name: isEmail ? name.lowercased() : name,
-            authenticatedAt: claims.moment("auth_time").map { min(now, $0) }
+            name: name,
+            isLoginAddress: ["preferred_username", "upn"].contains(settings.claim)
+                && name.contains("@"),
+            authenticatedAt: self.claims.moment("auth_time").map { min(now, $0) }
                 ?? (settings.assumesRecentSignIn ? now : nil),
             provider: settings.fingerprint
         )
+    }
+}
+
+extension ProviderDocument {
+    /// `nil` if the provider does not say; Microsoft Entra ID has only the optional claim `xms_edov`.
+    fileprivate var isEmailVerified: Bool? {
+        let accepted: [Value] = [.bool(true), .string("true"), .string("1")]
+        return [self["email_verified"], self["xms_edov"]].first { $0 != .null }.map {
+            accepted.contains($0)
+        }
+    }
+
+    fileprivate func memberName(for settings: ProviderSettings) throws(OpenIDError) -> String {
+        // Some other characters compare as equal to ASCII letters.
+        guard let name = self.text(settings.claim), !name.isEmpty,
+            name.utf8.allSatisfy({ $0 < 0x80 })
+        else {
+            throw OpenIDError(
+                "the claim \(settings.claim) is missing or not ASCII; add it at the provider, or set another claim"
+            )
+        }
+        guard settings.claim == "email" else { return name }
+        if self.isEmailVerified == false {
+            throw OpenIDError(
+                "the person's email address is not verified; verify it at the provider"
+            )
+        }
+        guard self.isEmailVerified == true || settings.assumesVerifiedEmail else {
+            throw OpenIDError(
+                "the provider sends neither email_verified nor xms_edov; add one, or set "
+                    + "assume_verified_email if users cannot edit their addresses"
+            )
+        }
+        return name.lowercased()
     }
 }

@@ -52,7 +52,24 @@ package final class IdentityProvider: Sendable {
         guard token.isSigned(by: keys) else {
             throw OpenIDError("the ID token has no valid RS256 or ES256 signature")
         }
-        return try token.identity(for: self.settings, nonce: attempt.nonce, now: now)
+        try token.validate(for: self.settings, nonce: attempt.nonce, now: now)
+        var userInfo: ProviderDocument?
+        if !token.hasName(for: self.settings), discovery.text("userinfo_endpoint") != nil {
+            userInfo = try await self.fetch(self.userInfoRequest(tokens, discovery))
+        }
+        return try token.identity(for: self.settings, userInfo: userInfo, now: now)
+    }
+
+    private func userInfoRequest(
+        _ tokens: ProviderDocument,
+        _ discovery: ProviderDocument
+    ) throws(OpenIDError) -> OutgoingRequest {
+        guard let token = tokens.text("access_token"),
+            token.utf8.allSatisfy({ (0x20...0x7E).contains($0) })
+        else { throw OpenIDError("the access token for UserInfo is missing or malformed") }
+        var request = OutgoingRequest(try self.endpoint("userinfo_endpoint", in: discovery))
+        request.headers = [("Authorization", "Bearer \(token)"), ("Accept", "application/json")]
+        return request
     }
 
     private func exchange(

@@ -9,12 +9,14 @@ package struct ProviderSettings: Hashable, Sendable {
     package let clientID: String
     /// `nil` for a public client.
     package var clientSecret: String?
-    /// The claim of the ID token that holds the member's name.
+    /// The claim that holds the member's name.
     package var claim = "email"
     /// A PEM file with the provider's certificate authority; `nil` uses the system's.
     package var authorityPath: String?
     /// Whether an ID token without `auth_time` counts as a new authentication.
     package var assumesRecentSignIn = false
+    /// Whether an email address counts as verified if the provider does not say whether it is.
+    package var assumesVerifiedEmail = false
 
     package init(organization: String, issuer: RemoteURL, clientID: String) {
         self.organization = organization

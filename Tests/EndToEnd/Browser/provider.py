@@ -28,12 +28,13 @@ class Provider:
     """oidc-provider-mock, with a check of PKCE.
 
     It signs with RS256. If a test sets `claims`, they change the ID token, and `signer` signs it with ES256.
+    `user_info` then changes the answer of UserInfo.
     """
 
     def __init__(self):
         self.key = self.signer = jwk.ECKey.generate_key("P-256")
         self.claims = None
-        self.asked = {}
+        self.user_info, self.asked = {}, {}
         app = oidc_provider_mock.app(require_client_registration=True, require_nonce=True)
         app.before_request(self.check_challenge)
         app.after_request(self.change_token)
@@ -56,6 +57,8 @@ class Provider:
         body = response.get_json(silent=True)
         if self.claims is None or not body:
             return response
+        if flask.request.path == "/userinfo":
+            body |= self.user_info
         if "keys" in body:
             body["keys"].append(self.key.as_dict(private=False))
         if "id_token" in body:
@@ -67,12 +70,17 @@ class Provider:
 
 @contextmanager
 def node(provider, folder):
-    """Runs the node. The organization acme trusts the provider's certificate; globex does not."""
-    callback = {"redirect_uris": [f"{SITE}/panel/sign-in/sso/acme"]}
+    """Runs the node. All organizations but globex trust the provider's certificate."""
+    callback = {"redirect_uris": [f"{SITE}/panel/sign-in/sso/{name}" for name in ("acme", "trusting", "named")]}
     client = TrustingClient().post(f"{provider.url}/oauth2/clients", json=callback).json()
     (folder / "secret").write_text(client["client_secret"] + "\n")
     common = {"issuer": provider.url, "client_id": client["client_id"], "client_secret_file": "secret"}
-    providers = [common | {"organization": "acme", "ca": CA}, common | {"organization": "globex"}]
+    providers = [
+        common | {"organization": "acme", "ca": CA},
+        common | {"organization": "globex"},
+        common | {"organization": "trusting", "ca": CA, "assume_verified_email": True},
+        common | {"organization": "named", "ca": CA, "claim": "preferred_username"},
+    ]
     tls = {"certificate": CERTIFICATE, "key": KEY}
     configuration = json.loads((HOME / "node-1.json").read_text()) | {
         "members": [{"id": 1, "region": "MX", "peer": f"{HOST}:{PORT_BASE + 104}", "client": f"{HOST}:{PORT_BASE + 4}"}],

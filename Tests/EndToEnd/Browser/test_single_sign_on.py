@@ -31,15 +31,15 @@ def running(tmp_path_factory):
 
 @pytest.fixture
 def provider(running):
-    running.claims, running.signer = None, running.key
+    running.claims, running.user_info, running.signer = None, {}, running.key
     operator.change("PUT", f"{ACME}/members/{ANA}", {"role": "organization_admin"})
     return running
 
 
-def authorize(**form):
+def authorize(organization="acme", **form):
     """Signs in at the provider. Returns the client, and the address that it is sent back to."""
     client = TrustingClient()
-    start = client.get(f"{SITE}/panel/sign-in/sso?organization=acme&next={SETTINGS.removeprefix(SITE)}")
+    start = client.get(f"{SITE}/panel/sign-in/sso?organization={organization}&next={SETTINGS.removeprefix(SITE)}")
     url = start.headers["refresh"].partition("url=")[2]
     client.get(url)
     return client, client.post(url, data=form or {"sub": "ana"}, allow_redirects=False).headers["location"]
@@ -82,6 +82,44 @@ def test_id_token_is_validated(provider, claims, status):
     provider.claims = claims
     client, callback = authorize()
     assert client.get(callback).status_code == status
+    assert ("bandera_session" in client.cookies) == (status == 200)
+
+
+@pytest.mark.parametrize(
+    "claims, user_info, status",
+    [
+        # Okta
+        ({"email": None, "email_verified": None}, {}, 200),
+        ({"email_verified": None}, {}, 200),
+        ({"email_verified": None}, {"sub": "another"}, 502),
+        ({"email_verified": None}, {"email_verified": False}, 502),
+        ({"email_verified": None}, {"email": "luis@acme.example"}, 401),
+        # Microsoft Entra ID
+        ({"email_verified": None, "xms_edov": True}, {"email_verified": None}, 200),
+        ({"email_verified": None, "xms_edov": False}, {}, 502),
+        ({"email_verified": None}, {"email_verified": None}, 502),
+    ],
+)
+def test_claims_of_common_providers(provider, claims, user_info, status):
+    provider.claims, provider.user_info = claims, user_info
+    client, callback = authorize()
+    assert client.get(callback).status_code == status
+
+
+@pytest.mark.parametrize(
+    "organization, claims, status",
+    [
+        ("trusting", {"email_verified": None}, 200),
+        ("trusting", {"email_verified": False}, 502),
+        ("named", {"preferred_username": ANA.title()}, 200),
+    ],
+)
+def test_settings_for_addresses_without_verification(provider, organization, claims, status):
+    operator.change("PUT", f"{SITE}/api/v1/organizations/{organization}", {})
+    operator.change("PUT", f"{SITE}/api/v1/organizations/{organization}/members/{ANA}", {"role": "viewer"})
+    provider.claims, provider.user_info = claims, {"email_verified": None}
+    client, callback = authorize(organization)
+    assert (client.get(callback, allow_redirects=False).status_code == 502) == (status == 502)
     assert ("bandera_session" in client.cookies) == (status == 200)
 
 

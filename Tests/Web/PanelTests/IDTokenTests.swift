@@ -37,7 +37,6 @@ struct IDTokenTests {
         let parts = ["{}", claims, "signature"].map { Base64Address.encode(Array($0.utf8)) }
         let identity = try IDToken(parts.joined(separator: ".")).identity(
             for: settings,
-            nonce: "n",
             now: Timestamp(milliseconds: 100_000)
         )
         #expect(identity.authenticatedAt?.milliseconds == expected)

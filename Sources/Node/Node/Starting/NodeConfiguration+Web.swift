@@ -53,7 +53,7 @@ extension NodeConfiguration.Web {
         self.nodeURL = try Self.url("node_url", in: web)
         let names = [
             "organization", "issuer", "client_id", "client_secret_file", "claim", "ca",
-            "assume_recent_sign_in",
+            "assume_recent_sign_in", "assume_verified_email",
         ]
         for part in try web.parts("identity_providers", names) {
             let provider = try ProviderSettings(part, resolve: resolve)
@@ -88,6 +88,7 @@ extension ProviderSettings {
         )
         self.claim = try reader.text("claim", default: self.claim)
         self.assumesRecentSignIn = try reader.bool("assume_recent_sign_in", default: false)
+        self.assumesVerifiedEmail = try reader.bool("assume_verified_email", default: false)
         self.authorityPath = try reader.textIfAny("ca").map(resolve)
         guard let path = try reader.textIfAny("client_secret_file").map(resolve) else { return }
         guard let contents = try? Data(contentsOf: URL(filePath: path)),

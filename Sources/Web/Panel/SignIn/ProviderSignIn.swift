@@ -41,7 +41,11 @@ struct ProviderSignIn {
             try await provider.identity(code: code, of: attempt, now: now)
         }
         let state = await self.backend.state().view
-        guard let caller = state.caller(providerMember: identity.name, of: organization) else {
+        let names = [identity.name] + (identity.isLoginAddress ? [identity.name.lowercased()] : [])
+        guard
+            let caller = names.compactMap({ state.caller(providerMember: $0, of: organization) })
+                .first
+        else {
             self.backend.countDenied("anonymous", in: organization)
             throw SignInProblem.noMember(identity.name)
         }
