@@ -1,6 +1,7 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Flags
+internal import Node
 internal import TimeZones
 
 /// The time zones in which dates are read and shown.
@@ -68,12 +69,7 @@ enum OrganizationTime {
         }
         let known = try Self.names()
         let spelled = known.first { $0.lowercased() == name.lowercased() } ?? name
-        if Organization.isTimeZone(spelled),
-            let bytes = try? Files.read("\(Self.folder)/\(spelled)"),
-            let rules = TimeZoneRules(name: spelled, tzif: bytes)
-        {
-            return rules
-        }
+        if let rules = SystemTimeZones.named(spelled) { return rules }
         let word = name.lowercased().split(separator: "/").last.map(String.init) ?? ""
         let similar = known.filter { !word.isEmpty && $0.lowercased().contains(word) }.prefix(5)
         throw .usage(
