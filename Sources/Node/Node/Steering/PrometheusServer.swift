@@ -10,6 +10,8 @@ internal import WebClient
 struct PrometheusServer: Hashable, Sendable {
     private let url: RemoteURL
     private var token: String?
+    private var user: String?
+    private var password = ""
     private var authorityPath: String?
 
     /// Reads the part `prometheus` of the configuration, and returns the server of each organization.
@@ -18,7 +20,9 @@ struct PrometheusServer: Hashable, Sendable {
         files: some SettingFiles
     ) throws(FlagsError) -> [String: PrometheusServer] {
         var servers: [String: PrometheusServer] = [:]
-        let names = ["organizations", "url", "token_file", "ca", "allow_plaintext"]
+        let names = [
+            "organizations", "url", "token_file", "user", "password_file", "ca", "allow_plaintext",
+        ]
         for (index, part) in try configuration.parts("prometheus", names).enumerated() {
             try configuration.within("prometheus[\(index)]") { () throws(FlagsError) in
                 let server = try PrometheusServer(part, files)
@@ -49,6 +53,16 @@ struct PrometheusServer: Hashable, Sendable {
         if let path = try part.textIfAny("ca") {
             self.authorityPath = try files.authority(at: path)
         }
+        if part.has("user") || part.has("password_file") {
+            guard !part.has("token_file") else {
+                throw .setting("set either token_file, or user and password_file")
+            }
+            guard !allowsPlaintext else {
+                throw .setting("a password needs TLS; remove allow_plaintext")
+            }
+            self.user = try part.text("user")
+            self.password = try files.secret(at: part.text("password_file"))
+        }
         guard let path = try part.textIfAny("token_file") else { return }
         guard !allowsPlaintext else { throw .setting("a token needs TLS; remove allow_plaintext") }
         self.token = try files.secret(at: path)
@@ -60,6 +74,7 @@ struct PrometheusServer: Hashable, Sendable {
         var request = OutgoingRequest(self.url)
         request.body = WebAddress.encode(query: [("query", query), ("timeout", "\(timeout)ms")])
         if let token { request.headers = [("Authorization", "Bearer \(token)")] }
+        request.credentials = self.user.map { ($0, self.password) }
         let client = WebClient(authorityPath: self.authorityPath, timeoutMilliseconds: timeout)
         let response = try await client.send(request)
         return Signals.Reading(status: response.status, body: response.body)
