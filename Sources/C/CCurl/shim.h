@@ -28,6 +28,12 @@ static inline curl_off_t ccurl_uploaded(CURL *handle) {
     return bytes;
 }
 
+static inline curl_off_t ccurl_retry_after(CURL *handle) {
+    curl_off_t seconds = 0;
+    curl_easy_getinfo(handle, CURLINFO_RETRY_AFTER, &seconds);
+    return seconds;
+}
+
 static inline CURLcode ccurl_perform(CURL *handle, curl_write_callback write, void *context) {
     curl_easy_setopt(handle, CURLOPT_WRITEFUNCTION, write);
     curl_easy_setopt(handle, CURLOPT_WRITEDATA, context);

@@ -15,6 +15,11 @@ final class CurlHandle {
         try self.set(CURLOPT_URL, text: url)
         try self.set(CURLOPT_USERAGENT, text: "bandera")
         try self.set(CURLOPT_CAINFO, text: authorityPath)
+        if authorityPath != nil {
+            // Distributions build libcurl with a folder of authorities, which it trusts besides the file.
+            let code = ccurl_set_pointer(raw, CURLOPT_CAPATH, nil)
+            if code != CURLE_NOT_BUILT_IN { try Self.check(code) }
+        }
         // Plain text must not reach a proxy.
         try self.set(CURLOPT_NOPROXY, text: isPlain ? "*" : nil)
         try self.set(CURLOPT_NOSIGNAL, number: 1)
@@ -27,6 +32,9 @@ final class CurlHandle {
 
     /// The last HTTP status or SMTP reply code.
     var status: Int { ccurl_status(self.raw) }
+
+    /// The header `Retry-After` in seconds from now, also if it has a date; 0 if there is none.
+    var retryAfterSeconds: Int { max(0, Int(ccurl_retry_after(self.raw))) }
 
     /// Keeps the default if `text` is `nil`.
     func set(_ option: CURLoption, text: String?) throws(WebClientError) {

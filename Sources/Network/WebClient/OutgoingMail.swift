@@ -1,5 +1,12 @@
 /// An e-mail for an SMTP server.
 package struct OutgoingMail: Sendable {
+    /// For the connection, the greeting, TLS and the login.
+    static let connectSeconds = 30
+    /// For each later reply, as in RFC 5321, section 4.5.3.2.6: a server may scan a message before it
+    /// replies, and delivers it even if the client has left.
+    static let replySeconds = 600
+    static let timeoutSeconds = 900
+
     package let server: MailServer
     package let sender: MailAddress
     package let recipients: [MailAddress]
@@ -7,28 +14,14 @@ package struct OutgoingMail: Sendable {
     package let text: String
     /// For SMTP authentication.
     package var credentials: (user: String, password: String)?
+    /// Otherwise the timeout of the client limits the whole dialogue.
+    package var waitsForSlowServer = true
 
     package init(server: MailServer, sender: MailAddress, recipients: [MailAddress], text: String) {
         self.server = server
         self.sender = sender
         self.recipients = recipients
         self.text = text
-    }
-}
-
-/// `smtp://host:port` for STARTTLS, or `smtps://host:port` for TLS from the start.
-package struct MailServer: Hashable, Sendable {
-    let url: String
-    /// Whether STARTTLS is left out.
-    let isPlain: Bool
-
-    /// `nil` for any other URL.
-    package init?(_ url: String, allowsPlaintext: Bool) {
-        guard let scheme = ["smtp://", "smtps://"].first(where: url.hasPrefix),
-            RemoteURL("https://\(url.dropFirst(scheme.count))")?.isOrigin == true
-        else { return nil }
-        self.url = url
-        self.isPlain = allowsPlaintext && scheme == "smtp://"
     }
 }
 

@@ -19,6 +19,8 @@ package struct OutgoingRequest: Sendable {
 package struct IncomingResponse: Sendable {
     package let status: Int
     package let body: [UInt8]
+    /// How long the server asks to wait before the next request; 0 if it does not.
+    package let retryAfterSeconds: Int
 }
 
 /// Why a request got no response.

@@ -16,7 +16,11 @@ extension WebClient {
         try handle.set(CURLOPT_HTTPHEADER, lines: request.headers.map { "\($0.name): \($0.value)" })
         if let policy = request.destinations {
             let status = try GuardedTransfer(policy, to: url).perform(handle)
-            return IncomingResponse(status: status, body: [])
+            return IncomingResponse(
+                status: status,
+                body: [],
+                retryAfterSeconds: handle.retryAfterSeconds
+            )
         }
         var body: [UInt8] = []
         let code = request.needsResponseBody ? handle.perform(into: &body) : handle.perform()
@@ -24,17 +28,27 @@ extension WebClient {
             throw WebClientError("the response exceeds \(Self.responseBytesMax) bytes")
         }
         try CurlHandle.check(code)
-        return IncomingResponse(status: handle.status, body: body)
+        return IncomingResponse(
+            status: handle.status,
+            body: body,
+            retryAfterSeconds: handle.retryAfterSeconds
+        )
     }
 
     func transfer(_ mail: OutgoingMail) throws(WebClientError) {
         let server = mail.server
         let handle = try CurlHandle(
-            url: server.url,
+            url: server.url(for: mail.sender),
             isPlain: server.isPlain,
             authorityPath: self.authorityPath
         )
-        try handle.set(CURLOPT_TIMEOUT_MS, number: self.timeoutMilliseconds)
+        if mail.waitsForSlowServer {
+            try handle.set(CURLOPT_CONNECTTIMEOUT, number: OutgoingMail.connectSeconds)
+            try handle.set(CURLOPT_SERVER_RESPONSE_TIMEOUT, number: OutgoingMail.replySeconds)
+            try handle.set(CURLOPT_TIMEOUT, number: OutgoingMail.timeoutSeconds)
+        } else {
+            try handle.set(CURLOPT_TIMEOUT_MS, number: self.timeoutMilliseconds)
+        }
         try handle.set(credentials: mail.credentials)
         if !server.isPlain { try CurlHandle.check(ccurl_require_tls(handle.raw)) }
         try handle.set(CURLOPT_MAIL_FROM, text: "<\(mail.sender.text)>")
@@ -55,6 +69,9 @@ extension WebClient {
                 code == CURLE_WEIRD_SERVER_REPLY && handle.status >= 500
                 && ccurl_uploaded(handle.raw) > 0
             throw WebClientError("SMTP \(handle.status)", isContentRejected: isRejected)
+        }
+        if code == CURLE_OPERATION_TIMEDOUT, ccurl_uploaded(handle.raw) > 0 {
+            throw WebClientError("timeout after the message was sent; it can still arrive")
         }
         try CurlHandle.check(code)
     }

@@ -30,6 +30,8 @@ package struct NotificationEvent: Hashable, Sendable {
     var impact: ChangeImpact?
     /// The change set that was applied; `subject` is then its first change.
     package internal(set) var changeSet: ReportedChangeSet?
+    /// When the receiver first accepted it; `nil` unless it is repeated.
+    var deliveredAt: Timestamp?
 
     /// An event that is not in the history.
     package init(id: String, _ subject: Subject, at time: Timestamp) {

@@ -11,12 +11,14 @@ package enum NotificationLimits {
     static let textScalarsMax = 1_000
     /// How often a node looks for work.
     package static let interval = 500
-    /// For one attempt.
+    /// For one request, and for a test e-mail.
     package static let timeout = 10_000
     /// For a write of progress or of an incident; it is repeated afterwards.
     package static let writeTimeout: Int64 = 5_000
     /// Events that a channel holds in memory.
     package static let pageMax = 1_000
+    /// The same for a channel that sends only one message in a round.
+    package static let pacedPageMax = 20
     /// The time for finding the impact of the changes of one page, in milliseconds.
     package static let impactTime = 100
     /// The later changes of a flag that are undone to find the impact of an earlier one.
@@ -29,20 +31,32 @@ package enum NotificationLimits {
     package static let roundAttemptsMax = 100
     static let retryDelayMin: Int64 = 1_000
     static let retryDelayMax: Int64 = 60_000
+    /// The longest `Retry-After` that is obeyed, in seconds.
+    static let retryAfterSecondsMax = 3_600
+    /// Between two messages to Slack, which may hide those of a burst.
+    static let slackSpacing: Int64 = 1_000
     /// An event whose content the receiver rejects so often in a row is dropped.
     static let rejectionsMax = 3
     /// Older events are dropped.
     static let ageMax: Int64 = 86_400_000
     /// How often a cursor is stored that has only passed unwanted rows.
     package static let cursorInterval: Int64 = 60_000
-    /// How often open incidents are sent to Alertmanager again.
+    /// How often incidents and alerts are sent to Alertmanager again.
     package static let refreshInterval: Int64 = 60_000
     /// After this time, Alertmanager resolves an alert that was not sent again.
     static let alertLifetime: Int64 = 3_600_000
+    /// How long before its time a resolved incident ends, because Alertmanager's clock can be behind.
+    static let alertClockMargin: Int64 = 60_000
+    /// How long a resolved incident is sent to Alertmanager again.
+    static let resolvedRepeatTime: Int64 = 300_000
+    /// Delivered events that a channel sends to Alertmanager again.
+    static let repeatedEventsMax = 100
 
     /// Channels of one organization.
     package static let tenantChannelsMax = 20
     package static let tenantRecipientsMax = 20
+    /// Between two e-mails of one channel of an organization, which use the operator's server.
+    static let tenantMailSpacing: Int64 = 6_000
     static let tenantSecretBytesMax = 256
     /// Entries in the log of one channel of an organization.
     package static let tenantDeliveriesMax = 30

@@ -40,7 +40,7 @@ def running(*command, **options):
 
 
 @contextmanager
-def prometheus(folder):
+def prometheus(folder, *more):
     """Runs Prometheus with the example configuration. Yields a function that returns the values of a query.
 
     Its attribute `url` is the address of the server.
@@ -57,7 +57,7 @@ def prometheus(folder):
 
     def is_ready():
         try:
-            return requests.get(f"http://{address}/-/ready", timeout=30).ok
+            return requests.get(f"http://{address}/-/ready", timeout=30).status_code in (200, 401)
         except requests.ConnectionError:
             return False
 
@@ -68,6 +68,6 @@ def prometheus(folder):
 
     query.url = f"http://{address}"
     options = ["--config.file=prometheus.yml", "--storage.tsdb.path=data", f"--web.listen-address={address}"]
-    with running("prometheus", *options, cwd=folder):
+    with running("prometheus", *options, *more, cwd=folder):
         wait_until(is_ready, 60)
         yield query

@@ -1,11 +1,13 @@
 """Servers on the loopback interface that receive notifications."""
 
+import asyncio
 import email
 import email.policy
 import json
 import ssl
 import subprocess
 import threading
+import time
 from collections import defaultdict, namedtuple
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -15,9 +17,11 @@ from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
 
 from cluster import HOST, PORT_BASE, wait_until
+from monitoring import FILES
 
-Request = namedtuple("Request", "headers body json status")
+Request = namedtuple("Request", "headers body json status time")
 MAIL_PASSWORD = "contraseña 1"
+RETRY_AFTER = 3
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -26,11 +30,13 @@ class Handler(BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         status = self.server.statuses.get(name, 200)
         document = json.loads(body) if "json" in self.headers["Content-Type"] else None
-        self.server.requests[name].append(Request(dict(self.headers), body, document, status))
+        self.server.requests[name].append(Request(dict(self.headers), body, document, status, time.time()))
         if status is None:
             self.rfile.read()
         else:
             self.send_response(status)
+            if status == 429:
+                self.send_header("Retry-After", RETRY_AFTER)
             self.end_headers()
 
     def log_message(self, *_):
@@ -49,10 +55,16 @@ def web_server():
 
 
 class Mailbox(list):
+    """Keeps the messages, and the last EHLO name. It replies to a message after `delay` seconds."""
+
+    delay, greeted_as = 0, None
+
     async def handle_DATA(self, server, session, envelope):
         if envelope.rcpt_tos == ["filtered@example.com"]:
             return "554 spam"
+        self.greeted_as = session.host_name
         self.append(email.message_from_bytes(envelope.content, policy=email.policy.strict))
+        await asyncio.sleep(self.delay)
         return "250 OK"
 
 
@@ -79,11 +91,12 @@ def mail_server(pki=None):
 
 
 class Alertmanager:
+    """Runs with the configuration in cluster/observability."""
+
     def __init__(self, folder):
         address = f"{HOST}:{PORT_BASE + 373}"
         self.url = f"http://{address}"
-        (folder / "routes.yml").write_text("{route: {receiver: none}, receivers: [{name: none}]}")
-        options = ["--config.file=routes.yml", "--storage.path=alerts", "--cluster.listen-address="]
+        options = [f"--config.file={FILES / 'alertmanager.yml'}", "--storage.path=alerts", "--cluster.listen-address="]
         self.process = subprocess.Popen(["prometheus-alertmanager", f"--web.listen-address={address}", *options], cwd=folder)
 
     def firing(self, **labels):
@@ -93,6 +106,9 @@ class Alertmanager:
         except requests.ConnectionError:
             return None
         return [alert for alert in alerts if labels.items() <= alert["labels"].items()]
+
+    def post(self, alerts):
+        requests.post(f"{self.url}/api/v2/alerts", json=alerts, timeout=30).raise_for_status()
 
     def __enter__(self):
         wait_until(lambda: self.firing() == [], 60)

@@ -14,6 +14,7 @@ struct ChannelWorker {
     /// The loss of the leader, if this node has reported it; it cannot be replicated.
     private var reported: [NodeIncident] = []
     private var nextRefresh = Pause()
+    private var repeated = RepeatedEvents()
 
     init(_ channel: ChannelSettings, host: NotificationHost) {
         self.host = host
@@ -27,6 +28,7 @@ struct ChannelWorker {
             self.channel = reloaded
             self.progress.resetBackoff()
         }
+        self.progress.spacing = self.channel.spacing
         let isSender = cluster.sender(for: name) == cluster.node
         if !isSender { self.host.metrics.setOldest(nil, of: name) }
         await self.reportLeaderLoss(cluster, isSender: isSender)
@@ -56,13 +58,19 @@ struct ChannelWorker {
                 self.channel.filter,
                 after: self.progress.cursor,
                 through: revision,
-                limit: NotificationLimits.pageMax
+                limit: self.channel.spacing > 0
+                    ? NotificationLimits.pacedPageMax : NotificationLimits.pageMax
             )
         else { return }
         let (host, channel) = (self.host, self.channel)
+        var delivered: [EventBatch] = []
         let waiting = await self.progress.send(page, batchMax: channel.batchMax, on: host) {
-            await host.send($0, to: channel)
+            batch in
+            let failure = await host.send(batch, to: channel)
+            if failure == nil { delivered.append(batch) }
+            return failure
         }
+        for batch in delivered { self.remember(batch) }
         self.host.metrics.setOldest(waiting?.time, of: channel.name)
         if waiting == nil, !page.hasMore { self.drained = revision }
     }
@@ -87,9 +95,7 @@ struct ChannelWorker {
         let now = self.host.now
         guard self.channel.needsRefresh, self.nextRefresh.isOver(at: now) else { return }
         self.nextRefresh = Pause(NotificationLimits.refreshInterval, from: now)
-        let events = open.map { NotificationEvent($0, now: now) }.filter(
-            self.channel.filter.matches
-        )
+        let events = self.repeated.events(open: open, now: now).filter(self.channel.filter.matches)
         guard let batch = EventBatch(events),
             let failure = await self.host.send(batch, to: self.channel)
         else { return }
@@ -100,7 +106,12 @@ struct ChannelWorker {
 
     private mutating func attempt(_ batch: EventBatch) async -> Bool {
         let failure = await self.host.send(batch, to: self.channel)
+        if failure == nil { self.remember(batch) }
         return self.progress.finish(batch, failure: failure, on: self.host)
+    }
+
+    private mutating func remember(_ batch: EventBatch) {
+        if self.channel.needsRefresh { self.repeated.add(batch, deliveredAt: self.host.now) }
     }
 }
 
@@ -119,7 +130,9 @@ extension ChannelProgress {
         // A short round saves often, and stops soon when another node takes over.
         let end = ContinuousClock.now + .milliseconds(NotificationLimits.interval)
         for _ in 0..<NotificationLimits.roundAttemptsMax {
-            guard let batch = EventBatch(queue.prefix(batchMax)) else { break }
+            guard self.isDue(at: host.now), let batch = EventBatch(queue.prefix(batchMax)) else {
+                break
+            }
             let failure = await attempt(batch)
             guard self.finish(batch, failure: failure, on: host) else { break }
             queue.removeFirst(batch.events.count)

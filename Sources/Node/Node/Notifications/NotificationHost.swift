@@ -127,7 +127,13 @@ struct NotificationHost: Sendable {
                 do throws(WebClientError) {
                     switch writer.message(for: batch) {
                     case .request(let request):
-                        done(DeliveryFailure(status: try await client.send(request).status))
+                        let response = try await client.send(request)
+                        done(
+                            DeliveryFailure(
+                                status: response.status,
+                                retryAfterSeconds: response.retryAfterSeconds
+                            )
+                        )
                     case .mail(let mail):
                         try await client.send(mail)
                         done(nil)

@@ -22,7 +22,10 @@ struct TenantWorker: Sendable {
         self.progress = ChannelProgress(channel: channel.name, node: node)
         self.progress.adopt(row - 1)
         self.saved = row - 1
-        self.wasFailing = ChannelLog(of: channel, in: store).isFailing
+        let log = ChannelLog(of: channel, in: store)
+        self.progress.spacing = channel.spacing
+        self.progress.lastDelivery = log.lastDelivery
+        self.wasFailing = log.isFailing
         self.pageSize = self.wasFailing ? 1 : NotificationLimits.roundAttemptsMax
     }
 
@@ -31,6 +34,7 @@ struct TenantWorker: Sendable {
     /// Takes an edit of the channel, which is tried at once.
     mutating func reload(_ channel: TenantChannel) {
         self.channel = channel
+        self.progress.spacing = channel.spacing
         self.progress.resetBackoff()
     }
 

@@ -94,15 +94,19 @@ extension MessageWriter {
             "certificate": .text(incident?.certificate ?? ""),
             "event_id": .text(incident == nil ? event.id : ""),
         ])
-        let lifetime = incident?.isResolved == true ? 0 : NotificationLimits.alertLifetime
+        let start = min(incident?.startedAt ?? event.time, self.now)
+        // Alertmanager ignores an earlier end of an alert, unless its own clock has passed that end.
+        let past = min(event.time, self.now).advanced(by: -NotificationLimits.alertClockMargin)
+        let expiry = (event.deliveredAt ?? self.now).advanced(by: NotificationLimits.alertLifetime)
+        let end = incident?.isResolved == true ? max(start, past) : expiry
         return .document([
             "labels": .document(labels, and: self.place(of: event)),
             "annotations": [
                 "summary": .string(text.title),
                 "description": .string(text.details.joined(separator: "\n")),
             ],
-            "startsAt": .moment(min(incident?.startedAt ?? event.time, self.now)),
-            "endsAt": .moment(self.now.advanced(by: lifetime)),
+            "startsAt": .moment(start),
+            "endsAt": .moment(end),
             "generatorURL": .text(self.link ?? ""),
         ])
     }

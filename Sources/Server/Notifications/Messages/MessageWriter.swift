@@ -60,6 +60,8 @@ package struct MessageWriter: Sendable {
                 text: text
             )
             mail.credentials = self.channel.credentials
+            // A person waits for the result of a test, and it is not repeated.
+            if case .test = event.subject { mail.waitsForSlowServer = false }
             return .mail(mail)
         }
     }

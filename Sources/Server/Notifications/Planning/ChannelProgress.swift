@@ -14,6 +14,10 @@ package struct ChannelProgress: Sendable {
     private var nextSave = Pause()
     private var retry = Pause()
     private var rejections = 0
+    /// The least time between a delivery and the next attempt, in milliseconds.
+    package var spacing: Int64 = 0
+    /// The time of the last message that the receiver accepted.
+    package var lastDelivery: Timestamp?
 
     package init(channel: String, node: UInt64) {
         self.channel = channel
@@ -31,12 +35,15 @@ package struct ChannelProgress: Sendable {
     package mutating func skip(to cursor: UInt64) { self.cursor = max(self.cursor, cursor) }
 
     /// Whether the next attempt may start.
-    package func isDue(at now: Timestamp) -> Bool { self.retry.isOver(at: now) }
+    package func isDue(at now: Timestamp) -> Bool {
+        let pace = self.lastDelivery.map { Pause(self.spacing, from: $0) } ?? Pause()
+        return self.retry.isOver(at: now) && pace.isOver(at: now)
+    }
 
     /// Whether the last attempt failed, and another one follows.
     package var isRetrying: Bool { self.retry.milliseconds > 0 }
 
-    /// Allows the next attempt at once.
+    /// Ends the delay after a failure.
     package mutating func resetBackoff() { (self.retry, self.rejections) = (Pause(), 0) }
 
     /// Drops the events at the start of `queue` that are too old.
@@ -63,9 +70,11 @@ package struct ChannelProgress: Sendable {
         var delivery = batch.delivery(to: self.channel, from: self.node, failure: failure, now: now)
         self.rejections = failure?.isContentRejected == true ? self.rejections + 1 : 0
         if self.rejections >= NotificationLimits.rejectionsMax { delivery.result = .dropped }
+        if failure == nil { self.lastDelivery = now }
         if delivery.result == .failed {
             let delay = max(2 * self.retry.milliseconds, NotificationLimits.retryDelayMin)
-            self.retry = Pause(min(delay, NotificationLimits.retryDelayMax), from: now)
+            let backoff = min(delay, NotificationLimits.retryDelayMax)
+            self.retry = Pause(max(backoff, failure?.retryAfter ?? 0), from: now)
         } else {
             self.resetBackoff()
         }

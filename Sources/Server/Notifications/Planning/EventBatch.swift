@@ -42,6 +42,8 @@ package struct DeliveryFailure: Hashable, Sendable {
     package let message: String
     /// Whether the receiver rejected this content, and may accept other messages.
     let isContentRejected: Bool
+    /// How long the receiver asks to wait, in milliseconds.
+    private(set) var retryAfter: Int64 = 0
 
     package init(_ message: String, isContentRejected: Bool = false) {
         self.message = message
@@ -49,8 +51,10 @@ package struct DeliveryFailure: Hashable, Sendable {
     }
 
     /// `nil` for a successful HTTP status.
-    package init?(status: Int) {
+    package init?(status: Int, retryAfterSeconds: Int = 0) {
         guard !(200..<300).contains(status) else { return nil }
         self.init("HTTP \(status)", isContentRejected: [400, 413, 422].contains(status))
+        self.retryAfter =
+            1_000 * Int64(min(retryAfterSeconds, NotificationLimits.retryAfterSecondsMax))
     }
 }

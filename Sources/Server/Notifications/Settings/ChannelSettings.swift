@@ -46,6 +46,9 @@ package struct ChannelSettings: Hashable, Sendable {
     /// Whether the receiver forgets open incidents unless they are repeated.
     package var needsRefresh: Bool { self.kind == .alertmanager }
 
+    /// The least time between two messages, in milliseconds.
+    package var spacing: Int64 { self.kind == .slack ? NotificationLimits.slackSpacing : 0 }
+
     /// The most events in one message.
     package var batchMax: Int { self.kind == .sentry ? NotificationLimits.batchMax : 1 }
 
@@ -138,7 +141,9 @@ extension ChannelSettings.Receiver {
             self = .alertmanager(try web(base.hasSuffix(path) ? base : try web(base).text + path))
         case .email:
             guard let server = MailServer(text, allowsPlaintext: allowsPlaintext) else {
-                throw .setting("the URL must be smtp://HOST:PORT or smtps://HOST:PORT")
+                throw .setting(
+                    "the URL must be smtp://HOST:PORT or smtps://HOST:PORT, optionally with /EHLO-NAME"
+                )
             }
             let recipients = try reader.texts("to").map(Self.address)
             guard (1...NotificationLimits.recipientsMax).contains(recipients.count) else {

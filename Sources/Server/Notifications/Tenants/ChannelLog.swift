@@ -35,6 +35,11 @@ package struct ChannelLog: Sendable {
     /// Oldest first.
     var deliveries: [NotificationDelivery] { self.state.deliveries }
 
+    /// The time of the last message that the receiver accepted, not counting tests.
+    package var lastDelivery: Timestamp? {
+        self.deliveries.last { $0.row > 0 && $0.result == .delivered }?.attemptedAt
+    }
+
     /// Whether an event waits for a retry.
     package var isFailing: Bool {
         self.deliveries.last { $0.row > self.channel.firstCursor }?.result == .failed

@@ -43,6 +43,15 @@ package struct TenantChannel: Hashable, Sendable {
     /// The id of the last history row before its start.
     package var firstCursor: UInt64 { self.start.rawValue << 3 | 7 }
 
+    /// The least time between two messages, in milliseconds.
+    package var spacing: Int64 {
+        switch self.kind {
+        case .webhook: 0
+        case .slack: NotificationLimits.slackSpacing
+        case .email: NotificationLimits.tenantMailSpacing
+        }
+    }
+
     /// Selects its events, which are always those of its organization.
     package var filter: EventFilter {
         let places = self.environments.map { "\(self.organization)/\($0)" }
