@@ -47,6 +47,7 @@ package final class Node: Sendable {
     private let threads: NodeThreads
     private let backupSchedule: BackupSchedule?
     private let failure: FailureSignal
+    private let isStopping = Atomic(false)
 
     /// Opens the data folder, recovers what it holds, listens on both ports and joins the others.
     ///
@@ -113,6 +114,7 @@ package final class Node: Sendable {
         let error = await cancelWhenGracefulShutdown { [failure] in
             await failure.wait()
         }
+        self.isStopping.store(true, ordering: .relaxed)
         if error == nil { await self.handOver() }
         await self.stop()
         guard let error else { return }
@@ -121,6 +123,16 @@ package final class Node: Sendable {
             return
         }
         throw error
+    }
+
+    /// Answers a request to the probe port, on another thread; false if the node stops instead.
+    func probe(_ path: MonitoringPath, respond: @escaping @Sendable (WebResponse) -> Void) -> Bool {
+        guard !self.isStopping.load(ordering: .relaxed) else { return false }
+        let client = self.clients[0]
+        client.eventLoop.execute {
+            MonitoringDoor(loop: client.value).probe(path, for: nil, respond: respond)
+        }
+        return true
     }
 
     /// Loads changed certificate files now and logs the result; connections stay open.

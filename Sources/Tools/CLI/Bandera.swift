@@ -22,7 +22,7 @@ struct Bandera: AsyncParsableCommand {
         subcommands: [
             NodeCommand.self, DemoCommand.self, CertificatesCommand.self, ClusterCommand.self,
             NotificationCommand.self,
-            DrillCommand.self,
+            DrillCommand.self, ProbeCommand.self,
             FlagCommand.self, EvaluateCommand.self, SegmentCommand.self, ReleaseCommand.self,
             ExperimentCommand.self, ProposalCommand.self, ScheduleCommand.self, UndoCommand.self,
             AlertCommand.self, OrganizationCommand.self, EnvironmentCommand.self,

@@ -23,6 +23,15 @@ package enum BrowserFiles {
         guard request.verb == "GET",
             let (file, tag) = self.files[request.address.path.joined(separator: "/")]
         else { return nil }
+        if request.address.path == ["shop"], !request.prefix.isEmpty {
+            // The page has two addresses, with and without a final slash, so its links cannot be relative.
+            let page = String(decoding: file.body, as: UTF8.self)
+                .replacing("=\"/", with: "=\"\(request.prefix)/")
+            return PanelAssets.File(file.type, Array(page.utf8)).response(
+                to: request,
+                caching: "no-cache"
+            )
+        }
         var response = file.response(to: request, caching: "public, max-age=300")
         response.headers += [
             // Weak, because the compressed and the plain form share it.

@@ -7,6 +7,7 @@ import subprocess
 import pytest
 
 from cluster import NODES, new_name
+from fronted import fronted
 from nodes import URLS, VICTIM_REGION, VICTIM_URL, frozen, killed, settings
 from operated import Cluster
 from programs import PATIENCE, eventually
@@ -110,6 +111,17 @@ def test_behind_a_load_balancer(sdks, organization, client, tmp_path):
         wait_for_node(sdks, proxy.address)
     finally:
         proxy.stop()
+
+
+def test_behind_a_proxy_with_a_path_prefix(sdks, tmp_path):
+    with fronted(tmp_path, "/flags") as site:
+        token = site.token("app", "server_sdk")
+        sdks.connect(urls=[site.url], environment="acme/production", token=token, ca=site.ca)
+        sdks.reach(site.switch(True))
+        wait_for_node(sdks, site.url)
+        for sdk in sdks:
+            assert sdk.value("night") is True, sdk
+            sdk.call("close")
 
 
 def test_tls_with_a_private_authority(sdks, tmp_path):

@@ -22,7 +22,7 @@ http {{
     proxy_temp_path answers;
     {http}
     server {{
-        listen {address};
+        listen {address} {options};
         {server}
     }}
 }}
@@ -32,11 +32,11 @@ http {{
 class Proxy:
     """An nginx process with its own configuration, folder and port."""
 
-    def __init__(self, folder, http, server):
-        self.port = free_port()
+    def __init__(self, folder, http, server, port=None, options=""):
+        self.port = port or free_port()
         address = f"{HOST}:{self.port}"
         self.address = f"http://{address}"
-        text = CONFIGURATION.format(http=http, server=server, address=address)
+        text = CONFIGURATION.format(http=http, server=server, address=address, options=options)
         (folder / "nginx.conf").write_text(text)
         command = ["nginx", "-p", folder, "-e", "errors.log", "-c", "nginx.conf"]
         self.process = subprocess.Popen(command)

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from cluster import HOST, Client, wait_until
+from fronted import server_of
 from operated import Cluster
 from proxy import Proxy
 
@@ -96,11 +97,11 @@ def test_a_thawed_leader_gives_no_old_answer_as_current(cluster):
 
 
 def test_the_proxy_of_the_manual_prefers_its_region(cluster, tmp_path):
-    single, regional = re.findall(r"```nginx\n(.*?)```", MANUAL.read_text(), re.DOTALL)
+    (regional,) = re.findall(r"```nginx\n(.*?)```", MANUAL.read_text(), re.DOTALL)
     for node in cluster.nodes:
         regional = regional.replace(f"10.0.{node.number}.1:8080", node.web)
     assert "10.0." not in regional and HOST in regional
-    proxy = Proxy(tmp_path, http=regional, server=single[single.index("location") : single.rindex("}")])
+    proxy = Proxy(tmp_path, http=regional, server=server_of(cluster.nodes[0]))
     try:
         assert {evaluate(cluster, proxy.address).headers["bandera-region"] for _ in range(6)} == {"AR"}
         kill(cluster.nodes[2])

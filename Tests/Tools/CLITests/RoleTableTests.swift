@@ -21,7 +21,7 @@ import Testing
 
     /// Commands that ask no cluster, or another one than they change.
     private static let local: Set<String> = [
-        "cluster restore", "cluster verify-backup", "cluster list-backups",
+        "cluster restore", "cluster verify-backup", "cluster list-backups", "probe",
         "node", "demo", "version", "certificates init", "certificates issue", "cluster recover",
         "certificates renew", "certificates show", "drill list", "drill report",
         "explain", "man-pages", "validate", "experiment plan",

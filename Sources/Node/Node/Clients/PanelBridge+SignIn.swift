@@ -21,7 +21,7 @@ extension PanelBridge {
 
     var guesses: GuessLimit { self.surroundings.guesses }
 
-    func peerAddress() async -> String { await self.onLoop { $1.peerAddress } }
+    func clientAddress() async -> String { await self.onLoop { $1.clientAddress } }
 
     func key(from password: Password, salt: String) async throws(Status) -> String {
         let (guesses, planners) = (self.guesses, self.surroundings.planners)

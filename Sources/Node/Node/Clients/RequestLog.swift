@@ -40,6 +40,7 @@ final class RequestLog: Sendable {
             [
                 "request_id": "\(call.requestID)", "method": "\(call.request.verb)",
                 "path": "\(Self.redacted(call.request.address.path))",
+                "client": "\(call.clientAddress)",
                 "status": .stringConvertible(status), "duration_ms": .stringConvertible(duration),
             ]
         }

@@ -12,7 +12,7 @@ internal import Synchronization
 
 /// The paths for monitoring systems and load balancers.
 enum MonitoringPath: String {
-    case metrics, livez, readyz
+    case metrics, livez, healthz, readyz
 }
 
 /// Serves metrics and health probes.
@@ -34,13 +34,18 @@ struct MonitoringDoor: WebDoor {
         } catch {
             return call.refuse(error)
         }
+        self.probe(path, for: call) { call.respond($0) }
+    }
+
+    /// Finds the response at a path, and passes it to `respond` on this loop.
+    func probe(_ path: MonitoringPath, for call: WebCall?, respond: @escaping (WebResponse) -> Void)
+    {
         // Even liveness goes through the consensus loop: a node is useless if that loop hangs.
         let pending = ClientLoop.PendingCall.nodes(call) { report in
             let state = self.readiness(report)
             switch path {
-            case .livez: call.respond(Self.response(200, "ok\n"))
-            case .readyz:
-                call.respond(Self.response(state == .ready ? 200 : 503, state.rawValue + "\n"))
+            case .livez, .healthz: respond(.text(200, "ok"))
+            case .readyz: respond(.text(state == .ready ? 200 : 503, state.rawValue))
             case .metrics:
                 self.send(
                     Scrape(
@@ -49,7 +54,7 @@ struct MonitoringDoor: WebDoor {
                         readiness: state,
                         isDrillRunning: self.loop.drill != nil
                     ),
-                    to: call
+                    to: respond
                 )
             }
         }
@@ -81,24 +86,27 @@ struct MonitoringDoor: WebDoor {
         }
     }
 
-    private func send(_ scrape: Scrape, to call: WebCall) {
-        let bound = NIOLoopBound(call, eventLoop: self.loop.eventLoop)
+    private func send(_ scrape: Scrape, to respond: @escaping (WebResponse) -> Void) {
+        let bound = NIOLoopBound(respond, eventLoop: self.loop.eventLoop)
         let text = NIOThreadPool.singleton.runIfActive(eventLoop: self.loop.eventLoop) {
             scrape.render()
         }
         text.whenComplete { result in
             guard case .success(let text) = result else {
-                return bound.value.refuse(.answersStopped)
+                return bound.value(.text(503, "stopping"))
             }
-            bound.value.respond(Self.response(200, text, type: PrometheusText.contentType))
+            bound.value(.uncached(200, text, type: PrometheusText.contentType))
         }
     }
+}
 
-    private static func response(
-        _ status: Int,
-        _ text: String,
-        type: String = "text/plain; charset=utf-8"
-    ) -> WebResponse {
+extension WebResponse {
+    /// One line for a probe.
+    static func text(_ status: Int, _ line: String) -> WebResponse {
+        .uncached(status, line + "\n", type: "text/plain; charset=utf-8")
+    }
+
+    fileprivate static func uncached(_ status: Int, _ text: String, type: String) -> WebResponse {
         WebResponse(
             status: status,
             headers: [("content-type", type), ("cache-control", "no-store")],

@@ -1,3 +1,4 @@
+internal import FlagStore
 internal import Gateway
 internal import Panel
 
@@ -13,9 +14,23 @@ struct PanelDoor: WebDoor {
     func answer(_ call: WebCall) {
         if let file = AssetRoute.response(for: call.request) { return call.respond(file) }
         let bridge = PanelBridge(self.loop, call, self.tasks)
-        let site = PanelSite(call.request, backend: bridge, manual: { InstalledManual.shared })
+        let site = PanelSite(
+            self.addressed(call.request),
+            backend: bridge,
+            manual: { InstalledManual.shared }
+        )
         self.tasks.add(Task { await bridge.finish(with: await site.response()) }, for: call)
     }
 
     func cancelled(_ call: WebCall) { self.tasks.cancel(call) }
+
+    /// Replaces a host that a proxy has made up with the node's address, which stands for `web.url`.
+    private func addressed(_ request: WebRequest) -> WebRequest {
+        guard let web = self.loop.surroundings.web, web.url != nil,
+            let host = request.header("host")?.lowercased(), !web.isOwn(host: host),
+            request.header("origin")?.hasSuffix("//" + host) != true,
+            self.loop.store.organization(atHost: String(host.prefix { $0 != ":" })) == nil
+        else { return request }
+        return request.sent(to: web.address)
+    }
 }

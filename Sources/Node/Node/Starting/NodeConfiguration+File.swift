@@ -46,7 +46,7 @@ extension NodeConfiguration {
     private static let names = [
         "cluster", "node", "data", "members", "tls", "tokens", "timing", "listen", "client_threads",
         "join", "priorities", "reads", "snapshots", "compaction", "drills", "web", "backup",
-        "notifications", "prometheus", "simulated_round_trips_ms", "region_map",
+        "notifications", "prometheus", "simulated_round_trips_ms", "region_map", "probes",
     ]
 
     private init(_ file: Value, in folder: String) throws {
@@ -102,6 +102,7 @@ extension NodeConfiguration {
             )
         }
         self.web = try reader.partIfAny("web", Web.names).map { try Web($0, resolve: resolve) }
+        self.probesAddress = try reader.partIfAny("probes", ["address"])?.text("address")
         if let listen = try reader.partIfAny("listen", ["peer", "client"]) {
             self.listen = Listen(
                 peer: try listen.textIfAny("peer"),

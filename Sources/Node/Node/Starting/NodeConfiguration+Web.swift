@@ -7,10 +7,10 @@ internal import WebClient
 extension NodeConfiguration.Web {
     static let names = [
         "address", "certificate", "key", "drill_reports", "url", "identity_providers",
-        "metrics_token_sha256", "node_url",
+        "metrics_token_sha256", "node_url", "allow_plaintext", "trusted_proxies",
     ]
 
-    /// The scheme, host and port of links to the panel.
+    /// The scheme, host, port and prefix of links to the panel.
     ///
     /// A node that listens on all interfaces is reached at the host of its client address.
     package func origin(of local: Member) -> String {
@@ -23,6 +23,11 @@ extension NodeConfiguration.Web {
         let isDefaultPort = endpoint.port == (self.certificate == nil ? 80 : 443)
         let port = isDefaultPort ? "" : ":\(endpoint.port)"
         return "\(scheme)://\(local.clientAddress[..<colon])\(port)"
+    }
+
+    /// The same without the prefix, as in the header `Origin`.
+    func site(of local: Member) -> String {
+        String(self.origin(of: local).dropLast(self.prefix.count))
     }
 
     /// The URL of this node in the topology; empty if it is too long for its peers.
@@ -49,8 +54,7 @@ extension NodeConfiguration.Web {
                 ?? true,
             "\"web.metrics_token_sha256\" must be the SHA-256 of the token: 64 hexadecimal digits"
         )
-        self.url = try Self.url("url", in: web)
-        self.nodeURL = try Self.url("node_url", in: web)
+        try self.readProxy(web)
         let names = [
             "organization", "issuer", "client_id", "client_secret_file", "claim", "ca",
             "assume_recent_sign_in", "assume_verified_email",
@@ -62,15 +66,6 @@ extension NodeConfiguration.Web {
                 "\"web.identity_providers\" lists the organization \(provider.organization) twice"
             )
         }
-    }
-
-    private static func url(_ name: String, in web: DocumentReader) throws -> String? {
-        let url = try web.textIfAny(name)
-        try NodeConfiguration.require(
-            url.map { RemoteURL($0)?.isOrigin == true } ?? true,
-            "\"web.\(name)\" must be an HTTPS URL without a path, such as https://flags.example.com"
-        )
-        return url
     }
 }
 

@@ -69,8 +69,12 @@ package struct NodeConfiguration: Sendable {
         /// As `host:port`.
         package var address: String
         /// The paths of a public certificate with its intermediates, and of its key; `nil` serves without
-        /// TLS, for a proxy on the same machine.
+        /// TLS, for a proxy.
         package var certificate: Certificate?
+        /// Whether HTTP without TLS may be served on a private network.
+        var allowsPlaintext = false
+        /// The addresses and networks whose `X-Forwarded` headers count.
+        var trustedProxies = ["127.0.0.0/8", "::1"]
         /// Where browsers reach the node, if not at `address`: `https://flags.example.com`.
         package var url: String?
         /// Where clients reach this node alone, if several nodes share `url`.
@@ -129,6 +133,8 @@ package struct NodeConfiguration: Sendable {
     var prometheus: [String: PrometheusServer] = [:]
     /// `nil` serves no HTTP.
     package var web: Web?
+    /// Where probes and metrics are served without TLS, as `host:port`.
+    package var probesAddress: String?
     /// Regions whose clients use the nodes of another region.
     package var regionMap: [RegionMapping] = []
     /// Threads that serve clients.
@@ -209,6 +215,7 @@ extension NodeConfiguration {
             )
         }
         if let web = self.web { try Self.validate(web, beside: addresses) }
+        try self.validateProbes(beside: addresses)
         try Self.require(
             (0...64).contains(self.clientThreads),
             "\"client_threads\" must be from 0 to 64"
@@ -265,15 +272,7 @@ extension NodeConfiguration {
             !addresses.contains(web.address),
             "the address \(web.address) is used twice: every listener needs its own"
         )
-        // Tokens must not cross a network in the clear.
-        let isLoopback =
-            endpoint.host == "localhost" || endpoint.host == "::1"
-            || endpoint.host.hasPrefix("127.")
-        try self.require(
-            web.certificate != nil || isLoopback,
-            "\"web\" needs \"certificate\" and \"key\", unless its address is a loopback address behind "
-                + "a proxy"
-        )
+        try self.validatePlaintext(of: web, at: endpoint.host)
     }
 
     static func require(_ holds: Bool, _ message: String) throws(NodeError) {

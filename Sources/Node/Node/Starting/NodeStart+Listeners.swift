@@ -63,12 +63,14 @@ extension NodeStart {
         guard let web = self.configuration.web, let endpoint = SocketEndpoint(web.address) else {
             return nil
         }
+        let proxy = web.reverseProxy(logger: self.logger)
         do {
             return try await self.patiently {
                 try await GatewayServer.bind(
                     host: endpoint.host,
                     port: endpoint.port,
                     tls: certificates.webServer,
+                    proxy: proxy,
                     group: group
                 ) { clients.doors(on: $0).web }
             } isTaken: {

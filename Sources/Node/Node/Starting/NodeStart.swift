@@ -229,7 +229,7 @@ struct NodeStart {
             ),
             signIn: SignInSettings(
                 address: self.configuration.web?.address ?? "",
-                origin: self.configuration.web?.origin(of: self.configuration.local) ?? "",
+                origin: self.configuration.web?.site(of: self.configuration.local) ?? "",
                 providers: self.configuration.web?.providers ?? [:]
             ),
             certificates: certificates,

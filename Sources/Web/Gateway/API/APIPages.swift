@@ -23,7 +23,9 @@ enum APIPages {
         _ type: String,
         of request: WebRequest
     ) -> WebResponse {
-        let body = Array(text.description.utf8)
+        var text = text.description
+        if !request.prefix.isEmpty { text.replace("\"/api/v1", with: "\"\(request.prefix)/api/v1") }
+        let body = Array(text.utf8)
         let tag = EntityTag.text(of: body)
         let headers: [WebResponse.Field] = [
             ("etag", "\"\(tag)\""), ("cache-control", "public, max-age=300"),

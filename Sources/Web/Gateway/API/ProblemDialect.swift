@@ -15,7 +15,10 @@ package struct ProblemDialect: WebDialect {
         if isRead { headers.append(("cache-control", "private, no-cache")) }
         if let next = answer.next {
             headers.append(
-                ("link", "<\(request.address.setting(next.name, to: next.value))>; rel=\"next\"")
+                (
+                    "link",
+                    "<\(request.prefix)\(request.address.setting(next.name, to: next.value))>; rel=\"next\""
+                )
             )
         }
         if isRead, !tag.isEmpty, request.hasTag(tag) {

@@ -32,7 +32,7 @@ package struct OFREPDoor: WebDoor {
             guard environment != nil || !caller.authority.permits(.evaluate, in: asked.environment)
             else { throw .noEnvironment(asked.environment) }
             call.allowPages(of: environment)
-            call.packer = asked.packer { context in
+            call.packer = asked.packer(prefix: call.request.prefix) { context in
                 let ticket = Ticket(
                     .events,
                     for: asked.environment,

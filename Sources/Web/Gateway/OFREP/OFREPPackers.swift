@@ -32,6 +32,8 @@ struct SinglePacker: AnswerPacker {
 struct BulkPacker: AnswerPacker {
     /// For a stream that tells of changes; `nil` offers none.
     var ticket: SealedTicket?
+    /// What the path of that stream starts with.
+    var prefix = ""
 
     func pack(_ message: some WireMessage) -> PackedAnswer {
         guard let response = message as? EvaluateAllResponse else {
@@ -52,7 +54,9 @@ struct BulkPacker: AnswerPacker {
         // It keeps its metadata, too.
         if response.isStale { tag += "-stale" }
         if let ticket {
-            json.eventStream("/" + (OFREPRouter.events + [ticket.text]).joined(separator: "/"))
+            json.eventStream(
+                ([self.prefix] + OFREPRouter.events + [ticket.text]).joined(separator: "/")
+            )
         }
         json.metadata(response.revision, isStale: response.isStale)
         json.endObject()

@@ -142,9 +142,14 @@ package struct OFREPRequest {
 
     /// What writes the answer.
     ///
-    /// - Parameter makeTicket: for a stream of changes for the context; `nil` offers none.
-    package func packer(_ makeTicket: (EvaluationContext) -> SealedTicket?) -> any AnswerPacker {
-        guard let key else { return BulkPacker(ticket: makeTicket(self.context)) }
+    /// - Parameters:
+    ///   - prefix: what links start with.
+    ///   - makeTicket: for a stream of changes for the context; `nil` offers none.
+    package func packer(
+        prefix: String = "",
+        _ makeTicket: (EvaluationContext) -> SealedTicket?
+    ) -> any AnswerPacker {
+        guard let key else { return BulkPacker(ticket: makeTicket(self.context), prefix: prefix) }
         return SinglePacker(key: key)
     }
 }

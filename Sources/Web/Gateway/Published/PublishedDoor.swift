@@ -69,7 +69,7 @@ package struct PublishedDoor: WebDoor {
                 }
                 tickets.append((purpose, text))
             }
-            call.respond(PublishedRouter.addresses(tickets))
+            call.respond(PublishedRouter.addresses(tickets, prefix: call.request.prefix))
         } catch {
             call.refuse(error)
         }
@@ -83,7 +83,13 @@ package struct PublishedDoor: WebDoor {
     ) throws(Status) {
         guard purpose == .rules else { return }
         guard let place = PublishedRouter.place(in: call.request) else {
-            call.headers.append(PublishedRouter.location(ticket, at: self.host.store.place))
+            call.headers.append(
+                PublishedRouter.location(
+                    ticket,
+                    at: self.host.store.place,
+                    prefix: call.request.prefix
+                )
+            )
             return
         }
         guard place.epoch == 0 || place.epoch == self.host.store.cluster.epoch(at: place.revision)

@@ -32,20 +32,25 @@ package enum PublishedRouter {
     }
 
     /// Says under which address the rules stay what they are now.
-    package static func location(_ ticket: String, at place: EventPlace) -> WebResponse.Field {
+    package static func location(
+        _ ticket: String,
+        at place: EventPlace,
+        prefix: String = ""
+    ) -> WebResponse.Field {
         let path = self.root + [ticket, "rules", place.text]
-        return ("content-location", "/" + path.joined(separator: "/"))
+        return ("content-location", prefix + "/" + path.joined(separator: "/"))
     }
 
     /// Writes the addresses of what an environment publishes.
     package static func addresses(
-        _ tickets: [(purpose: Ticket.Purpose, text: String)]
+        _ tickets: [(purpose: Ticket.Purpose, text: String)],
+        prefix: String = ""
     ) -> WebResponse {
         var json = JSONWriter()
         json.beginObject()
         for (purpose, ticket) in tickets {
             json.name(purpose.rawValue)
-            json.string("/" + (self.root + [ticket, purpose.rawValue]).joined(separator: "/"))
+            json.string(([prefix] + self.root + [ticket, purpose.rawValue]).joined(separator: "/"))
         }
         json.endObject()
         return .json(200, json.bytes)

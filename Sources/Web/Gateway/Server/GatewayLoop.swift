@@ -11,6 +11,7 @@ internal import NIOHTTP2
 package final class GatewayLoop {
     let eventLoop: any EventLoop
     let service: any GatewayService
+    let proxy: ReverseProxy
     let commonHeaders: [WebResponse.Field]
     private let tlsBuffers = TLSLoopBuffers()
     private var exchanges: [WebExchange] = []
@@ -25,7 +26,12 @@ package final class GatewayLoop {
     private var dateAndSecond = ("", Int.min)
     private var requestNumber = UInt64.random(in: 0 ... .max)
 
-    package init(eventLoop: any EventLoop, service: any GatewayService) {
+    package init(
+        eventLoop: any EventLoop,
+        service: any GatewayService,
+        proxy: ReverseProxy = ReverseProxy()
+    ) {
+        self.proxy = proxy
         self.eventLoop = eventLoop
         self.service = service
         self.commonHeaders = service.commonHeaders

@@ -23,12 +23,13 @@ package final class GatewayServer: Sendable {
     /// Listens on `host` and `port` with the loops of `group`.
     ///
     /// - Parameters:
-    ///   - tls: `nil` serves without TLS, for a proxy on the same machine.
+    ///   - tls: `nil` serves without TLS, for a proxy.
     ///   - service: called once on each loop, before the first connection is accepted.
     package static func bind(
         host: String,
         port: Int,
         tls: (any TLSContextSource)?,
+        proxy: ReverseProxy = ReverseProxy(),
         group: any EventLoopGroup,
         service: @escaping @Sendable (any EventLoop) -> any GatewayService
     ) async throws -> GatewayServer {
@@ -37,7 +38,11 @@ package final class GatewayServer: Sendable {
             loops.append(
                 try await eventLoop.submit {
                     NIOLoopBound(
-                        GatewayLoop(eventLoop: eventLoop, service: service(eventLoop)),
+                        GatewayLoop(
+                            eventLoop: eventLoop,
+                            service: service(eventLoop),
+                            proxy: proxy
+                        ),
                         eventLoop: eventLoop
                     )
                 }.get()

@@ -62,8 +62,10 @@ package final class WebCall: HoldableCall {
     package var willRespond: ((WebCall, Int) -> Void)?
     /// Whether somebody still waits.
     package var isOpen: Bool { self.exchange != nil }
-    /// The IP address at the other end of the connection; empty if that is closed.
-    package var peerAddress: String { self.exchange?.peerAddress ?? "" }
+    /// The IP address of the client, also behind trusted proxies; empty if the connection is closed.
+    package var clientAddress: String {
+        self.request.forwardedFor ?? self.exchange?.peerAddress ?? ""
+    }
 
     package func answer(_ packed: PackedAnswer) {
         if let refusal = packed.refusal { return self.refuse(refusal) }
@@ -96,9 +98,9 @@ package final class WebCall: HoldableCall {
     /// Ends the call with a response.
     package func respond(_ response: WebResponse) {
         guard let exchange = self.exchange else { return }
+        self.willRespond?(self, Int(response.status))
         self.exchange = nil
         var response = response
-        self.willRespond?(self, Int(response.status))
         response.headers += self.headers
         if self.isStale { response.headers.append(NodeHeaders.stale) }
         exchange.respond(response, to: self)

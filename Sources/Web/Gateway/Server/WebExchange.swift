@@ -152,8 +152,9 @@ final class WebExchange: ChannelInboundHandler {
     }
 
     private func received() {
-        guard let request = self.request else { return }
+        guard var request = self.request else { return }
         self.request = nil
+        self.loop.proxy.translate(&request, from: self.peerAddress ?? "")
         let deadline = self.loop.now + GatewayLimits.answerTimeout
         let call = WebCall(
             request,

@@ -5,9 +5,14 @@ package import NIOHTTP1
 package struct WebRequest: Sendable {
     /// In upper case, such as `GET`; `HEAD` is answered as `GET`, without a body.
     package let verb: String
-    package let address: WebAddress
-    package let headers: HTTPHeaders
+    /// Without the prefix.
+    package internal(set) var address: WebAddress
+    package internal(set) var headers: HTTPHeaders
     package var body: [UInt8]
+    /// What links to this node start with, such as `/flags`; mostly empty.
+    package internal(set) var prefix = ""
+    /// The IP address of the client, if a trusted proxy named it.
+    var forwardedFor: String?
 
     package init(
         verb: String,
@@ -26,6 +31,13 @@ package struct WebRequest: Sendable {
 
     /// All values of a header.
     package func headers(_ name: String) -> [String] { self.headers[name] }
+
+    /// The same request for another host.
+    package func sent(to host: String) -> WebRequest {
+        var request = self
+        request.headers.replaceOrAdd(name: "host", value: host)
+        return request
+    }
 
     /// In lower case, with the blank behind it, which has that bit anyway.
     private static let scheme = Array("bearer ".utf8)

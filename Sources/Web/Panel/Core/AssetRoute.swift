@@ -6,10 +6,11 @@ internal import WebAssets
 package enum AssetRoute {
     /// No organization can have this name.
     private static let folder = "_assets"
-    private static let prefix = PanelAddress.link([Self.folder, PanelAssets.version]) + "/"
 
     /// The address of a file.
-    static func link(_ name: String) -> String { self.prefix + name }
+    static func link(_ name: String) -> String {
+        PanelAddress.link([Self.folder, PanelAssets.version]) + "/" + name
+    }
 
     /// The file that a request asks for; `nil` if it asks for something else.
     package static func response(for request: WebRequest) -> WebResponse? {

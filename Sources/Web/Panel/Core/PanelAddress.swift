@@ -5,8 +5,10 @@ internal import Gateway
 package struct PanelAddress: Hashable, Sendable {
     /// Where all addresses of the panel begin.
     package static let root = ["panel"]
-    static let home = Self.link([])
-    static let signIn = Self.link(["sign-in"])
+    /// What a proxy puts before the root, such as `/flags`; `PanelSite` binds it for each request.
+    static let prefix = TaskLocal(wrappedValue: "")
+    static var home: String { Self.link([]) }
+    static var signIn: String { Self.link(["sign-in"]) }
     /// Stands for the organization or the environment while there is none.
     static let none = "_"
 
@@ -62,6 +64,6 @@ package struct PanelAddress: Hashable, Sendable {
 
     /// A link to any path below the root.
     static func link(_ parts: [String]) -> String {
-        "/" + (self.root + parts).map(WebAddress.encode).joined(separator: "/")
+        self.prefix.get() + "/" + (self.root + parts).map(WebAddress.encode).joined(separator: "/")
     }
 }

@@ -146,7 +146,7 @@ struct PanelContext: Sendable {
     }
 
     /// The address at which the reader reaches the cluster, such as `https://flags.example.com`.
-    var webAddress: String { RequestOrigin(self.request, self.backend.settings).text }
+    var webAddress: String { RequestOrigin(self.request, self.backend.settings).base }
 
     /// Whether the node knows the IANA name of a time zone.
     func hasTimeZone(named name: String) -> Bool { self.backend.timeZone(named: name) != nil }

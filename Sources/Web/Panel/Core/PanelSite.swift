@@ -25,6 +25,10 @@ package struct PanelSite: Sendable {
 
     /// The response; if events were sent before, it is the last of them.
     package func response() async -> WebResponse {
+        await PanelAddress.prefix.withValue(self.request.prefix) { await self.render() }
+    }
+
+    private func render() async -> WebResponse {
         var response: WebResponse
         do {
             response = try await self.route()

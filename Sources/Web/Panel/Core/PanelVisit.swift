@@ -78,7 +78,7 @@ struct PanelVisit: Sendable {
     func set(_ cookie: Cookie, _ value: String, seconds: Int64 = 31_536_000) -> WebResponse.Field {
         (
             "set-cookie",
-            "\(cookie.rawValue)=\(value); Path=/panel; Max-Age=\(value.isEmpty ? 0 : seconds)"
+            "\(cookie.rawValue)=\(value); Path=\(PanelAddress.home); Max-Age=\(value.isEmpty ? 0 : seconds)"
                 + (cookie == .theme ? "" : "; HttpOnly") + "; SameSite=Lax"
                 + (self.origin.isSecure ? "; Secure" : "")
         )

@@ -59,7 +59,7 @@ struct InviteMemberAction: PanelAction {
 
     private func row(_ name: String, _ answer: InviteResponse) -> HTML {
         """
-        <p><b>\(name)</b></p><div class="secret"><code data-invitation="\(name)">\(self.context.visit.origin.text + answer.path)</code>\
+        <p><b>\(name)</b></p><div class="secret"><code data-invitation="\(name)">\(self.context.visit.origin.base + answer.path)</code>\
         <button class="button scripted" type="button" aria-live="polite" data-copied="\(self.say("Copied", "Copiado"))">\
         \(icon: .copy)<span class="sr">\(name): </span>\(self.say("Copy", "Copiar"))</button></div>
         """

@@ -130,7 +130,7 @@ struct CreateTokenAction: PanelAction {
     private func guide(for token: AccessToken, _ secret: TokenSecret, flag: String) async -> HTML {
         let id = EnvironmentID(organization: token.organization, environment: token.environment)
         if token.role == .clientSDK, self.hasShop(id) {
-            let link = "/shop/#token=\(secret.text)&environment=\(id)"
+            let link = "\(PanelAddress.prefix.get())/shop/#token=\(secret.text)&environment=\(id)"
             return
                 "<p><a href=\"\(link)\" target=\"shop\">\(self.say("Open the example shop", "Abrir la tienda de ejemplo"))</a></p>"
         }

@@ -105,23 +105,10 @@ struct AccountSignIn {
     }
 
     /// The visitor's address; for IPv6, its network.
-    ///
-    /// Only a proxy in a private network may name another one.
     private func source() async -> String {
-        var address = await self.backend.peerAddress()
-        if address.hasPrefix("::ffff:") { address.removeFirst(7) }
-        let privateStarts =
-            ["10.", "127.", "192.168.", "fc", "fd"] + (16...31).map { "172.\($0)." }
-        let forwarded = self.route.request.headers("x-forwarded-for").last?.split(separator: ",")
-            .last
-        if let forwarded, address == "::1" || privateStarts.contains(where: address.hasPrefix) {
-            address = String(decoding: forwarded.trimmed.utf8.prefix(64), as: UTF8.self)
-        }
-        // Some proxies add the port, and `::` can stand within the network's part.
-        let groups = address.drop { $0 == "[" }.split(
-            separator: ":",
-            omittingEmptySubsequences: false
-        )
+        let address = await self.backend.clientAddress()
+        // `::` can stand within the network's part.
+        let groups = address.split(separator: ":", omittingEmptySubsequences: false)
         if let version4 = groups.first(where: { $0.contains(".") }) { return String(version4) }
         return groups.prefix(4).prefix(while: { !$0.isEmpty }).joined(separator: ":")
     }

@@ -5,6 +5,8 @@ struct RequestOrigin {
     let isSecure: Bool
     /// Such as `https://flags.example.com`.
     let text: String
+    /// With the prefix of all paths, such as `https://example.com/flags`.
+    let base: String
     /// Whether a page of another origin sent the request.
     ///
     /// Browsers send `Sec-Fetch-Site` or `Origin` with every form. A request with neither comes from a
@@ -13,7 +15,7 @@ struct RequestOrigin {
 
     init(_ request: WebRequest, _ settings: SignInSettings) {
         let sender = request.header("origin")
-        // A proxy may terminate TLS, and may replace the host with the node's address.
+        // A proxy may terminate TLS; only a trusted one can say so.
         self.isSecure = [settings.origin, request.header("x-forwarded-proto"), sender]
             .contains { $0?.hasPrefix("https") == true }
         let host = request.header("host") ?? settings.address
@@ -24,6 +26,7 @@ struct RequestOrigin {
         // The browser knows its address better than a proxy that changes the host or its port.
         self.text =
             sender.flatMap { site == "same-origin" && $0.hasPrefix("http") ? $0 : nil } ?? text
+        self.base = self.text + request.prefix
         if let site {
             self.isForeign = site != "same-origin" && site != "none"
         } else {

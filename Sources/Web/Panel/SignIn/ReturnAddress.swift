@@ -4,12 +4,18 @@ internal import Gateway
 /// The page that opens after signing in: always one of the panel.
 struct ReturnAddress: Equatable {
     /// The end of a sign-in that only confirms the person's identity for a sensitive change.
-    static let renewal = ReturnAddress(PanelAddress.link(["sign-in", "renewed"]))
+    static var renewal: Self { ReturnAddress(PanelAddress.link(["sign-in", "renewed"])) }
 
     let link: String
 
     /// Reads the parameter `next`.
-    init(_ text: String?) { self.init(address: text.flatMap { WebAddress($0) }) }
+    init(_ text: String?) {
+        let prefix = PanelAddress.prefix.get()
+        let local = text.map {
+            $0.hasPrefix(prefix + "/") ? String($0.dropFirst(prefix.count)) : $0
+        }
+        self.init(address: local.flatMap { WebAddress($0) })
+    }
 
     /// Encodes the address anew; the start page replaces one outside the panel.
     init(address: WebAddress?) {

@@ -22,8 +22,8 @@ package protocol SignInBackend: Sendable {
     /// The failed password attempts on this node.
     var guesses: GuessLimit { get }
 
-    /// The IP address at the other end of the connection.
-    func peerAddress() async -> String
+    /// The IP address of the visitor, also behind trusted proxies.
+    func clientAddress() async -> String
 
     /// Derives the key of a password on another thread, one at a time.
     func key(from password: Password, salt: String) async throws(Status) -> String

@@ -34,7 +34,7 @@ struct SignInPage {
             "A personal token, as for the command line.",
             "Un token personal, como el de la línea de comandos."
         )
-        let origin = self.route.visit.origin.text
+        let origin = self.route.visit.origin.base
         let command = self.say(
             "Run this command, and open the link that it prints.",
             "Ejecuta este comando y abre el enlace que muestra."

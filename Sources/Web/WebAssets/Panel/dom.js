@@ -6,6 +6,12 @@ export const $ = (query, from = document) => from.querySelector(query)
 /** @type {(query: string, from?: ParentNode) => HTMLElement[]} */
 export const $$ = (query, from = document) => Array.from(from.querySelectorAll(query))
 
+/** Keeps a cookie for the panel, whose path can have the prefix of a proxy.
+ * @type {(name: string, value: string) => void} */
+export const remember = (name, value) => {
+  document.cookie = `${name}=${value}; Path=${new URL('../..', import.meta.url).pathname.slice(0, -1)}; Max-Age=31536000; SameSite=Lax`
+}
+
 /** @type {(id: string) => HTMLDialogElement} */
 export const dialog = (id) => /** @type {HTMLDialogElement} */ (document.getElementById(id))
 

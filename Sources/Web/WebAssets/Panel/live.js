@@ -1,5 +1,5 @@
 // Keeps the page current: the server sends it again, as an event, whenever it differs.
-import { $, complain, fields, morph, on, parse } from './dom.js'
+import { $, complain, fields, morph, on, parse, remember } from './dom.js'
 
 /** @type {EventSource | undefined} */
 let source
@@ -81,5 +81,5 @@ on('submit', 'form[data-query]', filter)
 document.addEventListener('visibilitychange', () => connect())
 
 const zone = Intl.DateTimeFormat().resolvedOptions().timeZone
-document.cookie = `bandera_browser_zone=${zone}; Path=/panel; Max-Age=31536000; SameSite=Lax`
+remember('bandera_browser_zone', zone)
 connect()

@@ -1,9 +1,9 @@
 // The frame: theme, dialogs, menus, keyboard, palette, and the selection of rows.
-import { $, $$, dialog, fields, on, parse, say } from './dom.js'
+import { $, $$, dialog, fields, on, parse, remember, say } from './dom.js'
 
 on('change', '[name=theme]', (/** @type {HTMLInputElement} */ input) => {
   document.documentElement.dataset.theme = input.value
-  document.cookie = `bandera_theme=${input.value}; Path=/panel; Max-Age=31536000; SameSite=Lax`
+  remember('bandera_theme', input.value)
 })
 
 // A button that the reader may not press says who may.

@@ -5,7 +5,7 @@ const ports = link.get("ports")?.match(/\d+/g)?.slice(0, 9) ?? [];
 
 /** The link that cluster/up prints has the token, and the ports of the nodes on this host. */
 export const settings = {
-  url: [...new Set([location.origin, ...ports.map((port) => `${location.protocol}//${location.hostname}:${port}`)])],
+  url: [...new Set([new URL("..", import.meta.url).href.slice(0, -1), ...ports.map((port) => `${location.protocol}//${location.hostname}:${port}`)])],
   environment: link.get("environment")?.match(/^[\w-]+\/[\w-]+$/)?.[0] ?? "acme/production",
   token: link.get("token") ?? "",
 };

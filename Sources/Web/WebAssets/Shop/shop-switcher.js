@@ -34,7 +34,7 @@ function render({ state }) {
   const { variant, reason, errorCode } = resolve(state, selected, null);
   find("#reason").textContent = state.status === "loading" ? "" : errorCode ??
     say(`Variation ${variant}, reason ${reason}`, `Variación ${variant}, motivo ${reason}`);
-  find("#panel").setAttribute("href", `/panel/${settings.environment}/flags/${selected}`);
+  find("#panel").setAttribute("href", new URL(`../panel/${settings.environment}/flags/${selected}`, import.meta.url).pathname);
   if (!enabled.length) return;
   findAll("#flags span").forEach((count, index) => {
     count.textContent = `${enabled.filter((own) => own.includes(keys[index])).length} ${say("of", "de")} ${customers.length}`;

@@ -88,6 +88,7 @@ struct NodeCommand: AsyncParsableCommand {
         var environment = NodeEnvironment(process: process)
         environment.slowMilliseconds = self.log.slowMilliseconds
         let hangups = await UnixSignalsSequence(trapping: .sighup)
+        let probes = try await ProbeServer.open(configuration)
         let firstStart = FirstStart(configuration: configuration)
         let node = try await Node.start(
             configuration,
@@ -96,6 +97,7 @@ struct NodeCommand: AsyncParsableCommand {
             logger: logger
         )
         firstStart.complete()
+        probes?.attach(node)
         let reloads = Task {
             for await _ in hangups {
                 node.reloadCertificates()
@@ -122,6 +124,7 @@ struct NodeCommand: AsyncParsableCommand {
                 logger: logger
             )
         ).run()
+        await probes?.close()
         if isStartedAgain.load(ordering: .relaxed) { NodeProcess.startAgain() }
     }
 }
