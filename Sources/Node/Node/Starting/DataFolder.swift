@@ -34,7 +34,8 @@ extension NodeConfiguration {
     var ledgerFolder: LedgerFolder {
         LedgerFolder(
             self.data,
-            identity: LedgerIdentity(cluster: self.cluster, node: self.node.rawValue)
+            identity: LedgerIdentity(cluster: self.cluster, node: self.node.rawValue),
+            limits: ContainerLimits.current.ledgerLimits
         )
     }
 }

@@ -80,7 +80,10 @@ extension NodeConfiguration {
                 Token(sha256: try $0.text("sha256"), identity: try $0.text("identity"))
             },
             timing: try Timing(reader),
-            clientThreads: try reader.whole("client_threads", default: 1)
+            clientThreads: try reader.whole(
+                "client_threads",
+                default: ContainerLimits.current.clientThreads
+            )
         )
         self.join = try reader.bool("join", default: false)
         self.allowsDrills = try reader.bool("drills", default: false)

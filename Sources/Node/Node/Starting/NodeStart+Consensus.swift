@@ -8,7 +8,7 @@ extension NodeStart {
     func raftConfiguration(_ recovery: Recovery) throws(NodeError) -> RaftConfiguration {
         let configuration = self.configuration
         let timing = configuration.timing
-        let raft = RaftConfiguration(
+        var raft = RaftConfiguration(
             id: configuration.node,
             // A node that joins waits until a leader adds it.
             voters: configuration.join ? [] : configuration.members.map(\.id),
@@ -22,6 +22,7 @@ extension NodeStart {
             storageStallMax: max(NodeLimits.storageStallMilliseconds, timing.electionMax),
             seed: UInt64.random(in: 1...UInt64.max)
         )
+        raft.cachedBytesMax = ContainerLimits.current.cacheBytes
         do throws(RaftError) {
             return try raft.validated()
         } catch {

@@ -50,6 +50,10 @@ struct NodeStart {
     func run() async throws -> Node {
         let certificates = try self.makeCertificates()
         let access = try self.makeAccessPolicy()
+        ContainerLimits.current.log(
+            clientThreads: self.configuration.clientThreads,
+            to: self.logger
+        )
         let recovery = try await self.recoverWithRoom()
         certificates.follow(recovery.store.cluster.revocations)
         let consensusGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
