@@ -180,9 +180,10 @@ let layers: KeyValuePairs<String, [Target]> = [
             "CLI",
             """
             ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
-            BanderaReleases BanderaTLS BanderaUsage BanderaValues BanderaWire Declarative
-            DrillRunner Drills Experiments FlagStore Flags LocalCluster Logging MCP Markup Node
-            Notifications Service ServiceLifecycle Spreadsheets TimeZones UnixSignals
+            BanderaReleases BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire
+            Declarative DrillRunner Drills Experiments FlagStore Flags LocalCluster Logging MCP
+            Markup NIOCore NIOPosix Node Notifications PeerProtocol Raft Service ServiceLifecycle
+            Spreadsheets TimeZones UnixSignals
             """,
             embeds: "drills"
         ),

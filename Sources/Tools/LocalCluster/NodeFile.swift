@@ -10,6 +10,14 @@ package struct NodeFile: Codable, Sendable {
         package var region: String
         package var peer: String
         package var client: String
+
+        package init(id: UInt64, name: String, region: String, peer: String, client: String) {
+            self.id = id
+            self.name = name
+            self.region = region
+            self.peer = peer
+            self.client = client
+        }
     }
 
     /// Where the node's certificate lies.
@@ -17,6 +25,12 @@ package struct NodeFile: Codable, Sendable {
         package var ca: String
         package var certificate: String
         package var key: String
+
+        package init(ca: String, certificate: String, key: String) {
+            self.ca = ca
+            self.certificate = certificate
+            self.key = key
+        }
     }
 
     /// A bearer token of the client port.
@@ -41,6 +55,12 @@ package struct NodeFile: Codable, Sendable {
         package var address: String
         package var certificate: String?
         package var key: String?
+
+        package init(address: String, certificate: String? = nil, key: String? = nil) {
+            self.address = address
+            self.certificate = certificate
+            self.key = key
+        }
     }
 
     package var cluster: String
@@ -62,6 +82,16 @@ package struct NodeFile: Codable, Sendable {
         case cluster, node, data, members, tls, tokens, listen, web, join, drills, reads, snapshots
         case compaction
         case roundTrips = "simulated_round_trips_ms"
+    }
+
+    package init(cluster: String, node: UInt64, data: String, members: [Member], tls: Certificates)
+    {
+        self.cluster = cluster
+        self.node = node
+        self.data = data
+        self.members = members
+        self.tls = tls
+        self.tokens = []
     }
 
     init(

@@ -36,6 +36,12 @@ systemctl() {
     esac
 }
 
+# Makes the function above available to programs.
+install_systemctl() {
+    printf '#!/bin/bash\nsource /srv/machine.sh\nPATH=/usr/sbin:/usr/bin systemctl "$@"\n' >/usr/local/bin/systemctl
+    chmod +x /usr/local/bin/systemctl
+}
+
 eventually() {
     local deadline=$((SECONDS + 60))
     until "$@"; do

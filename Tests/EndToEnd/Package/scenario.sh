@@ -77,13 +77,18 @@ check_guards() {
 
 check_second_node() {
     network=/proc/1/ns/net on 2 "$(example 6)"
-    on 1 "$(example 3)"
-    cp "$work"/1/etc/bandera/pki/{ca,node-2,node-2-key}.pem "$work/2/srv"
     # A reinstalled machine with the files of an existing node must not create that cluster again.
-    cp "$work"/1/etc/bandera/*.pem "$work/2/etc/bandera"
-    on 2 'refuses "is empty" run_node'
-    on 2 "systemd-analyze verify --man=no bandera-node.service; $(example 4)"
-    on 1 "$(example 5)"'
+    on 2 'cp -p /etc/bandera/ca.pem .'
+    cp "$work/1/etc/bandera/ca.pem" "$work/2/etc/bandera"
+    on 2 'refuses "is empty" run_node; cp -p ca.pem /etc/bandera
+        systemd-analyze verify --man=no bandera-node.service; install_systemctl'
+    on 1 "refuses 'set up differently' $(example 3)"
+    on 1 "$(example 5) >invitation &"'
+        eventually grep "keep it secret" invitation; eventually bandera cluster health'
+    grep bandera_join_ "$work/1/srv/invitation" >"$work/2/srv/token"
+    on 2 "refuses 'cannot reach this machine' $(example 4 | sed s/192.0.2.2/192.0.2.9/) <token
+        $(example 4) <token"
+    on 1 '
         bandera cluster transfer --to 2
         bandera organization put globex --name Globex
         bandera cluster verify

@@ -308,6 +308,7 @@ struct RoleTableSamples {
         "member erase": Self.tenancy { .erasePerson($0.organization, "eva") },
         "member remove": Self.write { .removeMember($0.organization, "eva") },
         "token create": Self.write { .createToken(Self.token($0.organization)) },
+        "example shop": Self.write { .createToken(Self.token($0.organization)) },
         "token revoke": Self.write { .revokeToken($0.organization, "t") },
         "organization remove": Self.tenancy { .removeOrganization($0.organization) },
         "example load": Self.write { _ in

@@ -21,6 +21,7 @@ import Testing
 
     /// Commands that ask no cluster, or another one than they change.
     private static let local: Set<String> = [
+        "cluster create", "cluster join", "cluster invite",
         "cluster restore", "cluster verify-backup", "cluster list-backups", "probe",
         "node", "demo", "version", "certificates init", "certificates issue", "cluster recover",
         "certificates renew", "certificates show", "drill list", "drill report",

@@ -94,13 +94,50 @@ package struct CertificateAuthority: Sendable {
         extendedUsage: String,
         validity: CertificateValidity
     ) throws(TLSError) -> IssuedCertificate {
+        let key = try CertificateBuilder.makeKey()
+        return IssuedCertificate(
+            certificatePEM: try self.sign(
+                key,
+                commonName: commonName,
+                alternativeNames: alternativeNames,
+                extendedUsage: extendedUsage,
+                validity: validity
+            ),
+            keyPEM: try CertificateBuilder.text(of: key)
+        )
+    }
+
+    /// Issues the certificate of a member that keeps its private key to itself, as PEM text.
+    package func certify(
+        publicKey: String,
+        as identity: PeerIdentity,
+        dnsNames: [String],
+        ipAddresses: [String],
+        validity: CertificateValidity
+    ) throws(TLSError) -> String {
+        let key = try MemberKey.read(publicKey: publicKey)
+        return try self.sign(
+            key,
+            commonName: Self.commonName(identity),
+            alternativeNames: try Self.alternativeNames(identity, dnsNames, ipAddresses),
+            extendedUsage: "serverAuth,clientAuth",
+            validity: validity
+        )
+    }
+
+    private func sign(
+        _ key: borrowing PrivateKey,
+        commonName: String,
+        alternativeNames: String,
+        extendedUsage: String,
+        validity: CertificateValidity
+    ) throws(TLSError) -> String {
         let chain = try PEMReader.certificates(
             .text(self.certificate.certificatePEM),
             what: "authority"
         )
         let authorityKey = try PEMReader.key(.text(self.certificate.keyPEM), what: "authority")
         let issuer = try CertificateBuilder.adopt(copyOf: chain[0])
-        let key = try CertificateBuilder.makeKey()
         let leaf = try CertificateBuilder.make(
             commonName: commonName,
             validity: validity,
@@ -113,7 +150,7 @@ package struct CertificateAuthority: Sendable {
         try leaf.add(NID_subject_key_identifier, "hash", issuer: issuer)
         try leaf.add(NID_authority_key_identifier, "keyid", issuer: issuer)
         try leaf.add(NID_subject_alt_name, alternativeNames, issuer: issuer)
-        return try leaf.sign(with: authorityKey, including: key)
+        return try leaf.sign(with: authorityKey)
     }
 
     private static func commonName(_ identity: PeerIdentity) -> String {

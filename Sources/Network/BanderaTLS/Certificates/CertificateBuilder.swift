@@ -104,24 +104,37 @@ struct CertificateBuilder: ~Copyable {
         with issuerKey: borrowing PrivateKey,
         including key: borrowing PrivateKey
     ) throws(TLSError) -> IssuedCertificate {
+        IssuedCertificate(
+            certificatePEM: try self.sign(with: issuerKey),
+            keyPEM: try Self.text(of: key)
+        )
+    }
+
+    /// Signs with the issuer's key and gives the PEM text.
+    func sign(with issuerKey: borrowing PrivateKey) throws(TLSError) -> String {
         OpenSSLFailure.clear()
         guard X509_sign(self.raw, issuerKey.raw, EVP_sha256()) > 0 else {
             throw Self.failed("sign")
         }
-        guard let certificateBIO = BIO_new(BIO_s_mem()), let keyBIO = BIO_new(BIO_s_secmem()) else {
-            throw Self.failed("encode a certificate")
+        let raw = self.raw
+        return try Self.encode("a certificate") { PEM_write_bio_X509($0, raw) }
+    }
+
+    /// The PEM text of a private key.
+    static func text(of key: borrowing PrivateKey) throws(TLSError) -> String {
+        let raw = key.raw
+        return try Self.encode("a key") {
+            PEM_write_bio_PKCS8PrivateKey($0, raw, nil, nil, 0, nil, nil)
         }
-        defer {
-            BIO_free(certificateBIO)
-            BIO_free(keyBIO)
-        }
-        guard PEM_write_bio_X509(certificateBIO, self.raw) == 1,
-            PEM_write_bio_PKCS8PrivateKey(keyBIO, key.raw, nil, nil, 0, nil, nil) == 1
-        else { throw Self.failed("encode a certificate") }
-        return IssuedCertificate(
-            certificatePEM: Self.text(certificateBIO),
-            keyPEM: Self.text(keyBIO)
-        )
+    }
+
+    /// The text that `write` produces, in memory that is erased afterwards.
+    static func encode(_ what: String, _ write: (OpaquePointer) -> CInt) throws(TLSError) -> String
+    {
+        guard let bio = BIO_new(BIO_s_secmem()) else { throw Self.failed("encode \(what)") }
+        defer { BIO_free(bio) }
+        guard write(bio) == 1 else { throw Self.failed("encode \(what)") }
+        return Self.text(bio)
     }
 
     /// The text written to a memory BIO.

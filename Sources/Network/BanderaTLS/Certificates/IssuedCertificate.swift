@@ -19,7 +19,8 @@ package struct IssuedCertificate: Sendable {
         try Self.write(self.certificatePEM, to: certificatePath, mode: 0o644)
     }
 
-    static func write(_ text: String, to path: String, mode: CUnsignedInt) throws(TLSError) {
+    /// Writes one file atomically and durably.
+    package static func write(_ text: String, to path: String, mode: UInt32) throws(TLSError) {
         let bytes = Array(text.utf8)
         let failure = copenssl_write_file(path, path + ".tmp", bytes, bytes.count, mode)
         guard failure == 0 else {

@@ -65,7 +65,7 @@ enum PEMReader {
     /// More than any sensible bundle of authorities.
     private static let certificatesMax = 64
 
-    private static func open(
+    static func open(
         _ source: TLSConfiguration.PEM,
         what: String
     ) throws(TLSError) -> OpaquePointer {

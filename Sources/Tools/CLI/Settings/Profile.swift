@@ -21,11 +21,12 @@ struct Profile: Equatable, Sendable {
     /// The profile for the node of this machine, which the package creates.
     static let systemPath = "/etc/bandera/profile.json"
 
-    /// Where the profile called `name` is kept.
+    /// Where the profile called `name` is kept; the absolute path of a JSON file names that file.
     static func path(
         of name: String,
         environment: [String: String]
     ) throws(CommandFailure) -> String {
+        if name.hasPrefix("/"), name.hasSuffix(".json") { return name }
         let allowed = name.unicodeScalars.allSatisfy { scalar in
             scalar.isASCII
                 && (scalar.properties.isAlphabetic || ".-_0123456789".contains(Character(scalar)))

@@ -73,7 +73,8 @@ struct CertificatesIssueCommand: ParsableCommand {
     /// Who the arguments name.
     var holder: CertificateHolder { CertificateHolder(kind: self.kind, name: self.name) }
 
-    private static func isAddress(_ host: String) -> Bool {
+    /// Whether a host is an IP address rather than a name.
+    static func isAddress(_ host: String) -> Bool {
         host.contains(":") || host.allSatisfy { $0.isASCII && ($0.isNumber || $0 == ".") }
     }
 }

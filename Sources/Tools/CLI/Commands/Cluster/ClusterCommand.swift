@@ -8,6 +8,7 @@ struct ClusterCommand: AsyncParsableCommand {
         abstract: "Show the cluster's status and manage its nodes.",
         subcommands: [
             ClusterStatusCommand.self, ClusterHealthCommand.self, ClusterRecoverCommand.self,
+            ClusterCreateCommand.self, ClusterJoinCommand.self, ClusterInviteCommand.self,
             ClusterAddCommand.self, ClusterPromoteCommand.self,
             ClusterRemoveCommand.self, ClusterReplaceCommand.self, ClusterTransferCommand.self,
             ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self, ClusterTopCommand.self,

@@ -10,11 +10,13 @@ enum DemoCluster {
     /// Starts a node in each region and loads the example.
     static func start(
         regions: [String],
-        distances: RegionDistances? = nil
+        distances: RegionDistances? = nil,
+        web: LocalClusterConfiguration.Web = .none
     ) async throws -> LocalCluster {
         var configuration = LocalClusterConfiguration(cluster: "demo", regions: regions)
         configuration.executable = BanderaExecutable.running
         configuration.allowsDrills = true
+        configuration.web = web
         for region in regions {
             configuration.roundTrips[region] = distances?.roundTrips(from: region, among: regions)
         }
@@ -30,6 +32,17 @@ enum DemoCluster {
         } catch let error as LocalClusterError {
             throw CommandFailure(.failed, "cannot start the demo cluster: \(error.message)")
         }
+    }
+
+    /// The links to the panel and the example shop of a cluster that serves HTTP.
+    static func links(of cluster: LocalCluster) async throws -> (panel: String, shop: String) {
+        let client = try cluster.access.client()
+        defer { client.shutdown() }
+        let origins = cluster.nodes.compactMap(\.webPort).map { "http://127.0.0.1:\($0)" }
+        try await ExampleShop.allow(origins, in: client)
+        let token = try await ExampleShop.makeToken(in: client)
+        let panel = try await client.call(SignInLinkRequest())
+        return (panel.origin + panel.path, ExampleShop.link(origins: origins, token: token))
     }
 
     /// Reads the regions of an option.

@@ -7,7 +7,7 @@ internal import LocalCluster
 struct DemoCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "demo",
-        abstract: "Run a local demo cluster with three nodes and example data, until Ctrl-C.",
+        abstract: "Run a local demo cluster with example data, the panel and a shop, until Ctrl-C.",
         discussion: """
             The nodes use TLS and write to disk as in production. Certificates and data are in a \
             temporary folder, which is deleted when you stop the demo.
@@ -33,12 +33,18 @@ struct DemoCommand: AsyncParsableCommand {
             throw CommandFailure.usage("--distance needs at least two regions")
         }
         Interruption.endsCommand()
-        let cluster = try await DemoCluster.start(regions: regions, distances: distances)
+        let cluster = try await DemoCluster.start(
+            regions: regions,
+            distances: distances,
+            web: .plain
+        )
+        let links = try await DemoCluster.links(of: cluster)
         StandardStreams.output(
             Self.introduction(
                 endpoints: cluster.nodes.map(\.client.address),
                 regions: regions,
                 certificates: cluster.certificates?.folder ?? "",
+                links: links,
                 distances: Self.guide(to: pairs)
             )
         )
@@ -71,12 +77,19 @@ struct DemoCommand: AsyncParsableCommand {
         endpoints: [String],
         regions: [String],
         certificates: String,
+        links: (panel: String, shop: String),
         distances: String
     ) -> String {
         let nodes = zip(regions, endpoints).map { "  \($0)  \($1)\n" }.joined()
         return """
             The demo cluster is running with \(regions.count) nodes. Client endpoints:
             \(nodes)
+            Open Panel 365. The link works once, within 10 minutes; 'bandera panel' prints another:
+              \(links.panel)
+
+            Open the example shop beside it, and change the rollout of crm_advanced_features:
+              \(links.shop)
+
             In another terminal:
               export BANDERA_ENDPOINTS=\(endpoints.joined(separator: ","))
               export BANDERA_CA=\(certificates)/ca.crt
