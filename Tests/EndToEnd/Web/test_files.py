@@ -122,12 +122,51 @@ def test_a_schedule_starts_from_the_result_of_an_earlier_one(shop):
     assert first["changes"][0]["before"]["status"] == "active"
 
 
+def test_a_waiting_edit_is_shown_as_it_will_run(shop):
+    shop.apply({"flags": [{"key": "a"} | LIVE]})
+    # The second is within the time in which a repetition is the same set.
+    for tag, time in ("x", "24h"), ("y", "24h3m"):
+        planned = json.loads(shop.run("flag", "update", "a", "--add-tag", tag, "--at", time).stdout)
+    (shown,) = json.loads(shop.run("schedule", "show", planned["id"]).stdout)["plans"]
+    for plan in planned, shown:
+        assert sorted(plan["changes"][0]["after"]["tags"]) == ["x", "y"]
+
+
+def test_a_scheduled_file_is_compared_with_the_state_of_its_time(shop):
+    off = {"flags": [{"key": "a"} | LIVE | {"enabled": False}]}
+    shop.apply(off)
+    shop.run("flag", "enable", "a", "--at", "2d")
+    shop.run("segment", "put", "s", "--at", "2d")
+    assert json.loads(shop.apply(off, "--at", "3d").stdout)["state"] == "scheduled"
+    off["flags"][0]["rules"] = in_segment("s")
+    shop.apply(off, "--at", "1d", status=1)
+    assert json.loads(shop.apply(off, "--at", "4d").stdout)["state"] == "scheduled"
+
+
+def test_a_reviewed_activation_does_not_run_without_the_reduction_before_it(shop):
+    shop.run("flag", "create", "pay", "--rollout", "100")
+    shop.operator.change("PUT", shop.environment, {"approvals": 1})
+    small = json.loads(shop.run("flag", "rollout", "pay", "1", "--at", "1d").stdout)["id"]
+    launch = json.loads(shop.run("flag", "activate", "pay", "--at", "2d", "--propose").stdout)["id"]
+    end = json.loads(shop.run("flag", "disable", "pay", "--at", "3d", "--propose").stdout)["id"]
+    assert f"this stops change set {launch}" in shop.run("schedule", "cancel", small).stderr
+    states = {item["id"]: item["state"] for item in json.loads(shop.run("proposal", "list").stdout)["proposals"]}
+    assert states == {launch: "outdated", end: "open"}
+
+
 def test_a_schedule_needs_the_approvals_of_its_time(shop):
     shop.run("flag", "create", "pay")
     shop.operator.change("PUT", shop.environment, {"approvals": 1})
     launch = json.loads(shop.run("flag", "activate", "pay", "--at", "2d", "--propose").stdout)["id"]
     assert "--propose" in shop.run("flag", "rollout", "pay", "50", "--at", "3d", status=1).stderr
     assert f"this stops change set {launch}" in shop.run("flag", "rollout", "pay", "50", "--at", "1d").stderr
+
+
+def test_an_activation_names_the_later_schedule_that_will_lack_an_approval(shop):
+    shop.run("flag", "create", "pay")
+    shop.operator.change("PUT", shop.environment, {"approvals": 1})
+    shop.run("flag", "rollout", "pay", "50", "--at", "3d")
+    assert "has no approval" in shop.run("flag", "activate", "pay", "--at", "2d", "--propose").stderr
 
 
 def test_a_comparison_and_an_answer_name_the_schedule_that_a_file_stops(shop):

@@ -8,6 +8,8 @@ struct Claims: Sendable {
         var overrides: Set<Override.Place> = []
         /// Whether the author edited a revision of a flag or a segment, instead of stating its values.
         var isEdit = false
+        /// Whether the flag serves nobody afterwards.
+        var endsOff = false
     }
 
     /// The fields that decide whom a release or an experiment reaches.
@@ -27,10 +29,12 @@ struct Claims: Sendable {
         for part in singles {
             var claim = self.objects.removeValue(forKey: part.object) ?? Claim()
             var keys: [String] = []
+            claim.endsOff = false
             switch part.command {
             case .updateFlag(_, _, let patch):
                 claim.fields = claim.fields.union(patch.fields).union([.archived])
                 keys = patch.values.targeting.segmentKeys
+                claim.endsOff = patch.enabled == false || patch.status == .paused
             case .setOverride(_, _, let override):
                 claim.fields.insert(.archived)
                 claim.overrides.insert(override.place)
@@ -41,7 +45,9 @@ struct Claims: Sendable {
                 claim.fields = FieldSet(Flag.Field.inOrder)
                 keys = flag.targeting.segmentKeys
             case .putSegment(_, let segment): keys = segment.segmentKeys
-            case .archiveFlag: claim.fields = claim.fields.union(ChangeImpact.evaluatedFields)
+            case .archiveFlag:
+                claim.fields = claim.fields.union(ChangeImpact.evaluatedFields)
+                claim.endsOff = true
             default: claim.fields = claim.fields.union(Self.reach)
             }
             if part.basedOn != nil, [.flag, .segment].contains(part.object.kind) {
@@ -74,6 +80,29 @@ struct Claims: Sendable {
                     theirs.fields.contains($0) && fields.contains($0)
                 }
         }.keys.min { ($0.subject, $0.environment) < ($1.subject, $1.environment) }
+    }
+
+    /// An object whose state an earlier set prepares, and whether that decides who gets it afterwards.
+    func reliance(on earlier: Claims) -> (object: ChangedObject, isShaped: Bool)? {
+        let found = earlier.objects.compactMap { object, theirs -> (ChangedObject, Bool)? in
+            guard object.kind == .flag else {
+                let isRead = self.objects[object] != nil || self.segments.contains(object)
+                return isRead ? (object, self.segments.contains(object)) : nil
+            }
+            guard let mine = self.objects[object] else { return nil }
+            let isShaped =
+                !theirs.overrides.isSubset(of: mine.overrides)
+                || theirs.fields.inOrder.contains {
+                    ChangeImpact.evaluatedFields.contains($0) && !mine.fields.contains($0)
+                }
+            return (object, isShaped && !mine.endsOff)
+        }
+        let (shaped, order) = (
+            found.filter(\.1), { (object: ChangedObject) in [object.environment, object.subject] }
+        )
+        return (shaped.isEmpty ? found : shaped).min {
+            order($0.0).lexicographicallyPrecedes(order($1.0))
+        }
     }
 
     /// The conflict with a change; `nil` if both can be made.
@@ -166,6 +195,7 @@ extension ChangeConflict {
     /// The change in words, such as `ana changed rollout_percentage of flag x at revision 12`.
     package var phrase: Phrase {
         guard self.kind != Self.recovery else { return .missedBeforeRecovery }
+        guard self.kind != ChangeSet.kind else { return .earlierSetEnded(self.subject) }
         let object = self.object
         if self.isRollback { return .conflictRollback(self.actor, object, self.revision) }
         guard !self.fields.isEmpty else {

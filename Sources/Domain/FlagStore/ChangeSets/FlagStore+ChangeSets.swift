@@ -144,11 +144,16 @@ extension FlagStore {
     private func checkPostponing(_ stored: StoredChangeSet, _ stamp: CommandStamp) throws(Refusal) {
         let set = stored.set
         if let at = set.at { try Self.checkScheduling(at, now: self.time) }
+        // Only the plan tries earlier schedules, which takes too long for the log; the run checks everything again.
+        let followsOthers =
+            set.at.map { !self.schedules(of: set.organization, until: $0).isEmpty } ?? false
         let trial: (run: ChangeSetRun, effects: [Effect])?
         do {
             trial = try self.trial(of: stored, stamp, checksBases: true)
         } catch {
-            guard self.mayBecomePossible(stored, despite: error) else { throw error }
+            guard followsOthers, ![.stale, .permissionDenied].contains(error.code) else {
+                throw error
+            }
             trial = nil
         }
         guard self.hasEnvironment(set.homeEnvironment) else {
@@ -158,7 +163,7 @@ extension FlagStore {
         guard trial?.effects.isEmpty == false || set.at != nil else {
             throw Refusal(code: .invalid, message: .nothingToPropose)
         }
-        if !stamp.isProposal, let environment = trial?.run.environmentToAsk {
+        if !stamp.isProposal, let environment = trial?.run.environmentToAsk, !followsOthers {
             throw self.approvalRefusal(in: environment)
         }
         for part in stored.parts where trial == nil {
@@ -166,17 +171,6 @@ extension FlagStore {
             try self.authorize(part.command, by: stamp.authority)
         }
         try self.checkRoom(for: set)
-    }
-
-    /// Whether an earlier schedule can remove the cause of a refusal.
-    ///
-    /// Only the plan tries those schedules, which takes too long for the log; the run checks everything again.
-    private func mayBecomePossible(_ stored: StoredChangeSet, despite refusal: Refusal) -> Bool {
-        guard let at = stored.set.at, ![.stale, .permissionDenied].contains(refusal.code) else {
-            return false
-        }
-        let objects = Set(stored.parts.filter(\.isAllowed).map(\.object))
-        return !self.changeSets(of: stored.set.organization, changing: objects, until: at).isEmpty
     }
 
     /// Refuses a time in the past, or too far ahead; `text` writes the times of the message.

@@ -22,8 +22,8 @@ extension FlagStore {
 
     /// The waiting change sets that conflict with effects, by ascending ID.
     ///
-    /// Scheduled sets do not conflict with each other: 25 % on Monday and 50 % on Tuesday is one plan. Only
-    /// an approved set can prepare the way for another approved one.
+    /// Scheduled sets do not conflict with each other: 25 % on Monday and 50 % on Tuesday is one plan. A
+    /// set prepares the way for a reviewed one only if it is approved, or was in the plan that reviewers saw.
     package func conflicts(
         in organization: String,
         with effects: [Effect]
@@ -37,9 +37,13 @@ extension FlagStore {
         }
         return waiting.sorted { $0.key < $1.key }.compactMap { id, claims in
             guard let set = self.changeSets[organization, id]?.set else { return nil }
-            let isReviewed = set.state == .proposed || set.isApproved
-            if let applied, applied.at != nil, set.at != nil, applied.isApproved || !isReviewed {
-                return nil
+            let isReviewed = set.isReviewed
+            if let applied, applied.at != nil, set.at != nil {
+                // Not the IDs: a set gets its ID while it is staged, and nobody sees it.
+                let wasShown =
+                    applied.createdAt < set.createdAt
+                    && segments.allSatisfy { claims.segments.contains($0.change.object) }
+                if applied.isApproved || !isReviewed || wasShown { return nil }
             }
             // The smaller side is searched, so that neither a large set nor many sets cost much.
             let objects =

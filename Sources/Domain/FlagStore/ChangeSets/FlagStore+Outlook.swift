@@ -1,48 +1,145 @@
 package import Flags
 internal import HashTreeCollections
 
-/// A schedule starts from the results of the earlier ones: a flag that starts on Monday can pause on Tuesday.
-extension FlagStore {
-    /// The waiting sets that change one of `objects` at or before a time, in the order in which they run.
-    package func changeSets(
-        of organization: String,
-        changing objects: Set<ChangedObject>,
-        until time: Timestamp
-    ) -> [StoredChangeSet] {
-        (self.changeSets.claims[organization] ?? [:]).compactMap { id, claims in
-            guard let stored = self.changeSets[organization, id], let at = stored.set.at,
-                at <= time, claims.objects.keys.contains(where: objects.contains)
-            else { return nil }
-            return stored
-        }
-        .sorted { ($0.set.at ?? time, $0.set.id) < ($1.set.at ?? time, $1.set.id) }
-    }
+/// The state that a schedule starts from: a flag that is activated on Monday can be paused on Tuesday.
+package struct Outlook: Sendable {
+    /// A copy of the state after the earlier schedules, as if they were approved.
+    package private(set) var store: FlagStore
+    /// Those schedules in the order in which they run, each with the first object that it contributes.
+    package private(set) var sets: [(set: ChangeSet, object: ChangedObject)] = []
+    private let present: FlagStore
 
-    /// A copy of the state after a waiting set, as if it were approved; `nil` if the set would fail.
+    /// The present state.
+    package init(_ present: FlagStore) { (self.present, self.store) = (present, present) }
+
+    /// Runs the parts of waiting sets that others depend on.
     ///
-    /// - Parameter present: the state that its edits are based on.
-    package func anticipating(_ stored: StoredChangeSet, from present: FlagStore) -> FlagStore? {
-        let set = stored.set
-        let next = Revision(self.applied.rawValue + 1)
-        let stamp = CommandStamp(revision: next, time: self.time, actor: set.author)
-        guard let author = try? self.authorStamp(of: set, reason: set.reason, stamp) else {
-            return nil
+    /// - Parameter parts: the dependent ones; `nil` runs all.
+    package init(
+        _ present: FlagStore,
+        after earlier: [StoredChangeSet],
+        for parts: [ChangePart]?
+    ) {
+        self.init(present)
+        var objects = Set(earlier.isEmpty ? [] : parts?.flatMap(\.objectsRead) ?? [])
+        let relevant = earlier.reversed().map { stored in
+            let own = stored.parts.reversed().filter { part in
+                guard parts != nil else { return true }
+                guard objects.contains(part.object) else { return false }
+                objects.formUnion(part.objectsRead)
+                return true
+            }
+            return (stored.set, Array(own.reversed()))
         }
-        var run = ChangeSetRun(set.count, of: set.organization, on: self, author)
-        for part in stored.parts {
-            let part = self.anticipating(part, source: set.source, from: present)
-            guard (try? run.apply(part)) != nil else { return nil }
-        }
-        return run.store
+        for (set, own) in relevant.reversed() { self.run(own, of: set) }
     }
 
-    /// A part that is based on `present`, as it will run in this later state.
-    package func anticipating(
-        _ part: ChangePart,
-        source: String,
-        from present: FlagStore
-    ) -> ChangePart {
-        guard part.basedOn != nil, source.isEmpty else { return ChangePart(part.command) }
-        return ChangePart((try? self.rebased(part.command, since: present)) ?? part.command)
+    /// A part that was written in the present state, as it will run after the earlier schedules.
+    package func rebased(_ part: ChangePart, source: String) -> ChangePart {
+        guard part.basedOn != nil, source.isEmpty, !self.sets.isEmpty,
+            let command = try? self.store.rebased(part.command, since: self.present)
+        else { return ChangePart(part.command) }
+        return ChangePart(command)
+    }
+
+    /// Changes nothing if the set would fail.
+    private mutating func run(_ parts: [ChangePart], of set: ChangeSet) {
+        let next = Revision(self.present.applied.rawValue + 1)
+        let stamp = CommandStamp(revision: next, time: self.present.time, actor: set.author)
+        guard let first = parts.first,
+            let author = try? self.present.authorStamp(of: set, reason: set.reason, stamp)
+        else { return }
+        var run = ChangeSetRun(parts.count, of: set.organization, on: self.store, author)
+        for part in parts {
+            guard (try? run.apply(self.rebased(part, source: set.source))) != nil else { return }
+        }
+        self.store = run.store
+        self.sets.append((set, first.object))
+    }
+}
+
+extension FlagStore {
+    /// The sets that can still run at or before a time, in the order in which they run.
+    package func schedules(
+        of organization: String,
+        until time: Timestamp = FlagsLimits.timestampMax
+    ) -> [StoredChangeSet] {
+        (self.changeSets.claims[organization] ?? [:]).keys
+            .compactMap { self.changeSets[organization, $0] }
+            .filter { $0.set.at.map { $0 <= time } ?? false }
+            .sorted { $0.set.runsBefore($1.set) }
+    }
+
+    /// The state that some parts of a waiting set start from.
+    package func outlook(for parts: [ChangePart], of set: ChangeSet) -> Outlook {
+        guard let at = set.at else { return Outlook(self) }
+        let earlier = self.schedules(of: set.organization, until: at)
+        return Outlook(self, after: earlier.filter { $0.set.runsBefore(set) }, for: parts)
+    }
+
+    /// The later schedules that were planned on the results of a set, and whether they must not run without it.
+    ///
+    /// Reviewers approved what they saw: an activation after a reduction to 1 % must not reach everybody.
+    func dependents(
+        of earlier: StoredChangeSet
+    ) -> [(set: ChangeSet, object: ChangedObject, mustStop: Bool)] {
+        let organization = earlier.set.organization
+        guard earlier.set.at != nil else { return [] }
+        let own = self.changeSets.claims[organization]?[earlier.set.id] ?? Claims(of: earlier.parts)
+        return self.schedules(of: organization).compactMap { later in
+            // Plans leave out a set from the moment of its conflict.
+            guard earlier.set.runsBefore(later.set),
+                earlier.set.conflict.map({ later.set.id < $0.revision }) ?? true,
+                let claims = self.changeSets.claims[organization]?[later.set.id],
+                let (object, isShaped) = claims.reliance(on: own)
+            else { return nil }
+            return (later.set, object, isShaped && later.set.isReviewed)
+        }
+    }
+
+    /// Stops the reviewed schedules whose results depend on a set that ends without running.
+    mutating func stopDependents(of set: ChangeSet, _ stamp: CommandStamp) -> [Effect] {
+        guard let earlier = self.changeSets[set.organization, set.id] else { return [] }
+        return self.dependents(of: earlier).filter(\.mustStop).flatMap { later -> [Effect] in
+            guard var stored = self.changeSets[set.organization, later.set.id] else { return [] }
+            stored.set.revision = stamp.revision
+            stored.set.conflict = ChangeConflict(
+                kind: ChangeSet.kind,
+                environment: later.object.environment,
+                subject: set.id.description,
+                actor: stamp.actor,
+                revision: stamp.revision
+            )
+            return self.keep(stored)
+        }
+    }
+}
+
+extension ChangeSet {
+    /// Whether it is proposed, or was approved.
+    var isReviewed: Bool { self.state == .proposed || self.isApproved }
+
+    fileprivate func runsBefore(_ other: ChangeSet) -> Bool {
+        (self.at ?? self.createdAt, self.id) < (other.at ?? other.createdAt, other.id)
+    }
+}
+
+extension ChangePart {
+    /// Its object, and the segments and prerequisites that it names.
+    fileprivate var objectsRead: [ChangedObject] {
+        var (segments, prerequisites): ([String], [Prerequisite]) = ([], [])
+        switch self.command {
+        case .updateFlag(_, _, let patch):
+            (segments, prerequisites) = (
+                patch.values.targeting.segmentKeys, patch.prerequisites ?? []
+            )
+        case .createFlag(_, let flag), .restoreFlag(_, _, let flag, _):
+            (segments, prerequisites) = (flag.targeting.segmentKeys, flag.targeting.prerequisites)
+        case .putSegment(_, let segment): segments = segment.segmentKeys
+        default: break
+        }
+        let place = self.command.environment
+        return [self.object] + segments.map { ChangedObject(.segment, $0, in: place) }
+            + prerequisites.map { ChangedObject(.flag, $0.flag.rawValue, in: place) }
     }
 }

@@ -42,12 +42,19 @@ extension FlagStore {
         return store
     }
 
-    /// The impact on users of a waiting set, if it ran now.
+    /// The impact on users of a waiting set, after the schedules that it depends on.
     func impact(of stored: StoredChangeSet, _ stamp: CommandStamp) -> ChangeImpact {
-        guard let (run, effects) = try? self.trial(of: stored, stamp, checksBases: false) else {
+        let (set, parts) = (stored.set, Array(stored.parts))
+        let outlook = self.outlook(for: parts, of: set)
+        let due = StoredChangeSet(
+            set,
+            portions: [parts.map { outlook.rebased($0, source: set.source) }]
+        )
+        guard let (run, effects) = try? outlook.store.trial(of: due, stamp, checksBases: false)
+        else {
             return ChangeImpact()
         }
-        return run.store.impact(of: effects, since: self, at: stored.set.at ?? stamp.time)
+        return run.store.impact(of: effects, since: outlook.store, at: set.at ?? stamp.time)
     }
 
     /// A copy of the state after a command, and its effects; none if it is refused.

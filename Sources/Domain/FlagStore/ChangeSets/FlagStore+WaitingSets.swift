@@ -130,7 +130,7 @@ extension FlagStore {
         var ended = set
         ended.problem = stamp.reason
         ended.finish(state, by: stamp.actor, at: self.time, stamp.revision)
-        let effects = self.keep(StoredChangeSet(ended))
+        let effects = self.stopDependents(of: set, stamp) + self.keep(StoredChangeSet(ended))
         guard set.state == .proposed, let before = self.tenants[set.organization]?.proposals[set.id]
         else { return effects + [self.history(of: ended, .revoke, stamp)] }
         var after = before

@@ -35,15 +35,18 @@ extension FlagStore {
         return waiting.sorted { $0.key < $1.key }.compactMap { id, claims -> Phrase? in
             guard let stored = self.changeSets[organization, id] else { return nil }
             let set = stored.set
-            let name: Phrase =
-                set.at.map { .scheduledSet(id, set.author, show($0)) }
-                ?? .proposedSet(id, set.author)
+            let name = set.name(show: show)
             if let mine = change.at, let theirs = set.at {
                 // Only an approved set can prepare the way for another.
                 if let conflict = conflicts[id], mine < theirs, change.proposer == nil,
-                    set.state == .proposed || set.isApproved
+                    set.isReviewed
                 {
                     return .stopsSchedule(name, conflict.object)
+                }
+                if mine < theirs, change.proposer != nil, !set.isReviewed,
+                    let object = self.draft(of: organization, activatedBy: own, changedBy: claims)
+                {
+                    return .needsApprovalThen(name, object.phrase)
                 }
                 guard let object = own.sharedObject(with: claims, among: FlagPatch.lists) else {
                     return nil
@@ -74,11 +77,54 @@ extension FlagStore {
         stamp: CommandStamp,
         show: (Timestamp) -> String
     ) -> [Phrase] {
+        if let ended = self.changeSet(endedBy: command),
+            ended.set.places.allSatisfy({ stamp.authority.permits(.readFlags, in: $0) })
+        {
+            return self.dependents(of: ended).map {
+                ($0.mustStop ? Phrase.stopsSchedule : .plannedOnIt)(
+                    $0.set.name(show: show),
+                    $0.object.phrase
+                )
+            }
+        }
         guard self.changeSets.claims[command.organization] != nil, !stamp.isProposal,
             command.place != nil || ChangePart(command).isAllowed
         else { return [] }
         let (trial, effects) = self.trial(of: command, stamp)
         let change = IntendedChange([ChangePart(command)], effects: effects)
         return trial.warnings(about: change, in: command.organization, show: show)
+    }
+
+    /// A draft that one set activates, so that the changes of another need an approval.
+    private func draft(
+        of organization: String,
+        activatedBy first: Claims,
+        changedBy second: Claims
+    ) -> ChangedObject? {
+        first.objects.filter { object, claim in
+            let place = EnvironmentID(organization: organization, environment: object.environment)
+            return claim.fields.contains(.status) && self.approvals(of: place) > 0
+                && self.flag(place, FlagKey(object.subject))?.flag.status == .draft
+                && second.objects[object]?.fields.inOrder.contains {
+                    $0 != .archived && ChangeImpact.evaluatedFields.contains($0)
+                } == true
+        }.keys.min { $0.subject < $1.subject }
+    }
+
+    /// The waiting set that a command cancels or rejects.
+    private func changeSet(endedBy command: Command) -> StoredChangeSet? {
+        guard case .tenancy(let tenancy) = command else { return nil }
+        switch tenancy.kind {
+        case .cancelChangeSet(_, let id), .decideProposal(_, let id, isApproved: false):
+            return self.changeSets[command.organization, id].flatMap { $0.set.isWaiting ? $0 : nil }
+        default: return nil
+        }
+    }
+}
+
+extension ChangeSet {
+    fileprivate func name(show: (Timestamp) -> String) -> Phrase {
+        self.at.map { .scheduledSet(self.id, self.author, show($0)) }
+            ?? .proposedSet(self.id, self.author)
     }
 }

@@ -113,6 +113,19 @@ extension Phrase {
         en: "{1} is also changed by {0}: the later of the two replaces the earlier one's values",
         es: "{0}, también cambia {1}: el último de los dos reemplaza los valores del primero"
     )
+    static let earlierSetEnded = Phrase(
+        en: "it was reviewed with the results of change set {0}, which does not run",
+        es: "se revisó con los resultados del conjunto de cambios {0}, que no se ejecuta"
+    )
+    static let needsApprovalThen = Phrase(
+        en: "{0} has no approval, and fails once {1} is active: propose it again after this one",
+        es:
+            "{0} no tiene aprobación y fallará cuando {1} esté activo: proponlo de nuevo después de este"
+    )
+    static let plannedOnIt = Phrase(
+        en: "{0} was planned with this change of {1}: check it",
+        es: "{0} se planeó con este cambio de {1}: revísalo"
+    )
     static let missedBeforeRecovery = Phrase(
         en:
             "its time passed before the cluster was restored: schedule it again if it is still wanted",

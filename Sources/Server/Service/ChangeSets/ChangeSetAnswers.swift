@@ -82,8 +82,12 @@ extension ChangeSetsRequest: ServedRequest {
         (terms.reason, terms.listed) = (set.reason, self.listed)
         terms.isProposal = set.state == .proposed
         if let at = set.at, at > own.now { terms.at = at.rfc3339 }
-        let writes = stored.parts.map { WriteRequest(command: $0.command, choosesClientSide: true) }
-        let plan = try ChangeSetPlan(ChangeDraft(writes), of: set.organization, terms, in: own)
+        let writes = stored.parts.map {
+            WriteRequest(command: $0.command, basedOn: $0.basedOn, choosesClientSide: true)
+        }
+        var draft = ChangeDraft(writes, source: set.source)
+        draft.isWaiting = true
+        let plan = try ChangeSetPlan(draft, of: set.organization, terms, in: own)
         var answer = ChangeResponse(plan, terms)
         answer.complete(with: set)
         return answer

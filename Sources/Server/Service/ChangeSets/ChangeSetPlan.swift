@@ -9,8 +9,7 @@ internal import TimeZones
 package struct ChangeSetPlan: Sendable {
     package let organization: String
     package let draft: ChangeDraft
-    /// The state that the plan starts from; for a schedule, that after the earlier ones of its objects.
-    package private(set) var before: FlagStore
+    private let outlook: Outlook
     /// The state after all changes, as if they were approved.
     package private(set) var after: FlagStore
     /// The time for which it is scheduled.
@@ -26,8 +25,6 @@ package struct ChangeSetPlan: Sendable {
     package private(set) var environmentToAsk: EnvironmentID?
     /// The objects of the parts so far.
     private var changed: Set<ChangedObject> = []
-    /// Whether `before` includes earlier schedules.
-    private var anticipates = false
 
     /// Plans a draft; throws the refusal of the first change that would fail.
     package init(
@@ -37,7 +34,7 @@ package struct ChangeSetPlan: Sendable {
         in context: PlanningContext
     ) throws(Status) {
         (self.organization, self.draft, self.warnings) = (organization, draft, draft.warnings)
-        (self.before, self.after) = (context.store, context.store)
+        self.after = context.store
         let schedule = try ScheduledTime(terms.at, of: organization, in: context)
         self.at = schedule?.time
         try Status.refusing { () throws(Refusal) in
@@ -46,10 +43,20 @@ package struct ChangeSetPlan: Sendable {
         let stamp = WriteRequest(command: .openSession, reason: terms.reason)
             .stamp(after: context.store, by: context.caller, at: context.now)
         let text = { context.store.text($0, of: organization, context.timeZone) }
-        if let schedule { self.anticipate(until: schedule, in: context, show: text) }
+        let writes = draft.writes.combiningOverrides()
+        self.outlook =
+            schedule?.outlook(
+                for: writes.map { ChangePart($0.write.command) },
+                of: organization,
+                in: context
+            )
+            ?? Outlook(context.store)
+        self.warnings += self.outlook.sets.compactMap { set, object in
+            set.at.map { .runsEarlier(set.id, object.subject, text($0)) }
+        }
         var run = ChangeSetRun(draft.writes.count, of: organization, on: self.before, stamp)
         var effects: [Effect] = []
-        for (write, count) in draft.writes.combiningOverrides() {
+        for (write, count) in writes {
             effects += try self.add(write, to: &run, in: context)
             run.skip(count - 1)
         }
@@ -59,7 +66,9 @@ package struct ChangeSetPlan: Sendable {
         let asked = draft.writes.map { ChangePart($0.command, basedOn: $0.basedOn) }
         var intended = IntendedChange(asked, effects: effects)
         (intended.at, intended.source) = (self.at, draft.source)
-        if terms.isProposal { intended.proposer = context.caller.actor }
+        if terms.isProposal || draft.isWaiting && self.at != nil {
+            intended.proposer = context.caller.actor
+        }
         self.warnings += context.store.warnings(
             about: intended,
             in: organization,
@@ -77,6 +86,9 @@ package struct ChangeSetPlan: Sendable {
             self.warnings.append(.tokenExpiresFirst(text(expiry)))
         }
     }
+
+    /// The state that the plan starts from; for a schedule, that after the earlier ones that it depends on.
+    package var before: FlagStore { self.outlook.store }
 
     /// The number of approvals that it requires.
     package var approvals: Int {
@@ -124,15 +136,17 @@ package struct ChangeSetPlan: Sendable {
         }
         // The set's own earlier parts are no change by somebody else.
         if self.changed.contains(part.object) { part.basedOn = nil }
+        // Nor are the earlier schedules on which a file or a promotion was planned.
+        if !self.outlook.sets.isEmpty, !self.draft.source.isEmpty { part.basedOn = nil }
         let (rights, warnings) = (
             run.store.rights(for: part), self.warnings(about: part, write, run.store, context)
         )
         let effects: [Effect]
         do throws(Refusal) {
+            // After earlier schedules, only the state machine can compare revisions.
+            let checksBase = self.outlook.sets.isEmpty && !self.draft.isWaiting
             effects = try run.apply(
-                self.anticipates
-                    ? self.before.anticipating(part, source: self.draft.source, from: context.store)
-                    : part
+                checksBase ? part : self.outlook.rebased(part, source: self.draft.source)
             )
         } catch {
             throw Status(error, to: context.caller.authority, in: context.store)
@@ -160,34 +174,6 @@ package struct ChangeSetPlan: Sendable {
             clients: context.clientLevels
         )
         return self.draft.writes.count > 1 ? all.map { .aboutObject(part.phrase, $0) } : all
-    }
-}
-
-extension ChangeSetPlan {
-    /// Starts the plan from the results of the schedules that change the same objects first, and says so.
-    fileprivate mutating func anticipate(
-        until schedule: ScheduledTime,
-        in context: PlanningContext,
-        show: (Timestamp) -> String
-    ) {
-        let store = context.store
-        let parts = self.draft.writes.map { ChangePart($0.command) }.filter(\.isAllowed)
-        let objects = Set(parts.map(\.object))
-        for stored in store.changeSets(
-            of: self.organization,
-            changing: objects,
-            until: schedule.time
-        ) {
-            // A repeated request must not build on itself.
-            guard let at = stored.set.at,
-                !schedule.isNear(at) || stored.set.author != context.caller.actor
-                    || Set(stored.parts.map(\.object)) != objects,
-                let object = stored.parts.lazy.map(\.object).first(where: objects.contains),
-                let later = self.before.anticipating(stored, from: store)
-            else { continue }
-            (self.before, self.anticipates) = (later, true)
-            self.warnings.append(.runsEarlier(stored.set.id, object.subject, show(at)))
-        }
     }
 }
 

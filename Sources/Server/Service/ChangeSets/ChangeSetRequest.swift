@@ -66,6 +66,8 @@ package struct ChangeDraft: Sendable {
     package var warnings: [Phrase] = []
     /// As in `ChangeSet`.
     package var undoes = Revision.zero
+    /// Whether the changes are those of a waiting set, whose bases were checked when it was submitted.
+    var isWaiting = false
 
     package init(_ writes: [WriteRequest], source: String = "") {
         self.writes = writes
@@ -75,7 +77,7 @@ package struct ChangeDraft: Sendable {
 
 /// The inputs of a plan, which any thread can use.
 package struct PlanningContext: Sendable {
-    package let store: FlagStore
+    package private(set) var store: FlagStore
     package let caller: Caller
     /// The cluster's time.
     package let now: Timestamp
@@ -110,6 +112,29 @@ package struct PlanningContext: Sendable {
             throw Status(code: .failedPrecondition, message: .timeZoneMissing(name))
         }
         return zone
+    }
+
+    /// The context at the time of a schedule, for a request that compares the state with the one that it wants.
+    ///
+    /// - Parameters:
+    ///   - source: as in `ChangeSet`.
+    ///   - kept: an environment that is read as it is now.
+    func anticipating(
+        _ terms: ChangeTerms,
+        of organization: String,
+        source: String,
+        except kept: String = ""
+    ) throws(Status) -> PlanningContext {
+        guard let schedule = try ScheduledTime(terms.at, of: organization, in: self) else {
+            return self
+        }
+        let earlier = self.store.schedules(of: organization, until: schedule.time).filter {
+            !$0.set.environments.contains(kept)
+                && !(schedule.mayRepeat($0.set, by: self.caller) && $0.set.source == source)
+        }
+        var context = self
+        context.store = Outlook(self.store, after: earlier, for: nil).store
+        return context
     }
 
     /// Refuses a caller who lacks a permission in an environment, and says who has it.

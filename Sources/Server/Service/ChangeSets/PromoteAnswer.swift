@@ -6,6 +6,12 @@ internal import Flags
 
 extension PromoteRequest: ChangeSetRequest {
     package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
+        let context = try context.anticipating(
+            self.terms,
+            of: self.organization,
+            source: Promotion.name,
+            except: self.from
+        )
         var promotion = Promotion(
             context: context,
             source: try context.readable(self.from, of: self.organization),
@@ -59,6 +65,9 @@ extension PromoteRequest: ChangeSetRequest {
 
 /// Collects the writes that bring flags to another environment, dependencies first.
 private struct Promotion {
+    /// The source of its change set.
+    static let name = "promote"
+
     let context: PlanningContext
     let source: EnvironmentID
     let target: EnvironmentID
@@ -66,7 +75,7 @@ private struct Promotion {
     /// The flags that were asked for; others are only created if they are missing.
     let chosen: Set<FlagKey>
     let replacesSegments: Bool
-    var draft = ChangeDraft([], source: "promote")
+    var draft = ChangeDraft([], source: Promotion.name)
     var visited: Set<ChangedObject> = []
 
     mutating func addFlag(_ key: FlagKey) throws(Status) {

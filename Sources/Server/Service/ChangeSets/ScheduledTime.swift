@@ -36,9 +36,29 @@ struct ScheduledTime {
         self.tolerance = min(duration / 10, ServiceLimits.repeatedScheduleMillisecondsMax)
     }
 
-    /// Whether a set for `earlier` can be from the same request.
-    func isNear(_ earlier: Timestamp) -> Bool {
-        (0...self.tolerance).contains(self.time.milliseconds(since: earlier))
+    /// Whether the author and the time of a set allow that it is from the same request.
+    func mayRepeat(_ set: ChangeSet, by caller: Caller) -> Bool {
+        guard let at = set.at, set.author == caller.actor else { return false }
+        return (0...self.tolerance).contains(self.time.milliseconds(since: at))
+    }
+
+    /// The state that parts start from at this time; a repeated request does not build on itself.
+    func outlook(
+        for parts: [ChangePart],
+        of organization: String,
+        in context: PlanningContext
+    ) -> Outlook {
+        let earlier = context.store.schedules(of: organization, until: self.time).filter { stored in
+            !self.mayRepeat(stored.set, by: context.caller)
+                || !stored.parts.elementsEqual(parts) { old, new in
+                    // The plan completes the definition of a new flag.
+                    guard case .createFlag = old.command, case .createFlag = new.command else {
+                        return old.command == new.command
+                    }
+                    return old.object == new.object
+                }
+        }
+        return Outlook(context.store, after: earlier, for: parts.filter(\.isAllowed))
     }
 
     /// The time of the caller's waiting set with the same parts, if this request repeats it; otherwise its own.
@@ -49,9 +69,8 @@ struct ScheduledTime {
     ) -> Timestamp {
         guard self.tolerance > 0 else { return self.time }
         let earlier = context.store.changeSets(of: organization).first { set in
-            guard let at = set.at, set.isWaiting, set.conflict == nil,
-                set.author == context.caller.actor, set.count == parts.count,
-                self.isNear(at),
+            guard set.isWaiting, set.conflict == nil, set.count == parts.count,
+                self.mayRepeat(set, by: context.caller),
                 let stored = context.store.changeSet(set.id, of: organization)
             else { return false }
             return stored.parts.elementsEqual(parts) { $0.command == $1.command }

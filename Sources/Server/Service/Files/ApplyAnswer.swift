@@ -54,9 +54,11 @@ extension ApplyRequest: ServedRequest {
         let owner = try Status.declaring { () throws(FileFailure) in
             try self.owner(of: desired.merged)
         }
-        let current =
-            owner.isEmpty
-            ? CurrentState() : try CurrentState(for: desired.merged, of: owner, in: context)
+        var current = CurrentState()
+        if !owner.isEmpty {
+            let then = try context.anticipating(self.terms, of: owner, source: FilePlan.source)
+            current = try CurrentState(for: desired.merged, of: owner, in: then)
+        }
         if !desired.merged.zoned.isEmpty {
             let zones = [owner: try Self.zone(of: owner, desired.merged, in: context)]
             desired = try Status.declaring { () throws(FileFailure) in
@@ -215,7 +217,7 @@ extension FilePlan {
     /// Warnings about scheduled sets that change the same objects as the files.
     fileprivate func overlaps(of owner: String, in context: PlanningContext) -> [String] {
         let (store, changed) = (context.store, self.changedObjects)
-        return store.changeSets(of: owner, changing: changed, until: FlagsLimits.timestampMax)
+        return store.schedules(of: owner)
             .compactMap { stored in
                 guard let at = stored.set.at,
                     let object = stored.parts.lazy.map(\.object).first(where: changed.contains)

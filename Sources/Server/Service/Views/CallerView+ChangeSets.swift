@@ -69,6 +69,7 @@ extension CallerView {
         let effects = parts.flatMap { (try? run.apply(ChangePart($0.command))) ?? [] }
         var change = IntendedChange(parts, effects: effects)
         (change.at, change.source) = (stored.set.at, stored.set.source)
+        change.proposer = stored.set.at == nil ? nil : stored.set.author
         return others.warnings(about: change, in: place.organization, show: \.rfc3339)
             .map { .onceApproved($0) }
     }
@@ -123,11 +124,13 @@ extension CallerView {
         preview.commands = parts.filter { range.contains($0.offset) }.map(\.element.command)
         preview.omitted = only == nil ? stored.set.count - preview.commands.count : 0
         let stamp = self.stamp(of: stored.set.author)
-        var run = ChangeSetRun(stored.set.count, of: environment.organization, on: store, stamp)
+        let outlook = store.outlook(for: parts.map(\.element), of: stored.set)
+        let before = outlook.store
+        var run = ChangeSetRun(stored.set.count, of: environment.organization, on: before, stamp)
         var (objects, effects) = (ChangedObjects(), [Effect]())
         for (index, part) in parts {
             do throws(Refusal) {
-                let own = try run.apply(ChangePart(part.command))
+                let own = try run.apply(outlook.rebased(part, source: stored.set.source))
                 guard range.contains(index) else { continue }
                 objects.add(own, ofPart: index)
                 effects += own
@@ -139,7 +142,7 @@ extension CallerView {
         if only == nil, preview.omitted == 0, preview.problem == nil {
             preview.impact = run.store.impact(
                 of: effects,
-                since: store,
+                since: before,
                 at: stored.set.at ?? self.now
             )
         }

@@ -100,6 +100,13 @@ extension CallerView {
         return (plan, after)
     }
 
+    /// The view that a plan starts from.
+    package func before(_ plan: ChangeSetPlan) -> CallerView {
+        var before = self
+        before.store = plan.before
+        return before
+    }
+
     /// The command that replaces a member, and removes the environment roles that it omits.
     package func replacement(of member: TeamMember) -> Command {
         let command = Command.putMember(member)

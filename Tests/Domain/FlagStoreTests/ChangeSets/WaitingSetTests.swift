@@ -145,6 +145,28 @@ import Testing
         #expect(log.store.proposals(in: Log.production, includeFinished: false) == [])
     }
 
+    @Test(arguments: [true, false])
+    func anApprovedActivationRunsOnlyAfterTheScheduleThatReviewersSaw(isCancelled: Bool) {
+        var log = Log.withTwoFlags(approvals: 1)
+        log.create("draft") { ($0.status, $0.rollout) = (.draft, .all) }
+        let first = log.submit(
+            [Log.update("draft") { $0.rollout = RolloutPercentage.none }],
+            inDays: 2
+        ).answer
+        log.pass(days: 1)
+        let activation = Log.update("draft") { $0.status = .active }
+        let id = log.submit([activation], inDays: 2, isProposal: true).answer
+        #expect(log.approve(id).refusal == nil)
+        if isCancelled {
+            let kind = TenancyCommand.Kind.cancelChangeSet(Log.production.organization, first)
+            log.apply(.tenancy(TenancyCommand(kind: kind)))
+        }
+        log.pass(days: 1)
+        log.pass(days: 1)
+        #expect(log.set(id)?.state == (isCancelled ? .failed : .applied))
+        #expect(log.flag("draft")?.status == (isCancelled ? .draft : .active))
+    }
+
     /// Drafts and the segments that only they use can be changed without an approval.
     @Test(arguments: ["rollout", "segment", "scheduled"])
     func anApprovedActivationServesOnlyWhatWasReviewed(way: String) {
