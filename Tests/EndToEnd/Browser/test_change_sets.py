@@ -169,6 +169,20 @@ def test_a_change_is_scheduled_in_the_time_zone_of_the_organization(tenant, read
     expect(ana.main.locator("#coming")).to_have_count(0)
 
 
+def test_a_week_is_planned_on_a_flag_that_is_off_today(tenant, reader):
+    tenant.create_flag("search", enabled=False, rollout_percentage=50)
+    ana = reader(tenant.name).open("flags/search")
+    ana.main.get_by_role("switch").click()
+    schedule(ana, f"{NEXT_YEAR}-03-01T09:00")
+    ana.confirm()
+    ana.open("flags/search").press("Turn off later…")
+    expect(ana.review.get_by_role("radio", name="At…")).to_be_checked()
+    expect(ana.review).to_contain_text("Will lose it")
+    ana.review.get_by_label("Date and time").fill(f"{NEXT_YEAR}-03-03T09:00")
+    ana.confirm()
+    expect(ana.open("flags/search").main.locator("#coming ins")).to_have_text(["yes", "no"])
+
+
 def test_a_scheduled_change_that_cannot_run_raises_an_alert(tenant, reader):
     tenant.create_flag("search", status="draft", enabled=False, rollout_percentage=0)
     ana = reader(tenant.name).open("releases/new?flag=search")

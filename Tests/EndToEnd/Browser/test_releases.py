@@ -49,7 +49,8 @@ def test_a_change_waits_for_approval(tenant, reader):
 def test_emergency_rollback_takes_the_name_of_a_flag(tenant, reader):
     tenant.create_flag("search", name="Búsqueda nueva")
     tenant.create_flag("other", name="Búsqueda nueva 2")
-    ana = reader(tenant.name).open("flags")
+    ana = reader(tenant.name).open("emergency")
+    expect(ana.main.get_by_label("Type the key")).to_be_focused()
     form = {"key": "busqueda nueva", "_reason": "it fails"}
     assert ana.page.request.post(f"{ana.root}/do/emergency-rollback", form=form).ok
     assert [tenant.flag(key)["status"] for key in ("search", "other")] == ["rolled_back", "active"]

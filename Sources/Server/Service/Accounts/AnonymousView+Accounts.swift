@@ -10,10 +10,15 @@ extension AnonymousView {
     package func account(named name: String, of organization: String) -> Account? {
         // Swift takes the kelvin sign for a K; the history would not.
         guard name.utf8.allSatisfy({ $0 < 0x80 }) else { return nil }
+        let lowercased = name.lowercased()
         let actors =
             organization.isEmpty
             ? ["operator/\(name)", "token//\(name)"]
-            : [name, name.lowercased()].map { "member/\(organization)/\($0)" }
+            : ([name]
+                + self.store.members(of: organization).map(\.name).filter {
+                    $0.lowercased() == lowercased
+                })
+                .map { "member/\(organization)/\($0)" }
         return actors.compactMap(self.account(of:)).first { $0.password != nil }
     }
 

@@ -41,7 +41,7 @@ struct EmergencyRollbackAction: PanelAction {
                 "The flag is off for everybody at once, ahead of every other change. Its release ends and an alert is raised.",
                 "El flag se apaga para todos de inmediato, antes que cualquier otro cambio. Su lanzamiento termina y se genera una alerta."
             ))</p>
-            \(HTML.field(self.say("Type the key of the flag, or search by name", "Escribe la clave del flag, o búscalo por nombre"), "key", "", "required data-suggest=\"flag\" spellcheck=\"false\" autocapitalize=\"off\"", hint: key))
+            \(HTML.field(self.say("Type the key of the flag, or search by name", "Escribe la clave del flag, o búscalo por nombre"), "key", "", "required autofocus data-suggest=\"flag\" spellcheck=\"false\" autocapitalize=\"off\"", hint: key))
             \(HTML.field(self.say("Reason", "Motivo"), "_reason", "", "required maxlength=\"500\" placeholder=\"\(example)\""))
             <div class="acts">\(cancel)<button class="button stop full"\(self.needs(Self.right))>\
             \(self.say("Turn off everywhere now", "Apagar en todas partes ya"))</button></div></form>

@@ -66,9 +66,14 @@ struct ChangeFlow: PanelView {
         } else {
             run = try DryRun(change.writes, in: self.context)
         }
+        // A change that has no effect today can still take back a scheduled one.
+        let last = self.lastSchedule(of: change.writes.compactMap(\.command.changedFlag))
+        let mustWait = run.writes.isEmpty && last != nil
+        let form = mustWait ? form.adding("_when", "later") : form
         var timeProblem: PanelFailure?
-        if self.canSchedule(change, run) {
-            timeProblem = await ScheduleField(context: self.context).plan(&request, &run, at: form)
+        if mustWait || self.canSchedule(change, run) {
+            timeProblem = await ScheduleField(context: self.context)
+                .plan(&request, &run, at: form, orAfter: last)
         }
         try await run.checkQueries(in: self.context)
         let review = ChangeReview(self.context, change, run, form)
@@ -143,5 +148,11 @@ extension PanelView {
         return self.context.wantsFragment
             ? "<button class=\"button\" type=\"button\" commandfor=\"review\" command=\"close\">\(label)</button>"
             : "<a class=\"button\" href=\"\(home)\">\(label)</a>"
+    }
+}
+
+extension Command {
+    fileprivate var changedFlag: FlagKey? {
+        if case .updateFlag(_, let key, _) = self { key } else { nil }
     }
 }

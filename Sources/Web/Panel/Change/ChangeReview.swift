@@ -101,7 +101,7 @@ struct ChangeReview: PanelView {
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
                 \(if: !self.run.writes.isEmpty, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
                 \(if: self.isSchedulable, ScheduleField(context: self.context).html(self.form, problem: timeProblem?.detail))
-                \(ApproversView(context: self.context).notice(for: self.run))
+                <div data-approvers>\(ApproversView(context: self.context).notice(for: self.run))</div>
                 \(if: self.needsRenewal(for: self.change), self.renewalNotice)
                 <progress hidden aria-label="\(self.say("Saving", "Guardando"))"></progress>
                 <div class="acts">\(back)\(if: !self.run.writes.isEmpty, button)</div></form>

@@ -30,11 +30,12 @@ struct ScheduleField: PanelView {
 
     /// Plans a request again for the chosen time, whose warnings and effects differ from those of now.
     ///
-    /// - Returns: the refusal of the time; the plan is then that for an hour from now.
+    /// - Returns: the refusal of the time; the plan is then that for an hour after `last`, or from now.
     func plan(
         _ request: inout (any ChangeSetRequest)?,
         _ run: inout DryRun,
-        at form: PanelForm
+        at form: PanelForm,
+        orAfter last: Timestamp?
     ) async -> PanelFailure? {
         guard form["_when"] == "later", var timed = request else { return nil }
         do {
@@ -43,7 +44,7 @@ struct ScheduleField: PanelView {
             request = timed
             return nil
         } catch {
-            timed.terms.at = "1h"
+            timed.terms.at = (last ?? self.context.now).advanced(by: 3_600_000).rfc3339
             if let later = try? await DryRun(timed, in: self.context) { run = later }
             return PanelFailure(error, language: self.format.language)
         }

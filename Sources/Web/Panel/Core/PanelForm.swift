@@ -50,6 +50,13 @@ struct PanelForm: Sendable {
         self.fields.filter { $0.name.hasPrefix("_keep") }.map { Self.text($0.bytes) }
     }
 
+    /// The form with a further field.
+    func adding(_ name: String, _ value: String) -> PanelForm {
+        var form = PanelForm(self.fields + [Field(name: name, bytes: Array(value.utf8))])
+        form.source = self.source
+        return form
+    }
+
     func has(_ name: String) -> Bool { self.values[name] != nil }
 
     /// The last value of a field, without white space around it; empty if there is none.

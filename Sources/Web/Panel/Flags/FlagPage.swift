@@ -37,7 +37,7 @@ struct FlagPage: PanelPage {
             \(self.summary(reach))
             \(ReachView(context: self.context).bar(reach))
             \(FlagNotices(context: self.context, flag: self.flag).html)
-            <div id="scheduled">\(ComingChanges(self.context, of: self.flag.key).html)</div>
+            <div id="scheduled">\(ComingChanges(self.context, of: self.flag.key).html(actions: self.laterSwitch))</div>
             \(self.guide.section)
             <div class="flagcols"><div><h2>\(self.say("Who gets it", "Quién lo recibe")) <small>\(self.say(
                 "evaluated top to bottom, the first match decides",
@@ -146,5 +146,18 @@ struct FlagPage: PanelPage {
             <div class="answer" role="status">\(self.why?.verdict ?? "")
             <a href="\(playground)">\(self.say("All steps, in the playground", "Todos los pasos, en el simulador"))</a></div></section>
             """
+    }
+
+    /// Schedules the state that the flag has today, which its switch cannot.
+    private var laterSwitch: HTML {
+        let (isOn, key) = (self.flag.isOn, self.flag.key)
+        return self.button(
+            isOn
+                ? self.tell("Turn on again later…", "Encender de nuevo más tarde…")
+                : self.tell("Turn off later…", "Apagar más tarde…"),
+            FlagSwitchAction.self,
+            [("switch", "\(isOn ? "on" : "off") \(key)")],
+            needs: .release
+        )
     }
 }

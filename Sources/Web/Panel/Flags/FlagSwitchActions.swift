@@ -15,25 +15,27 @@ struct FlagSwitchAction: PanelAction {
         guard parts.count == 2 else { throw Status.unreadableForm }
         let (isOn, flag) = (parts[0] == "on", try self.flag(named: String(parts[1])))
         let (english, spanish) = isOn ? ("Turn on", "Encender") : ("Turn off", "Apagar")
-        var change = try self.change(
-            of: flag,
-            to: self.definition(of: flag, isOn: isOn),
+        var change = PanelChange(
             title: "\(self.say(english, spanish)) \(flag.key)",
-            verb: self.here(english, spanish)
+            verb: self.here(english, spanish),
+            writes: try self.writes(patching: flag, self.patch(of: flag, isOn: isOn))
         )
+        if !isOn || flag.status == .active {
+            change.undo = ChangeUndoAction(context: self.context).button
+        }
         change.isDestructive = !isOn
         return change
     }
 
     /// Turning on also activates a flag that is a draft, or paused.
-    func definition(of flag: Flag, isOn: Bool) throws -> FlagDefinition {
+    func patch(of flag: Flag, isOn: Bool) throws -> FlagPatch {
         guard !isOn || flag.status != .rolledBack else {
             throw InputError(self.rollbackAdvice(flag), code: .failedPrecondition)
         }
-        var definition = flag.definition
-        definition.enabled = isOn
-        if isOn { definition.status = .active }
-        return definition
+        var patch = FlagPatch()
+        patch.enabled = isOn
+        if isOn { patch.status = .active }
+        return patch
     }
 }
 
@@ -173,7 +175,7 @@ struct FlagBulkAction: PanelAction {
     }
 
     private func writes(for flag: Flag, _ form: PanelForm) throws -> [WriteRequest] {
-        var definition = flag.definition
+        var patch = FlagPatch()
         switch form["do"] {
         case "archive":
             return [
@@ -186,21 +188,23 @@ struct FlagBulkAction: PanelAction {
             let command = Command.restoreFlag(
                 self.environment,
                 flag.key,
-                definition,
+                flag.definition,
                 from: flag.revision
             )
             return [WriteRequest(command: command, basedOn: flag.revision)]
         case "on", "off":
-            definition = try FlagSwitchAction(context: self.context).definition(
+            patch = try FlagSwitchAction(context: self.context).patch(
                 of: flag,
                 isOn: form["do"] == "on"
             )
         default:
             if !form["rollout"].isEmpty {
-                definition.rollout = try self.percentage(form["rollout"])
+                patch.rollout = try self.percentage(form["rollout"])
             }
-            definition.labels.tags = Set(definition.labels.tags + form.lines("tag")).sorted()
+            if !form.lines("tag").isEmpty {
+                patch.tags = Set(flag.labels.tags + form.lines("tag")).sorted()
+            }
         }
-        return try self.writes(making: flag, definition)
+        return try self.writes(patching: flag, patch)
     }
 }

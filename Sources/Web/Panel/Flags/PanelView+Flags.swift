@@ -37,6 +37,26 @@ extension PanelView {
         }
     }
 
+    /// The writes of a patch; values that the flag has today are kept in it if a schedule may change them first.
+    func writes(patching flag: Flag, _ patch: FlagPatch) throws -> [WriteRequest] {
+        guard self.lastSchedule(of: [flag.key]) == nil else {
+            let command = Command.updateFlag(self.environment, flag.key, patch)
+            return patch.isEmpty ? [] : [WriteRequest(command: command, basedOn: flag.revision)]
+        }
+        var definition = flag.definition
+        definition.take(patch)
+        return try self.writes(making: flag, definition)
+    }
+
+    /// The time of the last waiting change of some flags.
+    func lastSchedule(of keys: [FlagKey]) -> Timestamp? {
+        let objects = keys.map {
+            ChangedObject(.flag, $0.rawValue, in: self.environment.environment)
+        }
+        return self.store.changeSets(changingAnyOf: Set(objects), in: self.environment)
+            .compactMap(\.at).max()
+    }
+
     /// The change of one flag; it can be undone if it leaves the status alone.
     func change(
         of flag: Flag,
@@ -135,6 +155,13 @@ extension FlagSelection {
     init(_ context: PanelContext, stale: [FlagKey: StaleFlag] = [:], parameter: (String) -> String)
     {
         self.init(context.store.view(of: context.environment), stale: stale, parameter: parameter)
+    }
+}
+
+extension FlagDefinition {
+    /// Sets the fields of a patch, without validating the result.
+    mutating func take(_ patch: FlagPatch) {
+        for field in patch.fields.inOrder { self.take(field, from: patch.values) }
     }
 }
 

@@ -57,16 +57,19 @@ struct ReachView: PanelView {
     /// Who gets another result after a dry run; empty if it changes no existing flag.
     func effect(of run: DryRun) -> HTML {
         let previews = Array(run.previews.prefix(PanelLimits.differencesMax))
-        let keys = self.store.flags(reachedBy: previews, in: self.environment)
+        let before = run.plan.map(self.store.before) ?? self.store
+        let keys = before.flags(reachedBy: previews, in: self.environment)
         guard !keys.isEmpty else { return "" }
         let isNamed = keys.count > 1 || !previews.contains { $0.subject == keys[0].rawValue }
         let testers = self.store.flag(self.environment, keys[0]).flatMap { flag in
+            // Their results start from the present state.
             previews.contains { $0.subject == flag.key.rawValue } && previews.count == 1
+                && before.flag(self.environment, flag.key) == flag
                 ? TestUsers(context: self.context).results(of: flag, after: run.store) : nil
         }
         return """
             <div class="affected"><h3>\(self.say("Affected users", "Usuarios afectados"))</h3>
-            \(each: keys.prefix(Self.flagsMax), { self.effect(on: $0, run.store, isNamed: isNamed) })
+            \(each: keys.prefix(Self.flagsMax), { self.effect(on: $0, before, run.store, isNamed: isNamed) })
             \(if: keys.count > Self.flagsMax, "<p>\(self.more(keys.count - Self.flagsMax))</p>")
             <small>\(self.say(
                 "Estimated from a sample. It omits named users, and attributes that only your application knows.",
@@ -98,10 +101,15 @@ struct ReachView: PanelView {
         return "<p class=\"assumed\">\(PanelIcon.warn.html(class: "i warn")) \(text)</p>"
     }
 
-    private func effect(on key: FlagKey, _ after: CallerView, isNamed: Bool) -> HTML {
-        guard let old = self.store.flag(self.environment, key),
+    private func effect(
+        on key: FlagKey,
+        _ before: CallerView,
+        _ after: CallerView,
+        isNamed: Bool
+    ) -> HTML {
+        guard let old = before.flag(self.environment, key),
             let new = after.flag(self.environment, key),
-            let change = self.store.reachChange(of: key, in: self.environment, until: after)
+            let change = before.reachChange(of: key, in: self.environment, until: after)
         else { return "" }
         let (gain, loss, other) = (change.gain, change.loss, change.other)
         let examples = change.examples.prefix(isNamed ? 0 : 3).map { user, before, after -> HTML in

@@ -242,9 +242,12 @@ struct ProposalDecideAction: PanelAction {
             in: self.environment,
             parts: 0..<PanelLimits.previewPartsMax
         )
-        guard let request = self.changeSet(of: preview.commands.map { WriteRequest(command: $0) }),
-            let run = try? await DryRun(request, in: self.context)
-        else { return details }
+        var request = self.changeSet(of: preview.commands.map { WriteRequest(command: $0) })
+        // Right before the set itself.
+        request?.terms.at = set?.at?.advanced(by: -1).rfc3339 ?? ""
+        guard let request, let run = try? await DryRun(request, in: self.context) else {
+            return details
+        }
         return "\(details)\(ReachView(context: self.context).effect(of: run))"
     }
 

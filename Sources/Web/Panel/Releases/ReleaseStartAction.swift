@@ -46,10 +46,8 @@ struct ReleaseStartAction: PanelAction {
         guard !flag.isOn, flag.release == nil else {
             return [WriteRequest(command: start, basedOn: flag.revision)]
         }
-        var definition = try FlagSwitchAction(context: self.context).definition(
-            of: flag,
-            isOn: true
-        )
+        var definition = flag.definition
+        definition.take(try FlagSwitchAction(context: self.context).patch(of: flag, isOn: true))
         // A first step without a percentage keeps that of the flag.
         if case .startRelease(_, _, let plan) = start, plan.steps.first?.rollout == nil {
             definition.rollout = flag.rollout

@@ -130,14 +130,15 @@ on('input', 'form[data-edit], form:has([data-json])', (/** @type {HTMLFormElemen
   }, 150))
 })
 
-// The warnings and effects of a review are those of the chosen time.
+// The warnings, effects and approvals of a review are those of the chosen time.
 let choice = 0
 on('input', '#review :is([name=_when], [name=_at])', async (/** @type {HTMLInputElement} */ { form }) => {
   const own = ++choice
   const again = Object.assign(document.createElement('button'), { name: '_again' })
   const step = form && (await post(form, again).catch(() => null))
   if (!form || !step || own !== choice || !$('[name=_seen]', step)) return
-  for (const query of ['[data-effect]', '[name=_seen]']) $(query, form)?.replaceWith($(query, step) ?? '')
+  for (const query of ['[data-effect]', '[data-approvers]', '.acts', '[name=_seen]']) $(query, form)?.replaceWith($(query, step) ?? '')
+  show()
 })
 
 on('reset', 'form', (form) => {
