@@ -139,7 +139,7 @@ package final class Node: Sendable {
     package func reloadCertificates() { self.certificates.reload() }
 
     /// Reads the notification channels and Prometheus servers again; keeps the old ones if that fails.
-    package func reloadSettings(from path: String) {
+    package func reloadSettings(from path: String?) {
         do {
             let settings = try NodeConfiguration.load(path: path)
             self.notifier.settings.withLock { $0 = settings.notifications }

@@ -19,7 +19,7 @@ def test_the_port_follows_the_node_and_serves_nothing_else(tmp_path):
     with Cluster(tmp_path, 2) as cluster:
         first, second = cluster.nodes
         address = add_probes(first, web=None)
-        cluster.variables["BANDERA_PROBES_ADDRESS"] = address
+        cluster.variables["BANDERA__PROBES__ADDRESS"] = address
         assert "no answer" in cluster.run("probe --live").stderr
         first.start()
         wait_until(lambda: first.logged("node serves"), 60)

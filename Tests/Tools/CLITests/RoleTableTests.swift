@@ -25,6 +25,7 @@ import Testing
         "cluster restore", "cluster verify-backup", "cluster list-backups", "probe",
         "node", "demo", "version", "certificates init", "certificates issue", "cluster recover",
         "certificates renew", "certificates show", "drill list", "drill report",
+        "cluster init",
         "explain", "man-pages", "validate", "experiment plan",
     ]
 

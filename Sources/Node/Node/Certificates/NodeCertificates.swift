@@ -58,7 +58,7 @@ final class NodeCertificates: Sendable {
                 clientVerification: verification,
                 peers: peers
             )
-            tls.own = .node(configuration.node.rawValue, cluster: cluster)
+            tls.own = configuration.certificatePolicy(of: configuration.node)
             tls.judge = judge
             return try RenewableTLSContext(tls)
         }

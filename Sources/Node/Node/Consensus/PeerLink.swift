@@ -143,6 +143,13 @@ final class PeerLink {
             connection.close()
             return
         }
+        // In a group, a certificate names no member, and a successor has its predecessor's address.
+        let answering = connection.peerSettings.nodeID
+        if case .anyNode = self.route.policy, answering != self.peer.rawValue {
+            connection.close()
+            let error = TransportError(.handshake, "node \(answering) has this address")
+            return self.failed(error, dialing: endpoint)
+        }
         let bound = NIOLoopBound(self, eventLoop: self.eventLoop)
         let call = connection.openStream(
             PeerMethod.exchange.rawValue,

@@ -13,6 +13,8 @@ internal import Raft
 final class PeerService: TransportService {
     private let consensus: ConsensusLoop
     private let local: NodeID
+    /// Whether a node's greeting says which one it is, instead of its certificate.
+    private let sharesCertificates: Bool
     private let logger: Logger
     private let arena = Arena()
     /// The one connection that each peer opened.
@@ -27,11 +29,13 @@ final class PeerService: TransportService {
     init(
         consensus: ConsensusLoop,
         local: NodeID,
+        sharesCertificates: Bool,
         logger: Logger,
         reached: @escaping (NodeID, UInt32) -> Void
     ) {
         self.consensus = consensus
         self.local = local
+        self.sharesCertificates = sharesCertificates
         self.logger = logger
         self.reached = reached
     }
@@ -153,9 +157,8 @@ final class PeerService: TransportService {
     /// Any other node of the cluster: whom it listens to is decided by the replica, which knows who
     /// belongs to it and tells the others why not.
     private func peer(of connection: ServerConnection) -> NodeID? {
-        guard let identity = connection.identity, case .node(let id) = identity.name, id != 0,
-            NodeID(id) != self.local
-        else { return nil }
-        return NodeID(id)
+        guard case .node(let certified)? = connection.identity?.name else { return nil }
+        let id = self.sharesCertificates ? connection.settings.nodeID : certified
+        return id == 0 || NodeID(id) == self.local ? nil : NodeID(id)
     }
 }

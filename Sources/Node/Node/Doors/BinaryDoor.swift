@@ -13,22 +13,33 @@ final class BinaryDoor: TransportService {
     private let metrics: ClientMetrics
     private let logger: Logger
     private let drills: DrillFaults?
+    private let founders: FounderDoor
     /// Memory for decoding one acknowledgement at a time.
     private let arena = Arena()
     /// The revoked certificates that were logged.
     private var refusedCertificates = KnownCauses()
 
-    init(host: any DoorHost, metrics: ClientMetrics, logger: Logger, drills: DrillFaults?) {
+    init(
+        host: any DoorHost,
+        metrics: ClientMetrics,
+        logger: Logger,
+        drills: DrillFaults?,
+        founders: FounderDoor
+    ) {
         self.host = host
         self.metrics = metrics
         self.logger = logger
         self.drills = drills
+        self.founders = founders
     }
 
     // MARK: Calls
 
     func received(call: ServerCall, request: Request) {
         self.host.collect()
+        guard request.method != MemberCaller.Method.checkFounder.rawValue else {
+            return self.founders.answer(call)
+        }
         self.host.dispatch(call, method: request.method) { _ throws(Status) in
             (try MethodCall(reading: request.body, of: request.method), request.body)
         } watch: { watch throws(Status) in

@@ -17,7 +17,8 @@ struct MountedDoors {
             host: loop,
             metrics: loop.metrics,
             logger: node.logger,
-            drills: node.drills
+            drills: node.drills,
+            founders: FounderDoor(loop: loop)
         )
         self.web = WebRouter(
             host: loop,

@@ -71,8 +71,7 @@ extension ClusterSeed {
         in log: LogStorage<PosixFileSystem>
     ) throws -> (Configuration, retired: [NodeID]) {
         guard let stored = log.memberships.last else {
-            let founders = self.configuration.join ? [] : self.configuration.members.map(\.id)
-            return (Configuration(voters: founders), [])
+            return (Configuration(voters: self.configuration.founders.map(\.id)), [])
         }
         guard let membership = Membership(decoding: stored.payload, index: stored.index) else {
             throw self.unusable("has a list of members that this version cannot read")

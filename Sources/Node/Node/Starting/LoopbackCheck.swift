@@ -5,9 +5,7 @@
 package enum LoopbackCheck {
     /// Whether `address`, a host name, led to a loopback address by mistake.
     package static func isTrap(_ address: String, boundTo ipAddress: String) -> Bool {
-        guard let host = SocketEndpoint(address)?.host, host != "localhost", !host.contains(":"),
-            host.contains(where: \.isLetter)
-        else { return false }
+        guard SocketEndpoint(address)?.hasHostName == true else { return false }
         return ipAddress.hasPrefix("127.") || ipAddress == "::1"
     }
 }

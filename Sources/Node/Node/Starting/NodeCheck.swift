@@ -7,14 +7,7 @@ package import Logging
 package enum NodeCheck {
     /// Checks the settings, certificates and keys, and logs warnings about them.
     package static func run(_ configuration: NodeConfiguration, logger: Logger) throws(NodeError) {
-        let environment = NodeEnvironment()
-        let start = NodeStart(
-            configuration: try configuration.validated(),
-            mayInitialize: false,
-            environment: environment,
-            time: ClusterTime(environment.clock),
-            logger: logger
-        )
+        let start = NodeStart(checking: try configuration.validated(), logger: logger)
         _ = try start.makeAccessPolicy()
         _ = try NodeError.wrapping {
             try configuration.backup?.open(now: { start.time.now }, isCancelled: { true })
@@ -45,6 +38,20 @@ package enum NodeCheck {
         } catch {
             throw NodeError(.identity, "\(error)")
         }
+    }
+}
+
+extension NodeStart {
+    /// A start that only reads certificates and opens ports.
+    init(checking configuration: NodeConfiguration, logger: Logger) {
+        let environment = NodeEnvironment()
+        self.init(
+            configuration: configuration,
+            mayInitialize: false,
+            environment: environment,
+            time: ClusterTime(environment.clock),
+            logger: logger
+        )
     }
 }
 

@@ -9,10 +9,43 @@ internal import Replica
 internal import Service
 
 extension NodeConfiguration {
-    /// Reads and validates a configuration file.
+    /// Reads and validates the settings of a file, if there is one, and of variables.
     ///
-    /// Relative paths in it start at its folder.
-    package static func load(path: String) throws(NodeError) -> NodeConfiguration {
+    /// Relative paths start at the file's folder. The data folder can give the node another id.
+    package static func load(
+        path: String?,
+        variables: [String: String]? = nil,
+        hostName: String = NodeGroup.hostName
+    ) throws(NodeError) -> NodeConfiguration {
+        let variables = variables ?? ProcessInfo.processInfo.environment
+        var contents = Array("{}".utf8)
+        if let path { contents = try Self.read(path) }
+        let folder = path.flatMap { path in path.lastIndex(of: "/").map { String(path[..<$0]) } }
+        let hasVariables = variables.keys.contains { $0.hasPrefix(SettingsDocument.variablePrefix) }
+        let source = [path, hasVariables || path == nil ? "the variables BANDERA__*" : nil]
+            .compactMap(\.self).joined(separator: " with ")
+        do {
+            var settings = SettingsDocument(try JSONReader.settings(contents))
+            try settings.apply(variables)
+            let group = try NodeGroup(expanding: &settings, hostName: hostName)
+            // A file that lacks its members is a mistake, and no wish for a new cluster.
+            let standalone =
+                try path == nil ? StandaloneNode(completing: &settings, variables: variables) : nil
+            var configuration = try NodeConfiguration(settings.value, in: folder ?? ".").validated()
+            configuration.group = group
+            configuration.standalone = standalone
+            try configuration.readAdmission()
+            return configuration
+        } catch let error as FlagsError {
+            throw NodeError(.configuration, "\(source): \(error.message)")
+        } catch let error as NodeError {
+            throw NodeError(error.code, "\(source): \(error.message)")
+        } catch {
+            throw NodeError(.configuration, "\(source): \(error)")
+        }
+    }
+
+    private static func read(_ path: String) throws(NodeError) -> [UInt8] {
         let contents: Data
         do {
             contents = try Data(contentsOf: URL(filePath: path))
@@ -30,17 +63,7 @@ extension NodeConfiguration {
                     + "is it a configuration?"
             )
         }
-        let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
-        do {
-            let file = try JSONReader.settings(Array(contents))
-            return try NodeConfiguration(file, in: folder).validated()
-        } catch let error as FlagsError {
-            throw NodeError(.configuration, "\(path): \(error.message)")
-        } catch let error as NodeError {
-            throw NodeError(error.code, "\(path): \(error.message)")
-        } catch {
-            throw NodeError(.configuration, "\(path): \(error)")
-        }
+        return Array(contents)
     }
 
     private static let names = [

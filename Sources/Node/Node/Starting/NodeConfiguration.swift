@@ -106,6 +106,12 @@ package struct NodeConfiguration: Sendable {
     package var node: NodeID
     /// Whether the node waits to be added to a cluster that runs, instead of founding one.
     package var join = false
+    /// `nil` if `members` lists the nodes, each with a fixed id.
+    package var group: NodeGroup?
+    /// `nil` unless the settings name no cluster.
+    package var standalone: StandaloneNode?
+    /// `nil` unless the node has waited with an empty data folder.
+    var admission: Admission?
     /// The folder of the log and the record store.
     package var data: String
     /// Who founds the cluster, or where one that runs is found.
@@ -162,6 +168,9 @@ package struct NodeConfiguration: Sendable {
         self.timing = timing
         self.clientThreads = clientThreads
     }
+
+    /// Where clients reach this node.
+    package var clientAddress: String { self.local.clientAddress }
 
     /// This node's own entry.
     ///

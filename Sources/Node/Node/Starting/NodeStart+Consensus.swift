@@ -11,7 +11,7 @@ extension NodeStart {
         var raft = RaftConfiguration(
             id: configuration.node,
             // A node that joins waits until a leader adds it.
-            voters: configuration.join ? [] : configuration.members.map(\.id),
+            voters: configuration.founders.map(\.id),
             heartbeatInterval: timing.heartbeat,
             electionTimeoutMin: timing.electionMin,
             electionTimeoutMax: timing.electionMax,
@@ -44,7 +44,7 @@ extension NodeStart {
                 incarnation: incarnation
             )
             : ReplicaConfiguration(
-                members: self.configuration.members,
+                members: self.configuration.founders,
                 local: local.id,
                 incarnation: incarnation,
                 diskID: recovery.diskID

@@ -34,6 +34,7 @@ extension NodeStart {
             PeerService(
                 consensus: consensus.value,
                 local: local.id,
+                sharesCertificates: self.configuration.group != nil,
                 logger: logger,
                 reached: { consensus.value.reached($0, format: $1) }
             )
@@ -57,8 +58,8 @@ extension NodeStart {
     /// Opens the port for HTTP, if there is one.
     func listenForWeb(
         _ certificates: NodeCertificates,
-        _ clients: [Client],
-        _ group: MultiThreadedEventLoopGroup
+        _ group: MultiThreadedEventLoopGroup,
+        service: @escaping @Sendable (any EventLoop) -> any GatewayService
     ) async throws -> GatewayServer? {
         guard let web = self.configuration.web, let endpoint = SocketEndpoint(web.address) else {
             return nil
@@ -71,8 +72,9 @@ extension NodeStart {
                     port: endpoint.port,
                     tls: certificates.webServer,
                     proxy: proxy,
-                    group: group
-                ) { clients.doors(on: $0).web }
+                    group: group,
+                    service: service
+                )
             } isTaken: {
                 ($0 as? IOError)?.errnoCode == EADDRINUSE
             }
@@ -121,24 +123,37 @@ extension NodeStart {
                 ($0 as? TransportError)?.code == .addressInUse
             }
         } catch let error as TransportError {
-            // A name may not resolve before the node is ready, as with a headless service of Kubernetes.
             let hint =
-                "; if that name does not resolve yet, or a proxy has the address, set \"listen\" in the "
+                "; if a proxy or a router has the address, set \"listen\" in the "
                 + "configuration, with 0.0.0.0:\(endpoint.port) for this port"
             throw NodeError(.listener, "\(error)" + (error.code == .bindFailed ? hint : ""))
         }
     }
 
-    /// Opens a port; tries again while another process still has it, if this start may wait for that.
+    /// Opens a port; tries again while its host name does not resolve.
+    ///
+    /// It also waits while another process still has the port, if this start may wait for that.
     private func patiently<Server>(
         _ open: () async throws -> Server,
         isTaken: (any Error) -> Bool
     ) async throws -> Server {
         var attempts = self.listensPatiently ? NodeLimits.listenAttemptsMax : 1
+        var isReported = false
         while true {
             do {
                 return try await open()
             } catch {
+                let cause = (error as? TransportError)?.cause ?? error
+                if cause is SocketAddressError || cause is SocketAddressError.UnknownHost {
+                    self.logger.log(
+                        level: isReported ? .debug : .warning,
+                        "the name of this node does not resolve: waiting for it; \"listen\" avoids this",
+                        metadata: ["error": "\(cause)"]
+                    )
+                    isReported = true
+                    try await Task.sleep(for: FirstSteps.pause)
+                    continue
+                }
                 attempts -= 1
                 guard isTaken(error), attempts > 0 else { throw error }
                 try await Task.sleep(for: .milliseconds(NodeLimits.listenRetryMilliseconds))
@@ -174,7 +189,7 @@ extension NodeStart {
 }
 
 extension [NodeStart.Client] {
-    fileprivate func doors(on eventLoop: any EventLoop) -> MountedDoors {
+    func doors(on eventLoop: any EventLoop) -> MountedDoors {
         guard let client = self.first(where: { $0.loop.eventLoop === eventLoop }) else {
             preconditionFailure("a connection came on a foreign event loop")
         }

@@ -100,12 +100,7 @@ extension NodeStart {
             return
         case .nothing:
             guard !self.mayInitialize, !self.configuration.join else { return }
-            throw NodeError(
-                .storage,
-                "the data folder \(folder) is empty; if the cluster is new, start each node once "
-                    + "with --initialize; if this node has run before, "
-                    + NodeError.replacing(self.configuration.node)
-            )
+            throw NodeError.emptyFolder(of: self.configuration)
         case .withoutLog:
             throw NodeError(
                 .storage,

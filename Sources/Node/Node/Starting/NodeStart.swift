@@ -165,7 +165,9 @@ struct NodeStart {
         let servers = try await self.listen(certificates, clients, consensus, threads.clientGroup)
         let web: GatewayServer?
         do {
-            web = try await self.listenForWeb(certificates, clients, threads.clientGroup)
+            web = try await self.listenForWeb(certificates, threads.clientGroup) {
+                clients.doors(on: $0).web
+            }
         } catch {
             await servers.client.shutdown(grace: .zero)
             await servers.peer.shutdown(grace: .zero)
@@ -350,7 +352,7 @@ struct NodeStart {
                     peer: member.id,
                     addresses: addresses,
                     tls: certificates.peerClient,
-                    policy: .node(member.id.rawValue, cluster: self.configuration.cluster),
+                    policy: self.configuration.certificatePolicy(of: member.id),
                     settings: self.hello(self.peerLimits),
                     limits: self.peerLimits,
                     way: self.environment.route,

@@ -277,18 +277,6 @@ package final class AdministrationClient: Sendable {
         try await self.call(request)
     }
 
-    /// The serial number of the certificate that a node shows now; `nil` when it cannot be reached.
-    package func certificateSerial(of node: NodeStatus) async throws(BanderaError) -> String? {
-        guard let endpoint = Endpoint(node.clientAddress, region: node.region) else { return nil }
-        let client = try self.only(endpoint, timeout: .seconds(3))
-        defer { client.shutdown() }
-        return try await client.attempt(isWrite: false, until: client.deadline(nil)) {
-            connection,
-            _,
-            _ in connection.certificate?.serial.description
-        }
-    }
-
     /// A client of one node, with the same credentials; it is shut down on its own.
     package func only(
         _ endpoint: Endpoint,

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import BanderaValues
+internal import Node
 
 /// The source of a command's connection settings.
 protocol ConnectionSource {
@@ -165,11 +166,17 @@ extension ConnectionSource {
             given = GivenSettings.profile(profile, path: path).overridden(by: given)
         } else if named != nil {
             throw .usage("profile '\(name)' does not exist: cannot find \(path)")
-        } else if given.endpoints.isEmpty, let bytes = try? read(Profile.systemPath) {
+        } else if given.endpoints.isEmpty {
             // Only without endpoints: the local administrator's identity is not for other clusters.
-            let profile = try Profile.parse(bytes, path: Profile.systemPath)
-            SecretWarnings.check(profile, at: Profile.systemPath)
-            given = GivenSettings.profile(profile, path: Profile.systemPath).overridden(by: given)
+            let standalone = StandaloneNode.dataFolder(environment)
+                .map { "\($0)/\(StandaloneSetup.profileName)" }
+            for path in [Profile.systemPath, standalone].compactMap(\.self) {
+                guard let bytes = try? read(path) else { continue }
+                let profile = try Profile.parse(bytes, path: path)
+                SecretWarnings.check(profile, at: path)
+                given = GivenSettings.profile(profile, path: path).overridden(by: given)
+                break
+            }
         }
         return try ConnectionSettings(given)
     }

@@ -9,7 +9,7 @@ struct ClusterCommand: AsyncParsableCommand {
         subcommands: [
             ClusterStatusCommand.self, ClusterHealthCommand.self, ClusterRecoverCommand.self,
             ClusterCreateCommand.self, ClusterJoinCommand.self, ClusterInviteCommand.self,
-            ClusterAddCommand.self, ClusterPromoteCommand.self,
+            ClusterInitCommand.self, ClusterAddCommand.self, ClusterPromoteCommand.self,
             ClusterRemoveCommand.self, ClusterReplaceCommand.self, ClusterTransferCommand.self,
             ClusterVerifyCommand.self, ClusterCorrectTimeCommand.self, ClusterTopCommand.self,
             ClusterBackupCommand.self, ClusterVerifyBackupCommand.self, ClusterRestoreCommand.self,

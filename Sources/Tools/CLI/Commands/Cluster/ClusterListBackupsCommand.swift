@@ -33,7 +33,7 @@ struct ClusterListBackupsCommand: ParsableCommand {
     func run() throws {
         let format = try self.output.format()
         let document = try CommandFailure.reporting(Texts.cannot("list", "the backups")) {
-            let node = try self.config.map { try NodeConfiguration.load(path: $0) }
+            let node = try NodeConfiguration.given(self.config)
             let location = try BackupChoice.location(self.folder, node)
             return BackupRendering.list(
                 try location.list(cluster: node?.cluster),

@@ -19,8 +19,13 @@ struct ClusterRecoverCommand: ParsableCommand {
             """
     )
 
-    @Option(help: ArgumentHelp("The node's configuration file.", valueName: "file"))
-    var config: String
+    @Option(
+        help: ArgumentHelp(
+            "The node's configuration file, unless variables configure it.",
+            valueName: "file"
+        )
+    )
+    var config: String?
 
     @Flag(help: "Show the node's last log entry and what can be lost, without recovering.")
     var dryRun = false
@@ -42,7 +47,7 @@ struct ClusterRecoverCommand: ParsableCommand {
     func run() throws {
         let format = try self.output.format()
         do {
-            let configuration = try NodeConfiguration.load(path: self.config)
+            let configuration = try NodeConfiguration.required(self.config)
             let name = configuration.cluster
             let seed = ClusterSeed(
                 configuration: configuration,

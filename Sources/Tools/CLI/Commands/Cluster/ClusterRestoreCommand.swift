@@ -21,8 +21,13 @@ struct ClusterRestoreCommand: ParsableCommand {
 
     @OptionGroup var backup: BackupChoice
 
-    @Option(help: ArgumentHelp("The node's configuration file.", valueName: "file"))
-    var config: String
+    @Option(
+        help: ArgumentHelp(
+            "The node's configuration file, unless variables configure it.",
+            valueName: "file"
+        )
+    )
+    var config: String?
 
     @Option(help: "The reason for the restore, recorded in the history.")
     var reason: String?
@@ -42,7 +47,7 @@ struct ClusterRestoreCommand: ParsableCommand {
     func run() throws {
         let format = try self.output.format()
         try CommandFailure.reporting(Texts.cannot("restore", self.backup.subject)) {
-            let node = try NodeConfiguration.load(path: self.config)
+            let node = try NodeConfiguration.required(self.config)
             let seed = ClusterSeed(
                 configuration: node,
                 actor: node.actor,
@@ -73,7 +78,7 @@ struct ClusterRestoreCommand: ParsableCommand {
         let header = reader.header
         guard header.cluster == node.cluster else {
             throw BackupError(
-                "it is a backup of the cluster \"\(header.cluster)\", but \(self.config) configures "
+                "it is a backup of the cluster \"\(header.cluster)\", but \(self.config ?? "BANDERA__CLUSTER") configures "
                     + "\"\(node.cluster)\"; check both paths"
             )
         }

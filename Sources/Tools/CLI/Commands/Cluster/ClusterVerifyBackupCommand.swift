@@ -33,7 +33,7 @@ struct ClusterVerifyBackupCommand: ParsableCommand {
     func run() throws {
         let format = try self.output.format()
         try CommandFailure.reporting(Texts.cannot("verify", self.backup.subject)) {
-            let node = try self.config.map { try NodeConfiguration.load(path: $0) }
+            let node = try NodeConfiguration.given(self.config)
             let passphrase = self.headerOnly ? nil : try self.backup.readPassphrase(node)
             let (reader, address) = try self.backup.open(node)
             if self.headerOnly {

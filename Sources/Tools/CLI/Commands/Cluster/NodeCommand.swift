@@ -12,7 +12,9 @@ struct NodeCommand: AsyncParsableCommand {
         commandName: "node",
         abstract: "Run a node of a cluster, until SIGTERM or SIGINT.",
         discussion: """
-            The configuration is a JSON file:
+            Without a configuration, the node is a cluster of its own, and prints a sign-in link. \
+            Every setting can come from a variable: BANDERA__WEB__ADDRESS sets "web.address". The \
+            configuration file is JSON:
 
               {"cluster": "acme-flags", "node": 1, "data": "data",
                "members": [{"id": 1, "region": "MX", "peer": "10.0.0.1:7101",
@@ -37,14 +39,14 @@ struct NodeCommand: AsyncParsableCommand {
     )
 
     @Option(help: "The configuration file.")
-    var config: String
+    var config: String?
 
     @Flag(
         help: ArgumentHelp(
             "Initialize an empty data folder for a new cluster.",
             discussion:
-                "Without this option, the node does not start with an empty data folder, so "
-                + "that a node that lost its disk cannot start a second cluster."
+                "Use it once, or use 'bandera cluster init' instead. Without it, a node that "
+                + "lost its disk cannot start a second cluster."
         )
     )
     var initialize = false
@@ -67,8 +69,10 @@ struct NodeCommand: AsyncParsableCommand {
             let configuration = try NodeConfiguration.load(path: self.config)
             for warning in configuration.warnings { logger.warning("\(warning)") }
             guard self.check else { return try await self.serve(configuration, logger: logger) }
-            try NodeCheck.run(configuration, logger: logger)
-            StandardStreams.output("\(self.config) is valid\n")
+            if StandaloneSetup(configuration)?.exists != false {
+                try NodeCheck.run(configuration, logger: logger)
+            }
+            StandardStreams.output("\(self.config ?? "the configuration") is valid\n")
         } catch let error as NodeError {
             guard self.log.logFormat == .json else { throw CommandFailure(.failed, error.message) }
             logger.critical("node failed", metadata: ["error": "\(error.message)"])
@@ -77,6 +81,10 @@ struct NodeCommand: AsyncParsableCommand {
     }
 
     private func serve(_ configuration: NodeConfiguration, logger: Logger) async throws {
+        // The first process of a container gets only the signals that it handles.
+        for number in [SIGINT, SIGTERM] { signal(number) { _ in _exit(0) } }
+        let standalone = StandaloneSetup(configuration)
+        try standalone?.prepare()
         try NodeCheck.rejectExpiredCertificate(of: configuration, now: SystemClock.now)
         OpenFiles.raiseLimit()
         if self.withParent { ParentProcess.endsThisOne() }
@@ -90,9 +98,14 @@ struct NodeCommand: AsyncParsableCommand {
         let hangups = await UnixSignalsSequence(trapping: .sighup)
         let probes = try await ProbeServer.open(configuration)
         let firstStart = FirstStart(configuration: configuration)
-        let node = try await Node.start(
+        let start = try await FirstSteps.wait(
             configuration,
-            mayInitialize: self.initialize || firstStart.isPermitted,
+            mayInitialize: self.initialize || firstStart.isPermitted || standalone != nil,
+            logger: logger
+        ) { probes?.report($0) }
+        let node = try await Node.start(
+            start.configuration,
+            mayInitialize: start.mayInitialize,
             in: environment,
             logger: logger
         )
@@ -105,6 +118,11 @@ struct NodeCommand: AsyncParsableCommand {
             }
         }
         defer { reloads.cancel() }
+        let lastSteps = Task {
+            await standalone?.greet()
+            await FirstSteps.obtainVote(node.configuration, logger: logger)
+        }
+        defer { lastSteps.cancel() }
         logger.notice(
             "node serves",
             metadata: [

@@ -12,7 +12,7 @@ struct ProbeCommand: AsyncParsableCommand {
             """
     )
 
-    private static let variable = "BANDERA_PROBES_ADDRESS"
+    private static let variable = "BANDERA__PROBES__ADDRESS"
     private static let timeoutMilliseconds = 5_000
 
     @Option(

@@ -15,16 +15,17 @@ enum RevocationCheck {
         let nodes = try await session.client.status().nodes
         switch certificates {
         case .serial(let serial):
-            for (node, used) in await self.certificates(of: nodes, in: session) where used == serial
-            {
-                try self.check(without: node, nodes)
-            }
+            let users = await self.nodes(nodes, in: session) { $0.serial.description == serial }
+            try self.check(without: users, nodes)
         case .holder(let holder):
             let parts = holder.split(separator: "/").map(String.init)
             switch CertificateHolder.Kind(rawValue: parts[0]) {
             case .node:
-                if let node = nodes.first(where: { holder == "node/\($0.id)" }) {
-                    try self.check(without: node, nodes)
+                // In a group, a certificate can serve several nodes, whatever id it names.
+                let users = await self.nodes(nodes, in: session) { $0.identity.path == holder }
+                    .union(nodes.map(\.id).filter { holder == "node/\($0)" })
+                if !users.isEmpty {
+                    try self.check(without: users, nodes)
                 } else {
                     StandardStreams.warn(
                         "the cluster has no node \(parts[1]): check the ID, unless the node was removed or lost"
@@ -47,30 +48,32 @@ enum RevocationCheck {
         }
     }
 
-    /// The serial numbers of the certificates that the nodes use now, of those that can be reached.
-    private static func certificates(
-        of nodes: [NodeStatus],
-        in session: ClusterSession
-    ) async -> [(node: NodeStatus, serial: String)] {
+    /// The ids of the reachable nodes that use such a certificate now.
+    private static func nodes(
+        _ nodes: [NodeStatus],
+        in session: ClusterSession,
+        using isMeant: (PeerCertificate) -> Bool
+    ) async -> Set<UInt64> {
         let outcome = await Concurrently.run(Array(nodes.indices), limit: nodes.count) { index in
-            try? await session.client.certificateSerial(of: nodes[index])
+            await session.client.certificate(of: nodes[index], within: 3_000)
         }
-        return outcome.results.compactMap { result in
-            result.output.map { (nodes[result.index], $0) }
-        }
+        return Set(
+            outcome.results.filter { $0.output.map(isMeant) == true }.map { nodes[$0.index].id }
+        )
     }
 
     private static func check(
-        without node: NodeStatus,
+        without users: Set<UInt64>,
         _ nodes: [NodeStatus]
     ) throws(CommandFailure) {
-        guard nodes.count > 1 else { return }
+        guard nodes.count > 1, !users.isEmpty else { return }
+        let names = Texts.nodes(users.sorted())
         let voters = nodes.filter { $0.role != .learner }
-        let left = voters.filter { $0.id != node.id && $0.health == .healthy }
+        let left = voters.filter { !users.contains($0.id) && $0.health == .healthy }
         guard left.count > voters.count / 2 else {
             throw CommandFailure(
                 .failed,
-                "without node \(node.id), only \(left.count) of \(voters.count) voters would be left, "
+                "without \(names), only \(left.count) of \(voters.count) voters would be left, "
                     + "and the cluster could not accept changes",
                 next:
                     "issue a new certificate for the node and replace its files; then revoke the old "
@@ -78,7 +81,7 @@ enum RevocationCheck {
             )
         }
         StandardStreams.warn(
-            "the other nodes do not accept node \(node.id) until it has a new certificate"
+            "the other nodes do not accept \(names) until it has a new certificate"
         )
     }
 }
