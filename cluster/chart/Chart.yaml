@@ -1,0 +1,7 @@
+apiVersion: v2
+name: bandera
+description: A replicated cluster for feature flags, gradual releases and experiments
+type: application
+version: 0.3.0
+appVersion: 0.3.0
+kubeVersion: ">=1.30.0-0"

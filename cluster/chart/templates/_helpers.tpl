@@ -1,0 +1,68 @@
+{{/* Short enough for the suffixes of jobs, and for the revision label of pods. */}}
+{{- define "bandera.name" -}}
+{{- $name := contains "bandera" .Release.Name | ternary .Release.Name (printf "%s-bandera" .Release.Name) -}}
+{{- if not (regexMatch "^[a-z][a-z0-9-]{0,44}$" $name) -}}
+{{- fail (printf "%s cannot name the pods: choose a release name that begins with a letter, has no dots, and has at most 37 characters" $name) -}}
+{{- end -}}
+{{- $name -}}
+{{- end }}
+
+{{- define "bandera.labels" -}}
+app.kubernetes.io/name: bandera
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "bandera.nodeLabels" -}}
+{{ include "bandera.labels" . }}
+app.kubernetes.io/component: node
+{{- end }}
+
+{{/* The host name of a pod, with {ordinal}. */}}
+{{- define "bandera.host" -}}
+{{- $name := include "bandera.name" . -}}
+{{ $name }}-{ordinal}.{{ $name }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{/* Takes the chart, a first ordinal and a port. Lists the addresses from that ordinal on, with spaces. */}}
+{{- define "bandera.addresses" -}}
+{{- $chart := index . 0 -}}
+{{- $addresses := list -}}
+{{- range $ordinal := untilStep (index . 1) (int $chart.Values.replicas) 1 -}}
+{{- $host := include "bandera.host" $chart | replace "{ordinal}" (toString $ordinal) -}}
+{{- $addresses = append $addresses (printf "%s:%d" $host (index $ 2)) -}}
+{{- end -}}
+{{- join " " $addresses -}}
+{{- end }}
+
+{{- define "bandera.isRecovering" -}}
+{{- if ge (int .Values.recover.ordinal) 0 }}true{{ end -}}
+{{- end }}
+
+{{- define "bandera.tlsSecret" -}}
+{{- .Values.tls.secretName | default (printf "%s-node" (include "bandera.name" .)) -}}
+{{- end }}
+
+{{- define "bandera.operatorSecret" -}}
+{{- .Values.tls.operatorSecretName | default (ternary (printf "%s-admin" (include "bandera.name" .)) "" .Values.tls.certManager.enabled) -}}
+{{- end }}
+
+{{/* The checks that compare several values; values.schema.json has the others. */}}
+{{- define "bandera.check" -}}
+{{- with .Values -}}
+{{- if eq (empty .tls.secretName) (not .tls.certManager.enabled) -}}
+{{- fail "the nodes need a certificate: set either tls.secretName or tls.certManager.enabled" -}}
+{{- end -}}
+{{- if and .backup.claimName .backup.s3.url -}}
+{{- fail "backups have one destination: set either backup.claimName or backup.s3.url" -}}
+{{- end -}}
+{{- if and .restore.enabled (not (or .backup.claimName .backup.s3.url)) -}}
+{{- fail "restore.enabled needs the place of the backups: set backup.claimName or backup.s3.url" -}}
+{{- end -}}
+{{- if and .ingress.enabled (not (and .ingress.host .ingress.trustedProxies)) -}}
+{{- fail "the ingress needs ingress.host, and the network of the ingress controller in ingress.trustedProxies" -}}
+{{- end -}}
+{{- if ge (int .recover.ordinal) (int .replicas) -}}
+{{- fail "recover.ordinal names no pod: ordinals begin at 0, and are less than replicas" -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
