@@ -37,7 +37,7 @@ run_suite() {
         LongSimulation) simulate 2000 ;;
         Sanitizer) run_sanitized ;;
         Package) BANDERA_BINARY=.build/release/bandera Tests/EndToEnd/Package/run ;;
-        Statistics | Distance) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
+        Statistics | Distance | Containers) "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
         *) with_cluster "Tests/EndToEnd/$name/run" ${pattern:+-k "$pattern"} ;;
     esac
 }
