@@ -12,7 +12,8 @@ package struct StandaloneNode: Sendable, Equatable {
     package static func dataFolder(_ variables: [String: String]) -> String? {
         func path(_ name: String) -> String? { variables[name].flatMap { $0.isEmpty ? nil : $0 } }
         let state = path("XDG_STATE_HOME") ?? path("HOME").map { "\($0)/.local/state" }
-        return path(SettingsDocument.variablePrefix + "DATA") ?? state.map { "\($0)/bandera/single" }
+        return path(SettingsDocument.variablePrefix + "DATA")
+            ?? state.map { "\($0)/bandera/single" }
     }
 
     /// Adds the defaults to the settings; `nil` if these describe a cluster.
