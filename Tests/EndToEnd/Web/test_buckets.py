@@ -158,8 +158,13 @@ def test_only_the_first_node_of_a_lost_cluster_restores(aws, tmp_path):
     host, port = cluster.nodes[1].peer.rsplit(":", 1)
     with socket.create_server((host, int(port))):
         assert "may still be running" in cluster.json(first)["skipped"]
-    refused(cluster, first, 'no scheduled backup of the cluster "acme-flags"')
-    assert not [*tmp_path.glob("node-*/data")]
+    refused(cluster, first, "may still have the data")
+    with cluster, open(cluster.nodes[1].folder / "log", "w") as log:
+        waiting = cluster.nodes[1]
+        waiting.process = subprocess.Popen(["bandera", "node", "--config", waiting.config, "--log-format", "json"], stderr=log)
+        wait_until(lambda: waiting.logged("the data folder is empty: waiting for the other members"), 60)
+        refused(cluster, first, 'no scheduled backup of the cluster "acme-flags"')
+    assert not (cluster.nodes[0].folder / "data").exists()
 
 
 def test_a_restore_needs_only_its_volume(aws, tmp_path):

@@ -156,6 +156,19 @@ extension NodeConfiguration {
     /// The configured members besides this node.
     var others: [Member] { self.members.filter { $0.id != self.node } }
 
+    /// The names of the other members that do not say that they are empty, each with the reason.
+    package func membersThatMayHaveData() async -> [String] {
+        let caller = MemberCaller(self)
+        let findings = await self.askOthers { await caller.look(at: $0.clientAddress) }
+        return findings.compactMap { member, finding -> String? in
+            switch finding {
+            case .waiting: nil
+            case .running: "\(member.name) (it runs)"
+            case .silent(let cause): "\(member.name) (\(cause))"
+            }
+        }
+    }
+
     /// Asks the other members at the same time; the answers are in the order of their ids.
     func askOthers<Answer: Sendable>(
         _ ask: @escaping @Sendable (Member) async -> Answer

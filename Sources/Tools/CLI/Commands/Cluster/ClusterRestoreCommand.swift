@@ -4,7 +4,7 @@ internal import FlagStore
 internal import Node
 
 /// The command `bandera cluster restore`.
-struct ClusterRestoreCommand: ParsableCommand {
+struct ClusterRestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
         abstract: "Restore a backup into the empty data folder of a stopped node.",
@@ -36,7 +36,7 @@ struct ClusterRestoreCommand: ParsableCommand {
         help: ArgumentHelp(
             "Succeed without restoring unless the cluster is lost. For init containers.",
             discussion: "Restores only if the data folder is empty, this node is the member with "
-                + "the lowest id, and no other member accepts connections."
+                + "the lowest id, and all other members wait with empty data folders."
         )
     )
     var ifEmpty = false
@@ -44,25 +44,34 @@ struct ClusterRestoreCommand: ParsableCommand {
     @OptionGroup var running: RunningNodesOption
     @OptionGroup var output: OutputOptions
 
-    func run() throws {
+    func run() async throws {
         let format = try self.output.format()
-        try CommandFailure.reporting(Texts.cannot("restore", self.backup.subject)) {
-            let node = try NodeConfiguration.required(self.config)
-            let seed = ClusterSeed(
-                configuration: node,
-                actor: node.actor,
-                reason: self.reason ?? ""
-            )
-            if self.ifEmpty, let reason = self.reasonToSkip(node, seed) {
+        let doing = Texts.cannot("restore", self.backup.subject)
+        let node = try CommandFailure.reporting(doing) {
+            try NodeConfiguration.required(self.config)
+        }
+        let seed = ClusterSeed(configuration: node, actor: node.actor, reason: self.reason ?? "")
+        if self.ifEmpty {
+            if let reason = self.reasonToSkip(node, seed) {
                 StandardStreams.output(BackupRendering.skipped(because: reason).rendered(format))
                 return
             }
-            StandardStreams.output(try self.restore(node, seed).rendered(format))
-            guard format == .table else { return }
-            StandardStreams.error(
-                "next: start the node, then add nodes with 'bandera cluster add'\n"
-            )
+            let unknown = await node.membersThatMayHaveData()
+            guard unknown.isEmpty else {
+                throw CommandFailure(
+                    .failed,
+                    "\(doing): other members may still have the data: \(unknown.joined(separator: ", "))",
+                    next:
+                        "start them and repeat the command; if they are lost, leave out --if-empty"
+                )
+            }
         }
+        let document = try CommandFailure.reporting(doing) { try self.restore(node, seed) }
+        StandardStreams.output(document.rendered(format))
+        guard format == .table else { return }
+        let others =
+            node.group == nil ? "add nodes with 'bandera cluster add'" : "the empty ones join it"
+        StandardStreams.error("next: start the node, then \(others)\n")
     }
 
     /// Every node can run the same command line at every start, and at most one may restore.
