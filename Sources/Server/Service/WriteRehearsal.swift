@@ -22,7 +22,11 @@ extension WriteRequest {
         clients: ClientLevels?,
         show: (Timestamp) -> String
     ) throws(Status) -> WriteRehearsal {
-        let warnings = self.warnings(in: store, at: now, clients: clients)
+        var warnings = self.warnings(in: store, at: now, clients: clients)
+        if self.command.endsWaitingChange {
+            let stamp = self.stamp(after: store, by: caller, at: now)
+            warnings += store.waitingWarnings(about: self.command, stamp: stamp, show: show)
+        }
         let canConflict =
             store.cluster.format >= FormatLevel.events && ChangePart(self.command).isAllowed
         let before = canConflict ? store : nil
@@ -70,5 +74,16 @@ extension WriteRequest {
         else { return applied }
         let later = store.time.advanced(by: Int64(refusal.retryAfterMilliseconds))
         return apply(&store, self.stamp(after: store, by: caller, at: later))
+    }
+}
+
+extension Command {
+    /// Whether it cancels a change set or rejects a proposal.
+    fileprivate var endsWaitingChange: Bool {
+        guard case .tenancy(let command) = self else { return false }
+        switch command.kind {
+        case .cancelChangeSet, .decideProposal(_, _, isApproved: false): return true
+        default: return false
+        }
     }
 }

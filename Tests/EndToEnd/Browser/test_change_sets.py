@@ -181,6 +181,9 @@ def test_a_week_is_planned_on_a_flag_that_is_off_today(tenant, reader):
     ana.review.get_by_label("Date and time").fill(f"{NEXT_YEAR}-03-03T09:00")
     ana.confirm()
     expect(ana.open("flags/search").main.locator("#coming ins")).to_have_text(["yes", "no"])
+    expect(ana.main.locator("#coming li").last).to_contain_text("If the changes that are scheduled earlier run")
+    ana.main.get_by_role("button", name="Cancel…").first.click()
+    expect(ana.review).to_contain_text("was planned with this change of flag search")
 
 
 def test_a_scheduled_change_that_cannot_run_raises_an_alert(tenant, reader):

@@ -120,6 +120,7 @@ def test_a_schedule_starts_from_the_result_of_an_earlier_one(shop):
     first, again = (json.loads(shop.run("flag", "pause", "pay", "--at", "3d").stdout) for _ in range(2))
     assert (first["state"], again["id"]) == ("scheduled", first["id"])
     assert first["changes"][0]["before"]["status"] == "active"
+    assert "this changes nothing" in shop.run("flag", "pause", "pay", "--at", "4d").stderr
 
 
 def test_a_waiting_edit_is_shown_as_it_will_run(shop):

@@ -63,6 +63,7 @@ package struct ChangeSetPlan: Sendable {
         (self.after, self.environmentToAsk) = (run.store, run.environmentToAsk)
         self.at = schedule?.time(repeating: self.parts, of: organization, in: context)
         self.impact = run.store.impact(of: effects, since: self.before, at: self.at ?? context.now)
+        if effects.isEmpty, !self.outlook.sets.isEmpty { self.warnings.append(.alreadySoThen) }
         let asked = draft.writes.map { ChangePart($0.command, basedOn: $0.basedOn) }
         var intended = IntendedChange(asked, effects: effects)
         (intended.at, intended.source) = (self.at, draft.source)

@@ -6,6 +6,8 @@ package import Flags
 
 /// The changes that a waiting change set would make in the current state, as far as the caller may read them.
 package struct ChangeSetPreview {
+    /// Whether it starts from the results of earlier schedules.
+    package internal(set) var assumesEarlierSets = false
     package var commands: [Command] = []
     package var previews: [WritePreview] = []
     /// Empty unless the preview has all parts.
@@ -126,6 +128,7 @@ extension CallerView {
         let stamp = self.stamp(of: stored.set.author)
         let outlook = store.outlook(for: parts.map(\.element), of: stored.set)
         let before = outlook.store
+        preview.assumesEarlierSets = !outlook.sets.isEmpty
         var run = ChangeSetRun(stored.set.count, of: environment.organization, on: before, stamp)
         var (objects, effects) = (ChangedObjects(), [Effect]())
         for (index, part) in parts {

@@ -8,6 +8,10 @@ extension Phrase {
         es:
             "el flag {0} está encendido, y esta fecha de inicio lo apaga hasta el {1}: para hacer un cambio más tarde, prográmalo (con «Más tarde…» en el panel, o --at en la línea de comandos)"
     )
+    static let alreadySoThen = Phrase(
+        en: "after the earlier schedules, this changes nothing",
+        es: "tras los cambios programados antes, esto no cambia nada"
+    )
     static let runsEarlier = Phrase(
         en:
             "change set {0} changes {1} first, at {2}: the differences and effects shown here assume that it runs",

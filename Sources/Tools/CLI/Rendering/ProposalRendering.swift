@@ -25,7 +25,7 @@ enum ProposalRendering {
             ],
             rows: response.proposals.map { proposal in
                 [
-                    proposal.id.description, self.sentence(proposal, byID[proposal.id]),
+                    proposal.id.description, self.sentence(proposal, byID[proposal.id], in: zone),
                     self.state(proposal, byID[proposal.id]),
                     "\(zone.rfc3339(proposal.proposedAt)) \(proposal.proposedBy)",
                     self.approvals(of: proposal, needed: needed), proposal.reason,
@@ -90,7 +90,7 @@ enum ProposalRendering {
             rows: proposals.map { proposal in
                 [
                     proposal.id.description, proposal.environment.description,
-                    self.sentence(proposal, byID[proposal.id]),
+                    self.sentence(proposal, byID[proposal.id], in: zone),
                     "\(zone.rfc3339(proposal.proposedAt)) \(proposal.proposedBy)", proposal.reason,
                 ]
             }
@@ -151,9 +151,14 @@ enum ProposalRendering {
     }
 
     /// Such as `rollout_update of flag new_checkout`.
-    private static func sentence(_ proposal: Proposal, _ set: ChangeSet?) -> String {
-        proposal.kind == ChangeSet.kind
-            ? set.map(ScheduleRendering.summary) ?? "change set"
+    private static func sentence(
+        _ proposal: Proposal,
+        _ set: ChangeSet?,
+        in zone: TimeZoneRules
+    ) -> String {
+        let time = set?.at.map { " at \(zone.rfc3339($0))" } ?? ""
+        return proposal.kind == ChangeSet.kind
+            ? (set.map(ScheduleRendering.summary) ?? "change set") + time
             : "\(proposal.action) of \(proposal.kind) \(proposal.subject)"
     }
 

@@ -85,8 +85,12 @@ struct ChangeSetView: PanelView {
                 isScheduled: self.set.at != nil
             ) : ""
         let problem = preview.problem.map { HTML.notice(.warn, self.clusterMessage($0)) }
+        let assumption = self.tell(
+            "<p class=\"any\">If the changes that are scheduled earlier run:</p>",
+            "<p class=\"any\">Si se ejecutan los cambios programados antes:</p>"
+        )
         return """
-            \(lines)\(each: preview.commands, self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden)) \(self.allChanges)</p>")\
+            \(if: preview.assumesEarlierSets, assumption)\(lines)\(each: preview.commands, self.sentence)\(if: hidden > 0, "<p class=\"diff\">\(self.more(hidden)) \(self.allChanges)</p>")\
             \(effects)\(if: self.set.conflict == nil, problem ?? "")
             """
     }

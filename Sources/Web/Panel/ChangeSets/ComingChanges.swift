@@ -41,8 +41,7 @@ struct ComingChanges: PanelView {
         return Set(all.map { ChangedObject(.segment, $0, in: id.environment) })
     }
 
-    /// - Parameter actions: buttons for further changes.
-    func html(actions: HTML = "") -> HTML {
+    var html: HTML {
         guard !self.sets.isEmpty else { return "" }
         let rows = self.sets.prefix(PanelLimits.rowsMax).enumerated().map { index, set -> HTML in
             let view = ChangeSetView(context: self.context, set: set)
@@ -55,7 +54,7 @@ struct ComingChanges: PanelView {
         let hidden = self.sets.count - rows.count
         return """
             <section id="coming"><h2>\(self.say("Coming", "Próximos cambios"))</h2>
-            <ul class="todo requests">\(rows)</ul>\(if: hidden > 0, "<p>\(self.more(hidden))</p>")\(actions)</section>
+            <ul class="todo requests">\(rows)</ul>\(if: hidden > 0, "<p>\(self.more(hidden))</p>")</section>
             """
     }
 }

@@ -35,7 +35,7 @@ struct SegmentsPage: PanelPage {
         let pagination = Pagination(self.context, total: self.segments.count)
         return """
             <div class="head"><h1>\(self.title)</h1>\(create)</div>
-            <div id="scheduled">\(self.chosen.map { ComingChanges(self.context, ofSegment: $0.key).html() } ?? "")</div>
+            <div id="scheduled">\(self.chosen.map { ComingChanges(self.context, ofSegment: $0.key).html } ?? "")</div>
             <div class="panes"><nav aria-label="\(self.title)"><ul class="picks">\(each: self.segments[pagination.range], self.entry)</ul>
             \(pagination.footer(csv: "segments"))</nav>\(self.editor)</div>
             <form id="remove" method="post" action="\(self.link(to: SegmentRemoveAction.self))"></form>

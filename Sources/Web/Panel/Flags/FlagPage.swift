@@ -37,7 +37,7 @@ struct FlagPage: PanelPage {
             \(self.summary(reach))
             \(ReachView(context: self.context).bar(reach))
             \(FlagNotices(context: self.context, flag: self.flag).html)
-            <div id="scheduled">\(ComingChanges(self.context, of: self.flag.key).html(actions: self.laterSwitch))</div>
+            <div id="scheduled">\(ComingChanges(self.context, of: self.flag.key).html)\(self.laterSwitch)</div>
             \(self.guide.section)
             <div class="flagcols"><div><h2>\(self.say("Who gets it", "Quién lo recibe")) <small>\(self.say(
                 "evaluated top to bottom, the first match decides",
@@ -151,6 +151,7 @@ struct FlagPage: PanelPage {
     /// Schedules the state that the flag has today, which its switch cannot.
     private var laterSwitch: HTML {
         let (isOn, key) = (self.flag.isOn, self.flag.key)
+        guard self.lastSchedule(of: [key]) != nil else { return "" }
         return self.button(
             isOn
                 ? self.tell("Turn on again later…", "Encender de nuevo más tarde…")

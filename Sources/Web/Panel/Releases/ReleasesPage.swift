@@ -27,7 +27,7 @@ struct ReleasesPage: PanelPage {
         let start = ReleaseStartPage.link(self.context, flag: "")
         let coming = ComingChanges(self.context)
         let waiting: HTML =
-            "\(proposals.open)\(ApprovalInbox(context: self.context).html)\(coming.html())"
+            "\(proposals.open)\(ApprovalInbox(context: self.context).html)\(coming.html)"
         let pagination = Pagination(self.context, total: self.releases.count)
         let shown = Array(self.releases[pagination.range])
         let timeline = ReleaseTimeline(self.context, releases: shown, coming: coming.sets)

@@ -99,7 +99,7 @@ function search(input) {
     list.showPopover()
     place()
     mark()
-  }, 80))
+  }, 30))
 }
 
 /** @param {HTMLElement} option */
