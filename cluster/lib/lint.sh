@@ -6,7 +6,7 @@ lint() {
     swift format lint --strict --parallel --configuration .swift-format -r Package.swift Sources Tests
     proto/generate --check
     for script in cluster/{up,test,build,fuzz,package,npm-package} cluster/lib/{*.sh,swiftc} \
-        cluster/packaging/{setup,debian/p*} cluster/{chart,container}/*.sh .ci/run proto/generate Tests/EndToEnd/*/run \
+        cluster/packaging/{setup,debian/p*} cluster/container/*.sh .ci/run proto/generate Tests/EndToEnd/*/run \
         Tests/SDK/*/{check,driver,service}; do
         bash -n "$script"
     done

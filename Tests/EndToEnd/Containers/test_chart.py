@@ -242,9 +242,9 @@ def keep_a_stopped_cluster(release):
     release.kubelet.held |= set(PODS[1:])
     release.control.kubectl("delete", "pod", *PODS[1:])
     release.lose(0)
-    release.await_log(0, "restore", "cannot restore until")
+    release.await_log(0, "restore", "may still have the data")
     release.kubelet.held.clear()
-    release.await_log(0, "restore", "the cluster is running")
+    release.await_log(0, "restore", "may still be running")
     release.check("an empty first pod beside stopped members", [101, 2, 3])
 
 

@@ -23,15 +23,14 @@ app.kubernetes.io/component: node
 {{ $name }}-{ordinal}.{{ $name }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
-{{/* Takes the chart, a first ordinal and a port. Lists the addresses from that ordinal on, with spaces. */}}
-{{- define "bandera.addresses" -}}
-{{- $chart := index . 0 -}}
+{{/* The client addresses of all nodes, with commas. */}}
+{{- define "bandera.endpoints" -}}
 {{- $addresses := list -}}
-{{- range $ordinal := untilStep (index . 1) (int $chart.Values.replicas) 1 -}}
-{{- $host := include "bandera.host" $chart | replace "{ordinal}" (toString $ordinal) -}}
-{{- $addresses = append $addresses (printf "%s:%d" $host (index $ 2)) -}}
+{{- range $ordinal := until (int .Values.replicas) -}}
+{{- $host := include "bandera.host" $ | replace "{ordinal}" (toString $ordinal) -}}
+{{- $addresses = append $addresses (printf "%s:7001" $host) -}}
 {{- end -}}
-{{- join " " $addresses -}}
+{{- join "," $addresses -}}
 {{- end }}
 
 {{- define "bandera.isRecovering" -}}

@@ -49,7 +49,7 @@ securityContext:
   readOnlyRootFilesystem: true
   capabilities: {drop: [ALL]}
 env:
-  - {name: BANDERA_ENDPOINTS, value: {{ include "bandera.addresses" (list . 0 7001) | replace " " "," | quote }}}
+  - {name: BANDERA_ENDPOINTS, value: {{ include "bandera.endpoints" . | quote }}}
   - {name: BANDERA_CA, value: /etc/bandera/tls/ca.crt}
 {{- end }}
 

@@ -33,11 +33,9 @@ spec:
       # No cluster can be formed before this has ended in the first pod: 'cluster init' needs an answer from every node.
       initContainers:
         - name: restore
-          command: [sh, -c, {{ .Files.Get "restore.sh" | quote }}, restore]
+          command: [bandera, cluster, restore, --if-empty, --reason, restore.enabled of the chart]
           args: {{ empty .Values.restore.name | ternary (list "--newest") (list "--name" .Values.restore.name) | toJson }}
           {{- include "bandera.nodeContainer" . | nindent 10 }}
-            - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: OTHER_PROBES, value: {{ include "bandera.addresses" (list . 1 7301) | quote }}}
       {{- end }}
       containers:
         - name: bandera
