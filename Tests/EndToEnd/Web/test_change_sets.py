@@ -222,8 +222,8 @@ def test_a_restart_keeps_a_schedule(team):
 
 
 def test_a_token_of_one_environment_sees_no_other(team):
-    hidden = team.part("createFlag", "staging", key="secret")
-    other, both = (team.make(changes, at=LATER)["id"] for changes in ([hidden], [hidden, *team.enabling("a")]))
+    first, second = (team.part("createFlag", "staging", key=key) for key in ("secret", "secret2"))
+    other, both = (team.make(changes, at=LATER)["id"] for changes in ([first], [second, *team.enabling("a")]))
     client = team.client("viewer")
     listed = client.get(team.sets)
     assert [one["id"] for one in ok(listed)["change_sets"]] == [both]

@@ -136,7 +136,8 @@ def test_a_resumed_release_grows_with_the_evidence(cluster):
         assert waited.returncode == 7 and "waits for its guardrails" in waited.stderr
         flag.serve(arms=arms)
     cluster.json(f"release wait {flag.key} -e {flag.place}")
-    eventually(lambda: flag.decisions() == [("breach", "pause"), ("passed", None), ("passed", None)])
+    # A warning can follow: the errors before the pause are still in the last minute of the release.
+    eventually(lambda: flag.decisions()[:3] == [("breach", "pause"), ("passed", None), ("passed", None)])
 
 
 def test_errors_under_another_key_hold_a_step(cluster):
