@@ -67,7 +67,10 @@ package struct MemberCaller: Sendable {
             let end = await connection.result(of: method, body: body, timeout: Self.timeout)
             return (end, connection.peerSettings.nodeID)
         } catch {
-            let cause: String = "\(error)"
+            let failure = error as? TransportError
+            // The system's details only help with a failed handshake.
+            let cause: String =
+                failure?.code == .connectFailed ? failure?.message ?? "" : "\(error)"
             return (End(status: Status(code: .unavailable, message: cause)), 0)
         }
     }
