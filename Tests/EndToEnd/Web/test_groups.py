@@ -178,9 +178,20 @@ def test_a_group_is_formed_once_and_outlives_its_volumes(group):
     for ordinal in range(3):
         group.start(ordinal)
     group.await_answer(1, "waiting for bandera cluster init")
-    group.json("cluster restore saved", ordinal=1)
+    assert "only the node with the ordinal 0" in group.run("cluster restore saved", ordinal=1).stderr
+    group.json("cluster restore saved")
     group.await_voters(1, 2, 3)
     assert group.has_organization()
+
+
+def test_a_mistake_starts_no_single_node(tmp_path):
+    with Machines(tmp_path) as machine:
+        (tmp_path / "bandera/node").mkdir(parents=True)
+        (tmp_path / "bandera/node/node.json").write_text("{}")
+        assert "this machine has a node of a cluster" in machine.run("node").stderr
+        machine.variables["BANDERA_GROUP__COUNT"] = "3"
+        assert "write BANDERA__GROUP__COUNT" in machine.run("node").stderr
+        assert not (tmp_path / "bandera/single").exists()
 
 
 def test_a_group_rejects_initialize(group):

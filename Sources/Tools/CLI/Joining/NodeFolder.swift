@@ -44,7 +44,13 @@ struct NodeFolder: Sendable {
             return false
         }
         let isJoined = try NodeConfiguration.load(path: self.configuration).join
-        guard isJoined == (step == .joining) else { throw self.occupied }
+        guard isJoined == (step == .joining) else {
+            throw CommandFailure(
+                .failed,
+                "\(self.path) belongs to a node that was set up differently",
+                next: "start that node with 'bandera cluster \(isJoined ? "join" : "create")'"
+            )
+        }
         return true
     }
 

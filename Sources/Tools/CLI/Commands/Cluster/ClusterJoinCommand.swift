@@ -86,6 +86,11 @@ struct ClusterJoinCommand: AsyncParsableCommand {
         }
         node.folder.finish(.joining)
         StandardStreams.output("Node \(own.id) is a voter of the cluster \(node.cluster).\n")
+        if !node.folder.isService {
+            StandardStreams.output(
+                "For commands here: export BANDERA_PROFILE=\(node.folder.profile)\n"
+            )
+        }
         if voters == 2 {
             StandardStreams.warn(
                 "two voters accept no writes if either fails; join a third machine"

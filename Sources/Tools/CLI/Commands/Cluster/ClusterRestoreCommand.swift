@@ -66,6 +66,14 @@ struct ClusterRestoreCommand: AsyncParsableCommand {
                 )
             }
         }
+        // The nodes of a group have the same command lines: each would become a cluster of its own.
+        guard node.group == nil || seed.isFirstMember else {
+            throw CommandFailure(
+                .failed,
+                "\(doing): in a group, only the node with the ordinal 0 restores",
+                next: "run the command with that node's volume and variables; the others join it"
+            )
+        }
         let document = try CommandFailure.reporting(doing) { try self.restore(node, seed) }
         StandardStreams.output(document.rendered(format))
         guard format == .table else { return }

@@ -65,6 +65,7 @@ struct NodeCommand: AsyncParsableCommand {
         // A reload during the start must not end the process.
         signal(SIGHUP, SIG_IGN)
         let logger = try self.log.logger()
+        try NodeConfiguration.rejectMisspelledVariables(beside: self.config)
         do {
             let configuration = try NodeConfiguration.load(path: self.config)
             for warning in configuration.warnings { logger.warning("\(warning)") }

@@ -20,6 +20,21 @@ extension NodeConfiguration {
         return try Self.load(path: path)
     }
 
+    /// Refuses a setting with one underscore too few: without it, the node would be a new cluster of its own.
+    static func rejectMisspelledVariables(beside path: String?) throws(CommandFailure) {
+        guard path == nil || Self.hasVariables else { return }
+        let parts = ["BACKUP", "GROUP", "LISTEN", "PROBES", "TLS", "WEB"]
+        let misspelled = Files.environment.keys.filter { name in
+            ["BANDERA_DATA", "BANDERA_HOST"].contains(name)
+                || parts.contains { name.hasPrefix("BANDERA_\($0)__") }
+        }
+        guard let name = misspelled.min() else { return }
+        throw .usage(
+            "the variable \(name) is no setting",
+            next: "write BANDERA_\(name.dropFirst("BANDERA".count)), with two underscores"
+        )
+    }
+
     private static var hasVariables: Bool {
         Files.environment.keys.contains { $0.hasPrefix("BANDERA__") }
     }

@@ -42,6 +42,17 @@ struct StandaloneSetup {
 
     /// Creates the certificates that are missing, and writes the profile.
     func prepare() throws {
+        let member = NodeFolder(path: "\(self.configuration.data.dropLast("single".count))node")
+        if !self.exists, self.configuration.data.hasSuffix("/bandera/single"),
+            Files.exist(member.configuration)
+        {
+            throw CommandFailure(
+                .failed,
+                "this machine has a node of a cluster, in \(member.path)",
+                next: "repeat its 'bandera cluster create' or 'join'; for a separate single node, "
+                    + "set BANDERA__DATA"
+            )
+        }
         do {
             try FileManager.default.createDirectory(
                 atPath: self.configuration.data,
