@@ -155,6 +155,14 @@ def test_a_reviewed_activation_does_not_run_without_the_reduction_before_it(shop
     assert states == {launch: "outdated", end: "open"}
 
 
+def test_a_reviewer_hears_of_an_earlier_schedule_that_the_plan_cannot_show(shop):
+    shop.apply({"segments": [{"key": "s"}], "flags": [{"key": "pay"}]})
+    shop.apply({"flags": [{"key": "pay", "rules": in_segment("s")}]}, "--at", "1d")
+    shop.apply({"segments": []}, "--prune")
+    launch = json.loads(shop.run("flag", "activate", "pay", "--at", "2d", "--propose").stdout)["id"]
+    assert "but would fail now" in shop.run("proposal", "show", launch, "-o", "table").stdout
+
+
 def test_a_schedule_needs_the_approvals_of_its_time(shop):
     shop.run("flag", "create", "pay")
     shop.operator.change("PUT", shop.environment, {"approvals": 1})

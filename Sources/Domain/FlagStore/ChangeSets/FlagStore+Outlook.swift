@@ -7,6 +7,8 @@ package struct Outlook: Sendable {
     package private(set) var store: FlagStore
     /// Those schedules in the order in which they run, each with the first object that it contributes.
     package private(set) var sets: [(set: ChangeSet, object: ChangedObject)] = []
+    /// A warning for each one that is left out because it would fail: it can become possible again.
+    package private(set) var warnings: [Phrase] = []
     private let present: FlagStore
 
     /// The present state.
@@ -31,7 +33,15 @@ package struct Outlook: Sendable {
             }
             return (stored.set, Array(own.reversed()))
         }
-        for (set, own) in relevant.reversed() { self.run(own, of: set) }
+        for (set, own) in relevant.reversed() {
+            guard let object = own.first?.object else { continue }
+            if let later = self.running(own, of: set) {
+                self.store = later
+                self.sets.append((set, object))
+            } else {
+                self.warnings.append(.earlierSetNotShown(set.id, object.phrase))
+            }
+        }
     }
 
     /// A part that was written in the present state, as it will run after the earlier schedules.
@@ -42,19 +52,20 @@ package struct Outlook: Sendable {
         return ChangePart(command)
     }
 
-    /// Changes nothing if the set would fail.
-    private mutating func run(_ parts: [ChangePart], of set: ChangeSet) {
+    /// The state after parts of a set; `nil` if they would fail.
+    private func running(_ parts: [ChangePart], of set: ChangeSet) -> FlagStore? {
         let next = Revision(self.present.applied.rawValue + 1)
         let stamp = CommandStamp(revision: next, time: self.present.time, actor: set.author)
-        guard let first = parts.first,
-            let author = try? self.present.authorStamp(of: set, reason: set.reason, stamp)
-        else { return }
+        guard let author = try? self.present.authorStamp(of: set, reason: set.reason, stamp) else {
+            return nil
+        }
         var run = ChangeSetRun(parts.count, of: set.organization, on: self.store, author)
         for part in parts {
-            guard (try? run.apply(self.rebased(part, source: set.source))) != nil else { return }
+            guard (try? run.apply(self.rebased(part, source: set.source))) != nil else {
+                return nil
+            }
         }
-        self.store = run.store
-        self.sets.append((set, first.object))
+        return run.store
     }
 }
 

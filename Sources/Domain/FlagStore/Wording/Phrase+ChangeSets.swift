@@ -117,6 +117,12 @@ extension Phrase {
         en: "it was reviewed with the results of change set {0}, which does not run",
         es: "se revisó con los resultados del conjunto de cambios {0}, que no se ejecuta"
     )
+    static let earlierSetNotShown = Phrase(
+        en:
+            "change set {0} changes {1} first, but would fail now: if it runs, the result differs from this plan",
+        es:
+            "el conjunto de cambios {0} cambia {1} antes, pero ahora fallaría: si se ejecuta, el resultado difiere de este plan"
+    )
     static let needsApprovalThen = Phrase(
         en: "{0} has no approval, and fails once {1} is active: propose it again after this one",
         es:

@@ -51,6 +51,7 @@ package struct ChangeSetPlan: Sendable {
                 in: context
             )
             ?? Outlook(context.store)
+        self.warnings += self.outlook.warnings
         self.warnings += self.outlook.sets.compactMap { set, object in
             set.at.map { .runsEarlier(set.id, object.subject, text($0)) }
         }

@@ -72,7 +72,8 @@ extension CallerView {
         var change = IntendedChange(parts, effects: effects)
         (change.at, change.source) = (stored.set.at, stored.set.source)
         change.proposer = stored.set.at == nil ? nil : stored.set.author
-        return others.warnings(about: change, in: place.organization, show: \.rfc3339)
+        return store.outlook(for: parts, of: stored.set).warnings
+            + others.warnings(about: change, in: place.organization, show: \.rfc3339)
             .map { .onceApproved($0) }
     }
 
