@@ -41,6 +41,7 @@ package final class Node: Sendable {
     private let notifying: Task<Void, Never>
     private let signals: SignalCollector
     private let steering: Task<Void, Never>
+    private let groupWatch: Task<Void, Never>
     private let clientServer: TransportServer
     private let peerServer: TransportServer
     private let webServer: GatewayServer?
@@ -95,6 +96,7 @@ package final class Node: Sendable {
             node: notifications.node
         )
         self.steering = Task { await worker.run() }
+        self.groupWatch = Task { await notifications.node.group?.run(on: clients[0]) }
         self.clientServer = clientServer
         self.peerServer = peerServer
         self.webServer = webServer
@@ -173,6 +175,8 @@ package final class Node: Sendable {
         self.logger.notice("node stops", metadata: ["node": "\(self.configuration.node.rawValue)"])
         self.notifying.cancel()
         self.steering.cancel()
+        // Not awaited: a call to a silent node would delay the stop.
+        self.groupWatch.cancel()
         await self.notifying.value
         await self.steering.value
         async let web: Void? = self.webServer?.shutdown(grace: NodeLimits.drainTimeout)

@@ -52,16 +52,32 @@ package struct NodeError: Error, Sendable, Equatable, CustomStringConvertible {
 }
 
 extension NodeError {
+    /// How a node of a group gets a new id.
+    static let rejoiningGroup =
+        "stop this node, move the files of its volume away, and start it: it joins with a new id"
+
     /// What to do with a node whose disk can not be used any more.
-    static func replacing(_ node: NodeID) -> String {
-        "what node \(node.rawValue) promised is lost with its disk, so it must come back under a "
+    static func replacing(_ configuration: NodeConfiguration) -> String {
+        guard configuration.group == nil else { return Self.rejoiningGroup }
+        let node = configuration.node
+        return
+            "what node \(node.rawValue) promised is lost with its disk, so it must come back under a "
             + "new id: `bandera help cluster replace` says how (`bandera cluster replace "
             + "\(node.rawValue) NEW-ID`)"
     }
 
     /// The replica says that this node is of no more use.
-    init(halted reason: HaltReason, node: NodeID) {
+    init(halted reason: HaltReason, _ configuration: NodeConfiguration) {
+        let node = configuration.node
         switch reason {
+        case .removed where configuration.group != nil:
+            self.init(.removed, "this node was removed; to bring it back, " + Self.rejoiningGroup)
+        case .superseded(let peer) where configuration.group != nil:
+            self.init(
+                .removed,
+                "node \(peer.rawValue) reports that the cluster was recovered without this node: "
+                    + Self.rejoiningGroup
+            )
         case .removed, .superseded:
             self.init(.removed, "\(reason)")
         case .olderBuild:
@@ -71,13 +87,13 @@ extension NodeError {
                 .refused,
                 "node \(peer.rawValue) knows node \(node.rawValue) with another disk: this data "
                     + "folder is new, and the old one was lost or replaced; "
-                    + Self.replacing(node)
+                    + Self.replacing(configuration)
             )
         case .olderCopy(let peer):
             self.init(
                 .refused,
                 "node \(peer.rawValue) remembers more of node \(node.rawValue) than this data folder "
-                    + "holds: it was restored from an older copy; " + Self.replacing(node)
+                    + "holds: it was restored from an older copy; " + Self.replacing(configuration)
             )
         }
     }

@@ -33,7 +33,8 @@ extension StatusRequest: ServedRequest {
                 replicatedTime: context.store.time.milliseconds,
                 time: context.now.milliseconds,
                 links: report.links,
-                drill: drill ?? ""
+                drill: drill ?? "",
+                absentNodes: isOperator ? context.absentNodes() : []
             )
         }
     }

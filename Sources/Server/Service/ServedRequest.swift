@@ -103,6 +103,8 @@ package struct ServiceContext {
     package var isStale = false
     /// Regions whose clients use the nodes of another region.
     package var regionMap: [RegionMapping] = []
+    /// The nodes of this node's group that are not members of its cluster.
+    package var absentNodes: @Sendable () -> [AbsentNode] = { [] }
     /// Whether the caller has flags pushed from this node.
     package var isWatching = false
     /// The client certificate by which the call is made; `nil` without one.

@@ -150,6 +150,7 @@ def test_a_group_is_formed_once_and_outlives_its_volumes(group):
     assert group.json(f"cluster init --endpoint {host(0)}:{CLIENT}") == {"created": False}
     group.json("cluster remove 1 --wait 1m")
     group.await_voters(101, 2, 3)
+    assert "101 (member-0)" in group.run("cluster remove 1 --wait 1m").stderr
 
     group.variables["BANDERA__GROUP__REPLACE_LOST"] = "true"
     group.lose(0)
@@ -182,6 +183,36 @@ def test_a_group_is_formed_once_and_outlives_its_volumes(group):
     group.json("cluster restore saved")
     group.await_voters(1, 2, 3)
     assert group.has_organization()
+
+
+def test_two_recovered_nodes_report_each_other(group):
+    def finding():
+        checks = json.loads(group.run(f"cluster health -o json --endpoint {host(0)}:{CLIENT}").stdout)["checks"]
+        return next(((check["status"], check["message"]) for check in checks if check["name"] == "group"), ("ok", ""))
+
+    for ordinal in range(3):
+        group.start(ordinal)
+    assert group.run("cluster init --key missing.pem").returncode == 2
+    group.json("cluster init")
+    group.json("cluster verify")
+    group.kill(0, 1, 2)
+    for ordinal in (0, 1):
+        group.json("cluster recover --confirm acme-flags", ordinal)
+    group.start(0)
+    wait_until(lambda: finding()[0] == "warning", 90)
+    assert "member-2 is part of the group, but not a member" in finding()[1]
+    group.start(1)
+    wait_until(lambda: finding()[0] == "critical", 90)
+    assert "member-1" in finding()[1] and "second cluster" in group.log(0)
+
+    group.lose(1)
+    shutil.rmtree(group.folder / "data-2")
+    group.start(1)
+    group.start(2)
+    group.await_voters(1, 102, 103)
+    wait_until(lambda: finding()[0] == "ok", 90)
+    root = requests.get(f"http://{host(0)}:{WEB}/", headers={"Accept": "text/html"}, allow_redirects=False, timeout=60)
+    assert root.headers["Location"] == "/panel"
 
 
 def test_a_mistake_starts_no_single_node(tmp_path):

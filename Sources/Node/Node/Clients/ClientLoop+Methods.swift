@@ -251,6 +251,7 @@ extension ClientLoop {
         context.isBehind = self.isBehind
         context.isStale = call.isStale
         context.regionMap = self.surroundings.regionMap
+        if let group = self.surroundings.group { context.absentNodes = { group.absent } }
         context.isWatching = call.isWatching || call.hasStream
         context.certificate = call.certificate
         context.authorityExpiresAt = self.surroundings.certificates.authorityExpiresAt

@@ -31,6 +31,7 @@ extension ClientLoop {
         let usage: UsageCounter
         let notifier: Notifier
         let signals: SignalCollector
+        let group: GroupWatch?
         let watches: WatchCounts
         let streams: SDKStreams
         let clientLevels = ClientLevels()

@@ -47,7 +47,7 @@ extension ConsensusLoop {
         if let isBehind = turn.isBehind { self.logCondition(isBehind: isBehind) }
         if let outcome = turn.stop { self.stopped(outcome) }
         if let reason = turn.halt {
-            self.fail(NodeError(halted: reason, node: self.replica.configuration.local.id))
+            self.fail(NodeError(halted: reason, surroundings.configuration))
             return
         }
         self.armTimer(now)

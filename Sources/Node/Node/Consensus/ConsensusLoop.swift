@@ -22,6 +22,7 @@ final class ConsensusLoop {
     ///
     /// Set once, before the first turn.
     struct Surroundings {
+        let configuration: NodeConfiguration
         let log: LogThread
         let ledger: LedgerThread
         let applier: JobThread
@@ -183,10 +184,14 @@ extension ConsensusLoop {
     /// Tells the operator once that a node was founded apart from this one.
     func reportForeign(_ peer: NodeID) {
         guard self.foreign.insert(peer).inserted else { return }
+        let advice =
+            self.surroundings?.configuration.group == nil
+            ? "a node joins with an empty data folder, \"join\": true, and without --initialize"
+            : "empty the volumes of the cluster that you do not keep; after a restore, all others"
         self.logger.error(
             """
-            this node and another one hold the logs of two clusters and do not listen to each other: a \
-            node joins with an empty data folder, "join": true, and without --initialize
+            this node and another one hold the logs of two clusters and do not listen to each other: \
+            \(advice)
             """,
             metadata: ["peer": "\(peer.rawValue)"]
         )

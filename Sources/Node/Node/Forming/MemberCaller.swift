@@ -38,6 +38,16 @@ package struct MemberCaller: Sendable {
         self.init(cluster: configuration.cluster, credentials: configuration.credentials)
     }
 
+    /// Why the caller's files cannot be used; no wait would change that.
+    package var faultOfCredentials: String? {
+        do throws(TLSError) {
+            _ = try self.makeContext()
+            return nil
+        } catch {
+            return error.message
+        }
+    }
+
     /// Asks a node for its state.
     package func look(at address: String) async -> Finding {
         await self.finding(ClientMethod.status.rawValue, StatusRequest().encode(), at: address)
@@ -88,6 +98,20 @@ package struct MemberCaller: Sendable {
         guard let endpoint = SocketEndpoint(address) else {
             throw NodeError(.configuration, "\"\(address)\" is not an address")
         }
+        var limits = TransportLimits()
+        limits.connectTimeout = NodeLimits.peerConnectTimeout
+        limits.handshakeTimeout = Self.timeout
+        return try await TransportConnection.connect(
+            host: endpoint.host,
+            port: endpoint.port,
+            tls: try self.makeContext(),
+            settings: Settings(limits: limits.wire, cluster: self.cluster, nodeID: node),
+            limits: limits,
+            on: MultiThreadedEventLoopGroup.singleton.next()
+        )
+    }
+
+    private func makeContext() throws(TLSError) -> TLSContext {
         let tls = TLSConfiguration(
             role: .client,
             alpn: NodeLimits.clientProtocol,
@@ -96,16 +120,6 @@ package struct MemberCaller: Sendable {
             authority: .file(self.credentials.authority),
             peers: self.cluster.isEmpty ? .anyNodeOfAuthority : .anyNode(cluster: self.cluster)
         )
-        var limits = TransportLimits()
-        limits.connectTimeout = NodeLimits.peerConnectTimeout
-        limits.handshakeTimeout = Self.timeout
-        return try await TransportConnection.connect(
-            host: endpoint.host,
-            port: endpoint.port,
-            tls: try TLSContext.make(tls),
-            settings: Settings(limits: limits.wire, cluster: self.cluster, nodeID: node),
-            limits: limits,
-            on: MultiThreadedEventLoopGroup.singleton.next()
-        )
+        return try TLSContext.make(tls)
     }
 }

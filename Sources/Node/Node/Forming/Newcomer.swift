@@ -170,7 +170,7 @@ extension NodeError {
             .storage,
             "the data folder \(configuration.data) is empty; if the cluster is new, start each node "
                 + "once with --initialize; if this node has run before, "
-                + Self.replacing(configuration.node)
+                + Self.replacing(configuration)
         )
     }
 }

@@ -73,7 +73,7 @@ extension NodeStart {
             throw NodeError(
                 .ledger,
                 "\(error); if the other nodes are well: "
-                    + NodeError.replacing(self.configuration.node)
+                    + NodeError.replacing(self.configuration)
             )
         } catch {
             storage.close()
@@ -105,7 +105,7 @@ extension NodeStart {
             throw NodeError(
                 .storage,
                 "the data folder \(folder) has no log, although a node has run in it; if the other "
-                    + "nodes are well: " + NodeError.replacing(self.configuration.node)
+                    + "nodes are well: " + NodeError.replacing(self.configuration)
             )
         }
     }
@@ -127,7 +127,7 @@ extension NodeStart {
             throw NodeError(
                 .storage,
                 "\(error); if the other nodes are well: "
-                    + NodeError.replacing(self.configuration.node)
+                    + NodeError.replacing(self.configuration)
             )
         }
     }
@@ -208,7 +208,7 @@ extension NodeStart {
                 "the record store in \(self.configuration.data) holds revision \(applied), but the "
                     + "log holds what follows \(storage.base.index) through "
                     + "\(storage.last.index): one of them was lost or replaced; if the other nodes "
-                    + "are well: " + NodeError.replacing(self.configuration.node)
+                    + "are well: " + NodeError.replacing(self.configuration)
             )
         }
         var tail: [Entry] = []

@@ -178,6 +178,7 @@ struct NodeStart {
         try await consensus.eventLoop.submit {
             consensus.value.start(
                 ConsensusLoop.Surroundings(
+                    configuration: self.configuration,
                     log: threads.log,
                     ledger: threads.ledger,
                     applier: threads.applier,
@@ -250,6 +251,7 @@ struct NodeStart {
             ),
             notifier: Notifier(self.configuration.notifications),
             signals: SignalCollector(servers: self.configuration.prometheus),
+            group: GroupWatch(self.configuration, logger: self.logger),
             watches: WatchCounts(),
             streams: SDKStreams(
                 node: self.configuration.node.rawValue,

@@ -2800,6 +2800,9 @@ package struct StatusResponse: Hashable, Sendable {
     package var links: [NodeLink]
     /// The id of the drill that is running; only for operators.
     package var drill: String
+    /// What differs between the cluster and the group that the answering node is configured
+    /// with; only for operators.
+    package var absentNodes: [AbsentNode]
 
     package init(
         nodes: [NodeStatus],
@@ -2812,7 +2815,8 @@ package struct StatusResponse: Hashable, Sendable {
         replicatedTime: Int64 = 0,
         time: Int64 = 0,
         links: [NodeLink] = [],
-        drill: String = ""
+        drill: String = "",
+        absentNodes: [AbsentNode] = []
     ) {
         self.nodes = nodes
         self.leader = leader
@@ -2825,6 +2829,7 @@ package struct StatusResponse: Hashable, Sendable {
         self.time = time
         self.links = links
         self.drill = drill
+        self.absentNodes = absentNodes
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2834,6 +2839,7 @@ package struct StatusResponse: Hashable, Sendable {
             && lhs.logEntries == rhs.logEntries && lhs.format == rhs.format
             && lhs.replicatedTime == rhs.replicatedTime && lhs.time == rhs.time
             && lhs.links == rhs.links && lhs.drill.isSame(as: rhs.drill)
+            && lhs.absentNodes == rhs.absentNodes
     }
 }
 
@@ -2856,6 +2862,8 @@ extension StatusResponse: WireStruct {
         message.n_links = self.links.count
         message.links = arena.messages(self.links)
         message.drill = arena.bytes(self.drill)
+        message.n_absent_nodes = self.absentNodes.count
+        message.absent_nodes = arena.messages(self.absentNodes)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__StatusResponse>) throws(WireError) {
@@ -2871,7 +2879,13 @@ extension StatusResponse: WireStruct {
             replicatedTime: raw.replicated_time_ms,
             time: raw.time_ms,
             links: try readMessages(raw.n_links, raw.links, max: ListMax.nodeLink, "links"),
-            drill: try raw.drill.identifier("drill")
+            drill: try raw.drill.identifier("drill"),
+            absentNodes: try readMessages(
+                raw.n_absent_nodes,
+                raw.absent_nodes,
+                max: ListMax.absentNode,
+                "absent nodes"
+            )
         )
     }
 }
@@ -2888,6 +2902,47 @@ extension StatusResponse: WireMessage {
         try arena.unpack(bytes, with: bandera__v1__status_response__unpack) {
             (message) throws(WireError) -> StatusResponse in try StatusResponse(message)
         }
+    }
+}
+
+/// A node of a group that is not a member of the cluster.
+package struct AbsentNode: Hashable, Sendable {
+    package var name: String
+    package var clientAddress: String
+    /// Whether it runs, as a member of another cluster.
+    package var isInOtherCluster: Bool
+
+    package init(name: String, clientAddress: String, isInOtherCluster: Bool) {
+        self.name = name
+        self.clientAddress = clientAddress
+        self.isInOtherCluster = isInOtherCluster
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.name.isSame(as: rhs.name) && lhs.clientAddress.isSame(as: rhs.clientAddress)
+            && lhs.isInOtherCluster == rhs.isInOtherCluster
+    }
+}
+
+extension AbsentNode: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__AbsentNode>?) {
+        bandera__v1__absent_node__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__AbsentNode, in arena: Arena) {
+        message.name = arena.bytes(self.name)
+        message.client_address = arena.bytes(self.clientAddress)
+        message.in_other_cluster = self.isInOtherCluster ? 1 : 0
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__AbsentNode>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            name: try raw.name.identifier("name"),
+            clientAddress: try raw.client_address.identifier("client address"),
+            isInOtherCluster: raw.in_other_cluster != 0
+        )
     }
 }
 

@@ -69,6 +69,7 @@ enum ListMax {
     static let flagValue = 20_000
     static let nodeStatus = 1_024
     static let nodeLink = 2_048
+    static let absentNode = 64
     static let revokedCertificates = 4_096
     static let topologyNode = 1_024
     static let regionMapping = 1_024

@@ -1,10 +1,10 @@
 package import Flags
 
-/// A problem of links, timing or backups, in the words that every door shows.
+/// A problem of links, timing, backups or a group, in the words that every door shows.
 package struct ClusterFinding: Hashable, Sendable {
     /// The check of `bandera cluster health` that reports it.
     package enum Check: String, Hashable, Sendable {
-        case links, timing, backups
+        case links, timing, backups, group
     }
 
     package let check: Check
@@ -23,7 +23,7 @@ extension StatusResponse {
     /// The problems that the health of single nodes does not show.
     package var findings: [ClusterFinding] {
         self.links.filter(\.isBroken).map(self.finding(of:)) + self.timingFindings
-            + self.backupFindings
+            + self.backupFindings + self.absentNodes.map(\.finding)
     }
 
     /// The state of the scheduled backups in a sentence; `nil` if the nodes do not say.
@@ -106,5 +106,18 @@ extension StatusResponse {
             )
         }
         return findings
+    }
+}
+
+extension AbsentNode {
+    /// The problem and the advice.
+    package var finding: ClusterFinding {
+        ClusterFinding(
+            check: .group,
+            problem: self.isInOtherCluster
+                ? .secondCluster(self.name, self.clientAddress) : .nodeIsNoMember(self.name),
+            advice: self.isInOtherCluster ? .keepOneCluster : .startOrLowerCount,
+            isCritical: self.isInOtherCluster
+        )
     }
 }

@@ -1,6 +1,6 @@
 internal import Flags
 
-/// The links, the timing and the backups of a cluster.
+/// The links, the timing, the backups and the group of a cluster.
 extension Phrase {
     static let nodeInRegion = Phrase(en: "node {0} ({1})", es: "el nodo {0} ({1})")
     static let linkIsBroken = Phrase(
@@ -75,5 +75,25 @@ extension Phrase {
     static let backUpNow = Phrase(
         en: "Make one now with 'bandera cluster backup'.",
         es: "Crea uno ahora con 'bandera cluster backup'."
+    )
+
+    static let secondCluster = Phrase(
+        en: "{0} ({1}) belongs to a second cluster, so clients of this group see different flags.",
+        es:
+            "{0} ({1}) pertenece a un segundo clúster, así que los clientes de este grupo ven flags distintos."
+    )
+    static let keepOneCluster = Phrase(
+        en:
+            "Back up both clusters, and choose one. Stop the nodes of the other, empty their volumes, and start them with the group's settings.",
+        es:
+            "Respalda ambos clústeres y elige uno. Detén los nodos del otro, vacía sus volúmenes e inícialos con la configuración del grupo."
+    )
+    static let nodeIsNoMember = Phrase(
+        en: "{0} is part of the group, but not a member of the cluster.",
+        es: "{0} forma parte del grupo, pero no es miembro del clúster."
+    )
+    static let startOrLowerCount = Phrase(
+        en: "Start it with an empty volume, or lower 'group.count'.",
+        es: "Inícialo con un volumen vacío, o reduce 'group.count'."
     )
 }

@@ -104,6 +104,7 @@ struct ClusterHealth: JSONAnswer {
             check(.links, state: ClusterRendering.linkSummary(status)),
             check(.timing, state: ClusterRendering.timingSummary(status)),
             check(.backups, state: status.backupState?.english, isOnlyIfOK: false),
+            check(.group, state: status.absentNodes.isEmpty ? nil : ""),
         ].compactMap(\.self)
     }
 

@@ -59,6 +59,11 @@ package final class WebRouter: GatewayService {
             call.respond(CrossOrigin.preflight(call.request, isAllowed: isAllowed))
         } else if let door {
             door.answer(call)
+        } else if call.request.address.path.isEmpty, call.request.verb == "GET",
+            call.request.header("accept")?.contains("text/html") == true
+        {
+            let location = "\(call.request.prefix)/panel"
+            call.respond(WebResponse(status: 302, headers: [("location", location)]))
         } else {
             call.refuse(.noSuchPath)
         }
@@ -91,6 +96,6 @@ extension Status {
     /// No door has anything at the path.
     package static let noSuchPath = Status(
         code: .notFound,
-        message: "there is nothing here; see /api/v1"
+        message: "there is nothing here; see /api/v1 or /panel"
     )
 }

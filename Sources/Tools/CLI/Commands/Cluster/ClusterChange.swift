@@ -31,6 +31,10 @@ enum ClusterChange {
             let wait = limit.map {
                 ClusterWait(action: command, cluster: FailoverSession(session), deadline: .now + $0)
             }
+            let before =
+                if case .remove = command { try? await session.client.status() } else {
+                    StatusResponse?.none
+                }
             do {
                 let response =
                     if let wait {
@@ -39,6 +43,14 @@ enum ClusterChange {
                         try await session.client.administer(command)
                     }
                 session.answer(ClusterRendering.document(response, action, what, command))
+                if case .remove(let id) = command, let nodes = before?.nodes,
+                    !nodes.contains(where: { $0.id == id })
+                {
+                    let members = nodes.map { "\($0.id) (\($0.name))" }.joined(separator: ", ")
+                    StandardStreams.warn(
+                        "node \(id) was removed before; the members are \(members)"
+                    )
+                }
                 try await wait?.confirm(response)
             } catch let error as BanderaError where error.code == .outcomeUnknown {
                 throw CommandFailure(

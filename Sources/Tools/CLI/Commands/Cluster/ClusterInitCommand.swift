@@ -51,6 +51,9 @@ struct ClusterInitCommand: AsyncParsableCommand {
             cluster: settings.cluster,
             credentials: .init(authority: ca, certificate: certificate, key: key)
         )
+        if let fault = caller.faultOfCredentials {
+            throw CommandFailure.usage(fault, next: "correct --ca, --certificate and --key")
+        }
         var votersWanted = 0
         var announced = ""
         while let obstacle = await Self.advance(settings.endpoints, caller, &votersWanted) {

@@ -3337,6 +3337,51 @@ void   bandera__v1__status_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__status_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__absent_node__init
+                     (Bandera__V1__AbsentNode         *message)
+{
+  static const Bandera__V1__AbsentNode init_value = BANDERA__V1__ABSENT_NODE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__absent_node__get_packed_size
+                     (const Bandera__V1__AbsentNode *message)
+{
+  assert(message->base.descriptor == &bandera__v1__absent_node__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__absent_node__pack
+                     (const Bandera__V1__AbsentNode *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__absent_node__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__absent_node__pack_to_buffer
+                     (const Bandera__V1__AbsentNode *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__absent_node__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__AbsentNode *
+       bandera__v1__absent_node__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__AbsentNode *)
+     protobuf_c_message_unpack (&bandera__v1__absent_node__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__absent_node__free_unpacked
+                     (Bandera__V1__AbsentNode *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__absent_node__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__administer_request__init
                      (Bandera__V1__AdministerRequest         *message)
 {
@@ -12649,7 +12694,7 @@ const ProtobufCMessageDescriptor bandera__v1__node_backups__descriptor =
   (ProtobufCMessageInit) bandera__v1__node_backups__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descriptors[11] =
+static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descriptors[12] =
 {
   {
     "nodes",
@@ -12783,8 +12828,21 @@ static const ProtobufCFieldDescriptor bandera__v1__status_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "absent_nodes",
+    132,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__StatusResponse, n_absent_nodes),
+    offsetof(Bandera__V1__StatusResponse, absent_nodes),
+    &bandera__v1__absent_node__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__status_response__field_indices_by_name[] = {
+  11,   /* field[11] = absent_nodes */
   3,   /* field[3] = answered_by */
   2,   /* field[2] = cluster */
   10,   /* field[10] = drill */
@@ -12801,7 +12859,7 @@ static const ProtobufCIntRange bandera__v1__status_response__number_ranges[2 + 1
 {
   { 1, 0 },
   { 130, 9 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor =
 {
@@ -12811,11 +12869,75 @@ const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor =
   "Bandera__V1__StatusResponse",
   "bandera.v1",
   sizeof(Bandera__V1__StatusResponse),
-  11,
+  12,
   bandera__v1__status_response__field_descriptors,
   bandera__v1__status_response__field_indices_by_name,
   2,  bandera__v1__status_response__number_ranges,
   (ProtobufCMessageInit) bandera__v1__status_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__absent_node__field_descriptors[3] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AbsentNode, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "client_address",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AbsentNode, client_address),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "in_other_cluster",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AbsentNode, in_other_cluster),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__absent_node__field_indices_by_name[] = {
+  1,   /* field[1] = client_address */
+  2,   /* field[2] = in_other_cluster */
+  0,   /* field[0] = name */
+};
+static const ProtobufCIntRange bandera__v1__absent_node__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__absent_node__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.AbsentNode",
+  "AbsentNode",
+  "Bandera__V1__AbsentNode",
+  "bandera.v1",
+  sizeof(Bandera__V1__AbsentNode),
+  3,
+  bandera__v1__absent_node__field_descriptors,
+  bandera__v1__absent_node__field_indices_by_name,
+  1,  bandera__v1__absent_node__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__absent_node__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__administer_request__field_descriptors[5] =

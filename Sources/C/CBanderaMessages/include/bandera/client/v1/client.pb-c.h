@@ -94,6 +94,7 @@ typedef struct Bandera__V1__NodeTiming Bandera__V1__NodeTiming;
 typedef struct Bandera__V1__NodeLink Bandera__V1__NodeLink;
 typedef struct Bandera__V1__NodeBackups Bandera__V1__NodeBackups;
 typedef struct Bandera__V1__StatusResponse Bandera__V1__StatusResponse;
+typedef struct Bandera__V1__AbsentNode Bandera__V1__AbsentNode;
 typedef struct Bandera__V1__AdministerRequest Bandera__V1__AdministerRequest;
 typedef struct Bandera__V1__ClusterMember Bandera__V1__ClusterMember;
 typedef struct Bandera__V1__NodeReference Bandera__V1__NodeReference;
@@ -2166,10 +2167,33 @@ struct  Bandera__V1__StatusResponse
    * The id of the drill that is running; only for operators.
    */
   ProtobufCBinaryData drill;
+  /*
+   * What differs between the cluster and the group that the answering node is configured with; only for operators.
+   */
+  size_t n_absent_nodes;
+  Bandera__V1__AbsentNode **absent_nodes;
 };
 #define BANDERA__V1__STATUS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__status_response__descriptor) \
-    , 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0,NULL, {0,NULL} }
+    , 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, 0, 0,NULL, {0,NULL}, 0,NULL }
+
+
+/*
+ * A node of a group that is not a member of the cluster.
+ */
+struct  Bandera__V1__AbsentNode
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData name;
+  ProtobufCBinaryData client_address;
+  /*
+   * Whether it runs, as a member of another cluster.
+   */
+  protobuf_c_boolean in_other_cluster;
+};
+#define BANDERA__V1__ABSENT_NODE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__absent_node__descriptor) \
+    , {0,NULL}, {0,NULL}, 0 }
 
 
 typedef enum {
@@ -5763,6 +5787,25 @@ Bandera__V1__StatusResponse *
 void   bandera__v1__status_response__free_unpacked
                      (Bandera__V1__StatusResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__AbsentNode methods */
+void   bandera__v1__absent_node__init
+                     (Bandera__V1__AbsentNode         *message);
+size_t bandera__v1__absent_node__get_packed_size
+                     (const Bandera__V1__AbsentNode   *message);
+size_t bandera__v1__absent_node__pack
+                     (const Bandera__V1__AbsentNode   *message,
+                      uint8_t             *out);
+size_t bandera__v1__absent_node__pack_to_buffer
+                     (const Bandera__V1__AbsentNode   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__AbsentNode *
+       bandera__v1__absent_node__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__absent_node__free_unpacked
+                     (Bandera__V1__AbsentNode *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__AdministerRequest methods */
 void   bandera__v1__administer_request__init
                      (Bandera__V1__AdministerRequest         *message);
@@ -7526,6 +7569,9 @@ typedef void (*Bandera__V1__NodeBackups_Closure)
 typedef void (*Bandera__V1__StatusResponse_Closure)
                  (const Bandera__V1__StatusResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__AbsentNode_Closure)
+                 (const Bandera__V1__AbsentNode *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__AdministerRequest_Closure)
                  (const Bandera__V1__AdministerRequest *message,
                   void *closure_data);
@@ -8271,6 +8317,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__node_timing__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_link__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_backups__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__status_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__absent_node__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__administer_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__cluster_member__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_reference__descriptor;
