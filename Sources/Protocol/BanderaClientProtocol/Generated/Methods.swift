@@ -36,10 +36,9 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``EvaluateAllRequest`` → ``EvaluateAllResponse``.
     case evaluateAll = "bandera.v1.Flags/EvaluateAll"
-    /// Pushes an environment's changes.
+    /// Streams a snapshot of an environment and then its changes, or continues from a revision.
     ///
-    /// The request opens the call; what the client sends after it are WatchAcknowledgement
-    /// messages.
+    /// To confirm changes over gRPC, use `Watches.Watch` instead.
     ///
     /// ``WatchRequest`` → ``WatchMessage``.
     case watch = "bandera.v1.Flags/Watch"
