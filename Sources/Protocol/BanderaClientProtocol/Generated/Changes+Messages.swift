@@ -525,26 +525,32 @@ package struct CompareRequest: Hashable, Sendable {
     package var after: String
     /// Answer once the node has applied this.
     package var atLeast: Revision
+    /// The maximum number of differences in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
     package init(
         environment: EnvironmentID,
         other: String,
         flags: [String] = [],
         after: String = "",
-        atLeast: Revision = .zero
+        atLeast: Revision = .zero,
+        limit: UInt32 = 0
     ) {
         self.environment = environment
         self.other = other
         self.flags = flags
         self.after = after
         self.atLeast = atLeast
+        self.limit = limit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.other.isSame(as: rhs.other)
             && lhs.flags.isSame(as: rhs.flags) && lhs.after.isSame(as: rhs.after)
-            && lhs.atLeast == rhs.atLeast
+            && lhs.atLeast == rhs.atLeast && lhs.limit == rhs.limit
     }
 }
 
@@ -560,6 +566,7 @@ extension CompareRequest: WireStruct {
         message.flags = arena.strings(self.flags)
         message.after = arena.bytes(self.after)
         message.at_least = self.atLeast.rawValue
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__CompareRequest>) throws(WireError) {
@@ -569,7 +576,8 @@ extension CompareRequest: WireStruct {
             other: try raw.other.identifier("other"),
             flags: try readIdentifiers(raw.n_flags, raw.flags, max: 20000, "flags"),
             after: try raw.after.identifier("after"),
-            atLeast: Revision(raw.at_least)
+            atLeast: Revision(raw.at_least),
+            limit: raw.limit
         )
     }
 }
@@ -671,6 +679,10 @@ package struct ChangeSetsRequest: Hashable, Sendable {
     package var atLeast: Revision
     /// As in `ChangeTerms`.
     package var listed: UInt32
+    /// The maximum number of change sets in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
     package init(
         organization: String,
@@ -680,7 +692,8 @@ package struct ChangeSetsRequest: Hashable, Sendable {
         id: Revision = .zero,
         after: Revision = .zero,
         atLeast: Revision = .zero,
-        listed: UInt32 = 0
+        listed: UInt32 = 0,
+        limit: UInt32 = 0
     ) {
         self.organization = organization
         self.environment = environment
@@ -690,6 +703,7 @@ package struct ChangeSetsRequest: Hashable, Sendable {
         self.after = after
         self.atLeast = atLeast
         self.listed = listed
+        self.limit = limit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -697,7 +711,7 @@ package struct ChangeSetsRequest: Hashable, Sendable {
         lhs.organization.isSame(as: rhs.organization) && lhs.environment.isSame(as: rhs.environment)
             && lhs.scheduled == rhs.scheduled && lhs.includeFinished == rhs.includeFinished
             && lhs.id == rhs.id && lhs.after == rhs.after && lhs.atLeast == rhs.atLeast
-            && lhs.listed == rhs.listed
+            && lhs.listed == rhs.listed && lhs.limit == rhs.limit
     }
 }
 
@@ -715,6 +729,7 @@ extension ChangeSetsRequest: WireStruct {
         message.after = self.after.rawValue
         message.at_least = self.atLeast.rawValue
         message.listed = self.listed
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ChangeSetsRequest>) throws(WireError) {
@@ -727,7 +742,8 @@ extension ChangeSetsRequest: WireStruct {
             id: Revision(raw.id),
             after: Revision(raw.after),
             atLeast: Revision(raw.at_least),
-            listed: raw.listed
+            listed: raw.listed,
+            limit: raw.limit
         )
     }
 }
@@ -839,17 +855,27 @@ package struct InboxRequest: Hashable, Sendable {
     package var after: Revision
     /// Answer once the node has applied this.
     package var atLeast: Revision
+    /// The maximum number of proposals in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
-    package init(organization: String, after: Revision = .zero, atLeast: Revision = .zero) {
+    package init(
+        organization: String,
+        after: Revision = .zero,
+        atLeast: Revision = .zero,
+        limit: UInt32 = 0
+    ) {
         self.organization = organization
         self.after = after
         self.atLeast = atLeast
+        self.limit = limit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.after == rhs.after
-            && lhs.atLeast == rhs.atLeast
+            && lhs.atLeast == rhs.atLeast && lhs.limit == rhs.limit
     }
 }
 
@@ -862,6 +888,7 @@ extension InboxRequest: WireStruct {
         message.organization = arena.bytes(self.organization)
         message.after = self.after.rawValue
         message.at_least = self.atLeast.rawValue
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__InboxRequest>) throws(WireError) {
@@ -869,7 +896,8 @@ extension InboxRequest: WireStruct {
         self.init(
             organization: try raw.organization.identifier("organization"),
             after: Revision(raw.after),
-            atLeast: Revision(raw.at_least)
+            atLeast: Revision(raw.at_least),
+            limit: raw.limit
         )
     }
 }

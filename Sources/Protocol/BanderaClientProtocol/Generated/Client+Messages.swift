@@ -1397,26 +1397,61 @@ package struct ListFlagsRequest: Hashable, Sendable {
     ///
     /// Empty = from the first on.
     package var after: String
+    /// The maximum number of flags in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
+    /// Only flags with all these words in their key, name, description, owner or tags.
+    ///
+    /// Case and accents are ignored.
+    package var search: String
+    /// Only flags with all these tags.
+    package var tags: [String]
+    /// Only flags of this owner.
+    package var owner: String
+    /// Only flags in this state.
+    package var state: FlagState
+    /// Only flags whose audience includes this plan.
+    package var plan: String
+    /// Only flags whose audience includes this region.
+    package var region: String
 
     package init(
         environment: EnvironmentID,
         includeArchived: Bool = false,
         atLeast: Revision = .zero,
         isLinearizable: Bool = false,
-        after: String = ""
+        after: String = "",
+        limit: UInt32 = 0,
+        search: String = "",
+        tags: [String] = [],
+        owner: String = "",
+        state: FlagState = .any,
+        plan: String = "",
+        region: String = ""
     ) {
         self.environment = environment
         self.includeArchived = includeArchived
         self.atLeast = atLeast
         self.isLinearizable = isLinearizable
         self.after = after
+        self.limit = limit
+        self.search = search
+        self.tags = tags
+        self.owner = owner
+        self.state = state
+        self.plan = plan
+        self.region = region
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.includeArchived == rhs.includeArchived
             && lhs.atLeast == rhs.atLeast && lhs.isLinearizable == rhs.isLinearizable
-            && lhs.after.isSame(as: rhs.after)
+            && lhs.after.isSame(as: rhs.after) && lhs.limit == rhs.limit
+            && lhs.search.isSame(as: rhs.search) && lhs.tags.isSame(as: rhs.tags)
+            && lhs.owner.isSame(as: rhs.owner) && lhs.state == rhs.state
+            && lhs.plan.isSame(as: rhs.plan) && lhs.region.isSame(as: rhs.region)
     }
 }
 
@@ -1431,6 +1466,14 @@ extension ListFlagsRequest: WireStruct {
         message.at_least = self.atLeast.rawValue
         message.linearizable = self.isLinearizable ? 1 : 0
         message.after = arena.bytes(self.after)
+        message.limit = self.limit
+        message.search = arena.bytes(self.search)
+        message.n_tags = self.tags.count
+        message.tags = arena.strings(self.tags)
+        message.owner = arena.bytes(self.owner)
+        message.state = self.state.raw
+        message.plan = arena.bytes(self.plan)
+        message.region = arena.bytes(self.region)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ListFlagsRequest>) throws(WireError) {
@@ -1440,7 +1483,14 @@ extension ListFlagsRequest: WireStruct {
             includeArchived: raw.include_archived != 0,
             atLeast: Revision(raw.at_least),
             isLinearizable: raw.linearizable != 0,
-            after: try raw.after.identifier("after")
+            after: try raw.after.identifier("after"),
+            limit: raw.limit,
+            search: try raw.search.text("search"),
+            tags: try readIdentifiers(raw.n_tags, raw.tags, max: 64, "tags"),
+            owner: try raw.owner.text("owner"),
+            state: try FlagState(raw.state),
+            plan: try raw.plan.identifier("plan"),
+            region: try raw.region.identifier("region")
         )
     }
 }
@@ -3880,19 +3930,31 @@ package struct TenancyRequest: Hashable, Sendable {
     ///
     /// Empty = everything.
     package var company: String
+    /// The maximum number of companies in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
+    /// Only companies with all these words in their ID or name.
+    ///
+    /// Case and accents are ignored.
+    package var search: String
 
     package init(
         organization: String = "",
         companiesAfter: String = "",
         wantsCompanies: Bool = true,
         wantsAccess: Bool = false,
-        company: String = ""
+        company: String = "",
+        limit: UInt32 = 0,
+        search: String = ""
     ) {
         self.organization = organization
         self.companiesAfter = companiesAfter
         self.wantsCompanies = wantsCompanies
         self.wantsAccess = wantsAccess
         self.company = company
+        self.limit = limit
+        self.search = search
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -3900,7 +3962,8 @@ package struct TenancyRequest: Hashable, Sendable {
         lhs.organization.isSame(as: rhs.organization)
             && lhs.companiesAfter.isSame(as: rhs.companiesAfter)
             && lhs.wantsCompanies == rhs.wantsCompanies && lhs.wantsAccess == rhs.wantsAccess
-            && lhs.company.isSame(as: rhs.company)
+            && lhs.company.isSame(as: rhs.company) && lhs.limit == rhs.limit
+            && lhs.search.isSame(as: rhs.search)
     }
 }
 
@@ -3915,6 +3978,8 @@ extension TenancyRequest: WireStruct {
         message.without_companies = self.wantsCompanies ? 0 : 1
         message.access = self.wantsAccess ? 1 : 0
         message.company = arena.bytes(self.company)
+        message.limit = self.limit
+        message.search = arena.bytes(self.search)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__TenancyRequest>) throws(WireError) {
@@ -3924,7 +3989,9 @@ extension TenancyRequest: WireStruct {
             companiesAfter: try raw.companies_after.identifier("companies after"),
             wantsCompanies: raw.without_companies == 0,
             wantsAccess: raw.access != 0,
-            company: try raw.company.identifier("company")
+            company: try raw.company.identifier("company"),
+            limit: raw.limit,
+            search: try raw.search.text("search")
         )
     }
 }
@@ -4338,23 +4405,36 @@ package struct SegmentsRequest: Hashable, Sendable {
     ///
     /// Empty = all.
     package var key: String
+    /// The maximum number of segments in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
+    /// Only segments with all these words in their key or name.
+    ///
+    /// Case and accents are ignored.
+    package var search: String
 
     package init(
         environment: EnvironmentID,
         atLeast: Revision = .zero,
         after: String = "",
-        key: String = ""
+        key: String = "",
+        limit: UInt32 = 0,
+        search: String = ""
     ) {
         self.environment = environment
         self.atLeast = atLeast
         self.after = after
         self.key = key
+        self.limit = limit
+        self.search = search
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
             && lhs.after.isSame(as: rhs.after) && lhs.key.isSame(as: rhs.key)
+            && lhs.limit == rhs.limit && lhs.search.isSame(as: rhs.search)
     }
 }
 
@@ -4368,6 +4448,8 @@ extension SegmentsRequest: WireStruct {
         message.at_least = self.atLeast.rawValue
         message.after = arena.bytes(self.after)
         message.key = arena.bytes(self.key)
+        message.limit = self.limit
+        message.search = arena.bytes(self.search)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__SegmentsRequest>) throws(WireError) {
@@ -4376,7 +4458,9 @@ extension SegmentsRequest: WireStruct {
             environment: try readMessage(raw.environment, "environment"),
             atLeast: Revision(raw.at_least),
             after: try raw.after.identifier("after"),
-            key: try raw.key.identifier("key")
+            key: try raw.key.identifier("key"),
+            limit: raw.limit,
+            search: try raw.search.text("search")
         )
     }
 }
@@ -4579,23 +4663,34 @@ package struct StaleFlagsRequest: Hashable, Sendable {
     ///
     /// Empty = from the first on.
     package var after: String
+    /// The maximum number of flags in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
+    /// Only flags of this owner.
+    package var owner: String
 
     package init(
         environment: EnvironmentID,
         days: UInt32,
         atLeast: Revision = .zero,
-        after: String = ""
+        after: String = "",
+        limit: UInt32 = 0,
+        owner: String = ""
     ) {
         self.environment = environment
         self.days = days
         self.atLeast = atLeast
         self.after = after
+        self.limit = limit
+        self.owner = owner
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.days == rhs.days && lhs.atLeast == rhs.atLeast
-            && lhs.after.isSame(as: rhs.after)
+            && lhs.after.isSame(as: rhs.after) && lhs.limit == rhs.limit
+            && lhs.owner.isSame(as: rhs.owner)
     }
 }
 
@@ -4609,6 +4704,8 @@ extension StaleFlagsRequest: WireStruct {
         message.days = self.days
         message.at_least = self.atLeast.rawValue
         message.after = arena.bytes(self.after)
+        message.limit = self.limit
+        message.owner = arena.bytes(self.owner)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__StaleFlagsRequest>) throws(WireError) {
@@ -4617,7 +4714,9 @@ extension StaleFlagsRequest: WireStruct {
             environment: try readMessage(raw.environment, "environment"),
             days: raw.days,
             atLeast: Revision(raw.at_least),
-            after: try raw.after.identifier("after")
+            after: try raw.after.identifier("after"),
+            limit: raw.limit,
+            owner: try raw.owner.text("owner")
         )
     }
 }
@@ -4700,17 +4799,27 @@ package struct ScanKeysRequest: Hashable, Sendable {
     ///
     /// Empty = from the first on.
     package var after: String
+    /// The maximum number of keys in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
-    package init(environment: EnvironmentID, atLeast: Revision = .zero, after: String = "") {
+    package init(
+        environment: EnvironmentID,
+        atLeast: Revision = .zero,
+        after: String = "",
+        limit: UInt32 = 0
+    ) {
         self.environment = environment
         self.atLeast = atLeast
         self.after = after
+        self.limit = limit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
-            && lhs.after.isSame(as: rhs.after)
+            && lhs.after.isSame(as: rhs.after) && lhs.limit == rhs.limit
     }
 }
 
@@ -4723,6 +4832,7 @@ extension ScanKeysRequest: WireStruct {
         message.environment = self.environment.build(in: arena)
         message.at_least = self.atLeast.rawValue
         message.after = arena.bytes(self.after)
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ScanKeysRequest>) throws(WireError) {
@@ -4730,7 +4840,8 @@ extension ScanKeysRequest: WireStruct {
         self.init(
             environment: try readMessage(raw.environment, "environment"),
             atLeast: Revision(raw.at_least),
-            after: try raw.after.identifier("after")
+            after: try raw.after.identifier("after"),
+            limit: raw.limit
         )
     }
 }
@@ -4917,23 +5028,30 @@ package struct CodeReferencesRequest: Hashable, Sendable {
     ///
     /// Empty = all flags, including archived ones.
     package var flag: String
+    /// The maximum number of flags in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
     package init(
         environment: EnvironmentID,
         atLeast: Revision = .zero,
         after: String = "",
-        flag: String = ""
+        flag: String = "",
+        limit: UInt32 = 0
     ) {
         self.environment = environment
         self.atLeast = atLeast
         self.after = after
         self.flag = flag
+        self.limit = limit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
             && lhs.after.isSame(as: rhs.after) && lhs.flag.isSame(as: rhs.flag)
+            && lhs.limit == rhs.limit
     }
 }
 
@@ -4947,6 +5065,7 @@ extension CodeReferencesRequest: WireStruct {
         message.at_least = self.atLeast.rawValue
         message.after = arena.bytes(self.after)
         message.flag = arena.bytes(self.flag)
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__CodeReferencesRequest>) throws(WireError) {
@@ -4955,7 +5074,8 @@ extension CodeReferencesRequest: WireStruct {
             environment: try readMessage(raw.environment, "environment"),
             atLeast: Revision(raw.at_least),
             after: try raw.after.identifier("after"),
-            flag: try raw.flag.identifier("flag")
+            flag: try raw.flag.identifier("flag"),
+            limit: raw.limit
         )
     }
 }
@@ -5042,23 +5162,34 @@ package struct RemovalListRequest: Hashable, Sendable {
     package var after: String
     /// The number of days that all users must have had the same variation.
     package var days: UInt32
+    /// The maximum number of flags in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
+    /// Only flags of this owner.
+    package var owner: String
 
     package init(
         environment: EnvironmentID,
         atLeast: Revision = .zero,
         after: String = "",
-        days: UInt32
+        days: UInt32,
+        limit: UInt32 = 0,
+        owner: String = ""
     ) {
         self.environment = environment
         self.atLeast = atLeast
         self.after = after
         self.days = days
+        self.limit = limit
+        self.owner = owner
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
-            && lhs.after.isSame(as: rhs.after) && lhs.days == rhs.days
+            && lhs.after.isSame(as: rhs.after) && lhs.days == rhs.days && lhs.limit == rhs.limit
+            && lhs.owner.isSame(as: rhs.owner)
     }
 }
 
@@ -5072,6 +5203,8 @@ extension RemovalListRequest: WireStruct {
         message.at_least = self.atLeast.rawValue
         message.after = arena.bytes(self.after)
         message.days = self.days
+        message.limit = self.limit
+        message.owner = arena.bytes(self.owner)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__RemovalListRequest>) throws(WireError) {
@@ -5080,7 +5213,9 @@ extension RemovalListRequest: WireStruct {
             environment: try readMessage(raw.environment, "environment"),
             atLeast: Revision(raw.at_least),
             after: try raw.after.identifier("after"),
-            days: raw.days
+            days: raw.days,
+            limit: raw.limit,
+            owner: try raw.owner.text("owner")
         )
     }
 }
@@ -5310,26 +5445,32 @@ package struct ReleasesRequest: Hashable, Sendable {
     ///
     /// 0 = from the newest on.
     package var after: Revision
+    /// The maximum number of releases in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
     package init(
         environment: EnvironmentID,
         flag: String = "",
         includeFinished: Bool = false,
         atLeast: Revision = .zero,
-        after: Revision = .zero
+        after: Revision = .zero,
+        limit: UInt32 = 0
     ) {
         self.environment = environment
         self.flag = flag
         self.includeFinished = includeFinished
         self.atLeast = atLeast
         self.after = after
+        self.limit = limit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.flag.isSame(as: rhs.flag)
             && lhs.includeFinished == rhs.includeFinished && lhs.atLeast == rhs.atLeast
-            && lhs.after == rhs.after
+            && lhs.after == rhs.after && lhs.limit == rhs.limit
     }
 }
 
@@ -5344,6 +5485,7 @@ extension ReleasesRequest: WireStruct {
         message.include_finished = self.includeFinished ? 1 : 0
         message.at_least = self.atLeast.rawValue
         message.after = self.after.rawValue
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ReleasesRequest>) throws(WireError) {
@@ -5353,7 +5495,8 @@ extension ReleasesRequest: WireStruct {
             flag: try raw.flag.identifier("flag"),
             includeFinished: raw.include_finished != 0,
             atLeast: Revision(raw.at_least),
-            after: Revision(raw.after)
+            after: Revision(raw.after),
+            limit: raw.limit
         )
     }
 }
@@ -5445,26 +5588,32 @@ package struct ExperimentsRequest: Hashable, Sendable {
     ///
     /// 0 = from the newest on.
     package var after: Revision
+    /// The maximum number of experiments in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
     package init(
         environment: EnvironmentID,
         flag: String = "",
         includeFinished: Bool = false,
         atLeast: Revision = .zero,
-        after: Revision = .zero
+        after: Revision = .zero,
+        limit: UInt32 = 0
     ) {
         self.environment = environment
         self.flag = flag
         self.includeFinished = includeFinished
         self.atLeast = atLeast
         self.after = after
+        self.limit = limit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.flag.isSame(as: rhs.flag)
             && lhs.includeFinished == rhs.includeFinished && lhs.atLeast == rhs.atLeast
-            && lhs.after == rhs.after
+            && lhs.after == rhs.after && lhs.limit == rhs.limit
     }
 }
 
@@ -5479,6 +5628,7 @@ extension ExperimentsRequest: WireStruct {
         message.include_finished = self.includeFinished ? 1 : 0
         message.at_least = self.atLeast.rawValue
         message.after = self.after.rawValue
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ExperimentsRequest>) throws(WireError) {
@@ -5488,7 +5638,8 @@ extension ExperimentsRequest: WireStruct {
             flag: try raw.flag.identifier("flag"),
             includeFinished: raw.include_finished != 0,
             atLeast: Revision(raw.at_least),
-            after: Revision(raw.after)
+            after: Revision(raw.after),
+            limit: raw.limit
         )
     }
 }
@@ -5582,19 +5733,25 @@ package struct ProposalsRequest: Hashable, Sendable {
     ///
     /// 0 = none.
     package var effectsOf: Revision
+    /// The maximum number of proposals in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
     package init(
         environment: EnvironmentID,
         includeFinished: Bool = false,
         atLeast: Revision = .zero,
         after: Revision = .zero,
-        effectsOf: Revision = .zero
+        effectsOf: Revision = .zero,
+        limit: UInt32 = 0
     ) {
         self.environment = environment
         self.includeFinished = includeFinished
         self.atLeast = atLeast
         self.after = after
         self.effectsOf = effectsOf
+        self.limit = limit
     }
 }
 
@@ -5609,6 +5766,7 @@ extension ProposalsRequest: WireStruct {
         message.at_least = self.atLeast.rawValue
         message.after = self.after.rawValue
         message.effects_of = self.effectsOf.rawValue
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__ProposalsRequest>) throws(WireError) {
@@ -5618,7 +5776,8 @@ extension ProposalsRequest: WireStruct {
             includeFinished: raw.include_finished != 0,
             atLeast: Revision(raw.at_least),
             after: Revision(raw.after),
-            effectsOf: Revision(raw.effects_of)
+            effectsOf: Revision(raw.effects_of),
+            limit: raw.limit
         )
     }
 }
@@ -5728,26 +5887,36 @@ package struct AlertsRequest: Hashable, Sendable {
     ///
     /// 0 = from the newest on.
     package var after: Revision
+    /// The maximum number of alerts in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
+    /// Only alerts about this flag.
+    package var flag: String
 
     package init(
         organization: String = "",
         environment: String = "",
         includeAcknowledged: Bool = false,
         atLeast: Revision = .zero,
-        after: Revision = .zero
+        after: Revision = .zero,
+        limit: UInt32 = 0,
+        flag: String = ""
     ) {
         self.organization = organization
         self.environment = environment
         self.includeAcknowledged = includeAcknowledged
         self.atLeast = atLeast
         self.after = after
+        self.limit = limit
+        self.flag = flag
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.organization.isSame(as: rhs.organization) && lhs.environment.isSame(as: rhs.environment)
             && lhs.includeAcknowledged == rhs.includeAcknowledged && lhs.atLeast == rhs.atLeast
-            && lhs.after == rhs.after
+            && lhs.after == rhs.after && lhs.limit == rhs.limit && lhs.flag.isSame(as: rhs.flag)
     }
 }
 
@@ -5762,6 +5931,8 @@ extension AlertsRequest: WireStruct {
         message.include_acknowledged = self.includeAcknowledged ? 1 : 0
         message.at_least = self.atLeast.rawValue
         message.after = self.after.rawValue
+        message.limit = self.limit
+        message.flag = arena.bytes(self.flag)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__AlertsRequest>) throws(WireError) {
@@ -5771,7 +5942,9 @@ extension AlertsRequest: WireStruct {
             environment: try raw.environment.identifier("environment"),
             includeAcknowledged: raw.include_acknowledged != 0,
             atLeast: Revision(raw.at_least),
-            after: Revision(raw.after)
+            after: Revision(raw.after),
+            limit: raw.limit,
+            flag: try raw.flag.identifier("flag")
         )
     }
 }
@@ -6197,6 +6370,10 @@ package struct CallCountsRequest: Hashable, Sendable {
     package var after: String
     /// Answer once the node has applied this.
     package var atLeast: Revision
+    /// The maximum number of counts in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
     package init(
         organization: String,
@@ -6204,7 +6381,8 @@ package struct CallCountsRequest: Hashable, Sendable {
         until: Timestamp,
         actor: String = "",
         after: String = "",
-        atLeast: Revision = .zero
+        atLeast: Revision = .zero,
+        limit: UInt32 = 0
     ) {
         self.organization = organization
         self.since = since
@@ -6212,6 +6390,7 @@ package struct CallCountsRequest: Hashable, Sendable {
         self.actor = actor
         self.after = after
         self.atLeast = atLeast
+        self.limit = limit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -6219,6 +6398,7 @@ package struct CallCountsRequest: Hashable, Sendable {
         lhs.organization.isSame(as: rhs.organization) && lhs.since == rhs.since
             && lhs.until == rhs.until && lhs.actor.isSame(as: rhs.actor)
             && lhs.after.isSame(as: rhs.after) && lhs.atLeast == rhs.atLeast
+            && lhs.limit == rhs.limit
     }
 }
 
@@ -6234,6 +6414,7 @@ extension CallCountsRequest: WireStruct {
         message.actor = arena.bytes(self.actor)
         message.after = arena.bytes(self.after)
         message.at_least = self.atLeast.rawValue
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__CallCountsRequest>) throws(WireError) {
@@ -6244,7 +6425,8 @@ extension CallCountsRequest: WireStruct {
             until: Timestamp(milliseconds: raw.until_ms),
             actor: try raw.actor.identifier("actor"),
             after: try raw.after.text("after"),
-            atLeast: Revision(raw.at_least)
+            atLeast: Revision(raw.at_least),
+            limit: raw.limit
         )
     }
 }
@@ -6853,6 +7035,10 @@ package struct MetricsRequest: Hashable, Sendable {
     package var from: Timestamp?
     /// The end of that period, exclusive; by default now.
     package var to: Timestamp?
+    /// The maximum number of flags in the response.
+    ///
+    /// 0 = as many as fit.
+    package var limit: UInt32
 
     package init(
         environment: EnvironmentID,
@@ -6860,7 +7046,8 @@ package struct MetricsRequest: Hashable, Sendable {
         atLeast: Revision = .zero,
         after: String = "",
         from: Timestamp? = nil,
-        to: Timestamp? = nil
+        to: Timestamp? = nil,
+        limit: UInt32 = 0
     ) {
         self.environment = environment
         self.flag = flag
@@ -6868,13 +7055,14 @@ package struct MetricsRequest: Hashable, Sendable {
         self.after = after
         self.from = from
         self.to = to
+        self.limit = limit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.environment == rhs.environment && lhs.flag.isSame(as: rhs.flag)
             && lhs.atLeast == rhs.atLeast && lhs.after.isSame(as: rhs.after) && lhs.from == rhs.from
-            && lhs.to == rhs.to
+            && lhs.to == rhs.to && lhs.limit == rhs.limit
     }
 }
 
@@ -6896,6 +7084,7 @@ extension MetricsRequest: WireStruct {
             message.end_case = BANDERA__V1__METRICS_REQUEST__END_TO_MS
             message.to_ms = to.milliseconds
         }
+        message.limit = self.limit
     }
 
     init(_ message: UnsafePointer<Bandera__V1__MetricsRequest>) throws(WireError) {
@@ -6908,7 +7097,8 @@ extension MetricsRequest: WireStruct {
             from: raw.start_case == BANDERA__V1__METRICS_REQUEST__START_FROM_MS
                 ? Timestamp(milliseconds: raw.from_ms) : nil,
             to: raw.end_case == BANDERA__V1__METRICS_REQUEST__END_TO_MS
-                ? Timestamp(milliseconds: raw.to_ms) : nil
+                ? Timestamp(milliseconds: raw.to_ms) : nil,
+            limit: raw.limit
         )
     }
 }
@@ -7196,6 +7386,22 @@ extension ScheduleEdge: WireEnum {
         switch self {
         case .start: BANDERA__V1__SCHEDULE_EDGE__SCHEDULE_EDGE_START
         case .end: BANDERA__V1__SCHEDULE_EDGE__SCHEDULE_EDGE_END
+        }
+    }
+}
+
+extension FlagState: WireEnum {
+    var raw: Bandera__V1__FlagState {
+        switch self {
+        case .any: BANDERA__V1__FLAG_STATE__FLAG_STATE_ANY
+        case .draft: BANDERA__V1__FLAG_STATE__FLAG_STATE_DRAFT
+        case .notStarted: BANDERA__V1__FLAG_STATE__FLAG_STATE_NOT_STARTED
+        case .active: BANDERA__V1__FLAG_STATE__FLAG_STATE_ACTIVE
+        case .ended: BANDERA__V1__FLAG_STATE__FLAG_STATE_ENDED
+        case .paused: BANDERA__V1__FLAG_STATE__FLAG_STATE_PAUSED
+        case .completed: BANDERA__V1__FLAG_STATE__FLAG_STATE_COMPLETED
+        case .rolledBack: BANDERA__V1__FLAG_STATE__FLAG_STATE_ROLLED_BACK
+        case .archived: BANDERA__V1__FLAG_STATE__FLAG_STATE_ARCHIVED
         }
     }
 }

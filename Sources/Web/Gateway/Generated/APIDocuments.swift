@@ -73,6 +73,25 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "Alerts older than this one. 0 = from the newest on."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of alerts in the response. 0 = as many as fit."
+        },
+        {
+        "name": "flag",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only alerts about this flag."
         }
         ],
         "responses": {
@@ -187,6 +206,16 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of counts in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -1632,6 +1661,16 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "Only this flag. Empty = all flags, including archived ones."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of flags in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -2517,6 +2556,16 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "Experiments older than this one. 0 = from the newest on."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of experiments in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -2752,6 +2801,84 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "Flags after this one. Empty = from the first on."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of flags in the response. 0 = as many as fit."
+        },
+        {
+        "name": "search",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only flags with all these words in their key, name, description, owner or tags. Case and accents are ignored."
+        },
+        {
+        "name": "tag",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "array",
+        "items": {
+        "type": "string"
+        }
+        },
+        "description": "Only flags with all these tags."
+        },
+        {
+        "name": "owner",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only flags of this owner."
+        },
+        {
+        "name": "state",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string",
+        "enum": [
+        "any",
+        "draft",
+        "not_started",
+        "active",
+        "ended",
+        "paused",
+        "completed",
+        "rolled_back",
+        "archived"
+        ]
+        },
+        "description": "Only flags in this state."
+        },
+        {
+        "name": "plan",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only flags whose audience includes this plan."
+        },
+        {
+        "name": "region",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only flags whose audience includes this region."
         }
         ],
         "responses": {
@@ -5677,6 +5804,16 @@ enum APIDocuments {
         ],
         "format": "date-time"
         }
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of flags in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -5958,6 +6095,16 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "The ID of an open proposal whose effects on users the answer contains. 0 = none."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of proposals in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -6409,6 +6556,16 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "Releases older than this one. 0 = from the newest on."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of releases in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -6511,6 +6668,25 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "The number of days that all users must have had the same variation."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of flags in the response. 0 = as many as fit."
+        },
+        {
+        "name": "owner",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only flags of this owner."
         }
         ],
         "responses": {
@@ -6808,6 +6984,16 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "Flags after this one. Empty = from the first on."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of keys in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -6909,6 +7095,25 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "Only this one. Empty = all."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of segments in the response. 0 = as many as fit."
+        },
+        {
+        "name": "search",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only segments with all these words in their key or name. Case and accents are ignored."
         }
         ],
         "responses": {
@@ -7387,6 +7592,25 @@ enum APIDocuments {
         "type": "string"
         },
         "description": "Flags after this one. Empty = from the first on."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of flags in the response. 0 = as many as fit."
+        },
+        {
+        "name": "owner",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only flags of this owner."
         }
         ],
         "responses": {
@@ -8580,6 +8804,25 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "Alerts older than this one. 0 = from the newest on."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of alerts in the response. 0 = as many as fit."
+        },
+        {
+        "name": "flag",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "string"
+        },
+        "description": "Only alerts about this flag."
         }
         ],
         "responses": {
@@ -8801,6 +9044,16 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of counts in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -8934,6 +9187,16 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "As in `ChangeTerms`."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of change sets in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -10792,6 +11055,16 @@ enum APIDocuments {
         "minimum": 0
         },
         "description": "Answer once the node has applied this."
+        },
+        {
+        "name": "limit",
+        "in": "query",
+        "required": false,
+        "schema": {
+        "type": "integer",
+        "minimum": 0
+        },
+        "description": "The maximum number of proposals in the response. 0 = as many as fit."
         }
         ],
         "responses": {
@@ -14510,9 +14783,9 @@ enum APIDocuments {
             &quot;$BANDERA_WEB/api/v1/environments/acme/production/flags/crm_advanced_features?reason=first+half&quot;
         curl -H &quot;Authorization: Bearer $BANDERA_WEB_TOKEN&quot; -N $BANDERA_WEB/api/v1/environments/acme/production/events</pre>
         <h2>Alerts</h2>
-        <details><summary><b>GET</b> <code>/api/v1/alerts</code></summary><p>Alerts, newest first.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = of all that the caller may see.</td></tr><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Those that somebody has acknowledged too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Alerts older than this one. 0 = from the newest on.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/alerts</code></summary><p>Alerts, newest first.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = of all that the caller may see.</td></tr><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Those that somebody has acknowledged too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Alerts older than this one. 0 = from the newest on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of alerts in the response. 0 = as many as fit.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only alerts about this flag.</td></tr></table></details>
         <h2>Calls</h2>
-        <details><summary><b>GET</b> <code>/api/v1/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = calls that were about no organization.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = calls that were about no organization.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of counts in the response. 0 = as many as fit.</td></tr></table></details>
         <h2>Cluster</h2>
         <details><summary><b>GET</b> <code>/api/v1/cluster</code></summary><p>How the nodes are.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/nodes</code></summary><p>Adds a learner: it gets everything and votes on nothing.</p><table><tr><td><code>id</code></td><td>body, required</td><td>Never 0, and never one that was used before.</td></tr><tr><td><code>name</code></td><td>body, required</td><td>For people.</td></tr><tr><td><code>region</code></td><td>body, required</td><td>Where the node is.</td></tr><tr><td><code>zone</code></td><td>body, required</td><td>Where in the region.</td></tr><tr><td><code>peer_address</code></td><td>body, required</td><td>Where it takes nodes, as `host:port`.</td></tr><tr><td><code>client_address</code></td><td>body, required</td><td>Where it takes clients, as `host:port`.</td></tr><tr><td><code>priority</code></td><td>body</td><td>Who should rather lead: higher is tried first. 0 = no preference.</td></tr></table></details>
@@ -14530,7 +14803,7 @@ enum APIDocuments {
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>An environment with everything in it. Its history stays.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/acknowledgements</code></summary><p>Tell the node of an SDK&#x27;s stream that evaluations include a revision. See the SDK specification.</p><table><tr><td><code>stream</code></td><td>body, required</td><td></td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr><tr><td><code>delay_ms</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/apply</code></summary><p>Make the cluster match a YAML or JSON file, entirely or not at all.</p><table><tr><td><code>prune</code></td><td>query</td><td>Also archive flags and remove segments that are not in the file.</td></tr><tr><td><code>compare</code></td><td>query</td><td>Only list the differences, which needs no right to make them.</td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-references</code></summary><p>List the files and lines that contain flag keys.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only this flag. Empty = all flags, including archived ones.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-references</code></summary><p>List the files and lines that contain flag keys.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only this flag. Empty = all flags, including archived ones.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-scans</code></summary><p>List the scanned repositories with their latest commit.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Upload the code references of a repository. This replaces its earlier scan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>environment</code></td><td>body</td><td></td></tr><tr><td><code>repository</code></td><td>body</td><td>A name such as `shop` or `acme/shop`.</td></tr><tr><td><code>commit</code></td><td>body, required</td><td>The commit that was scanned.</td></tr><tr><td><code>keys_revision</code></td><td>body</td><td>The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload.</td></tr><tr><td><code>flags</code></td><td>body</td><td>The keys that were found.</td></tr><tr><td><code>uploaded_at</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the upload; the cluster sets it.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Remove the code references of a repository.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
@@ -14538,9 +14811,9 @@ enum APIDocuments {
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/evaluation</code></summary><p>Evaluates all flags of an environment for one context, for applications that have no rules.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>from</code></td><td>query</td><td>The revision or event that the client has everything up to.</td></tr><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>Bandera-Level</code></td><td>header</td><td>The evaluation level of an SDK, which acknowledges changes.</td></tr><tr><td><code>Bandera-SDK</code></td><td>header</td><td>Its name and version, such as `python/0.3.0`.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>from</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>Experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Includes those that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Experiments older than this one. 0 = from the newest on.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>Experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Includes those that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Experiments older than this one. 0 = from the newest on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of experiments in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/export</code></summary><p>The flags and segments of an environment as a file.</p><table><tr><td><code>format</code></td><td>query</td><td>The default is `json`.</td></tr><tr><td><code>all</code></td><td>query</td><td>The whole organization: all environments, plans and companies.</td></tr><tr><td><code>flags</code></td><td>query</td><td>Only these flags, separated by commas, with all that they need.</td></tr><tr><td><code>compiled</code></td><td>query</td><td>Add the compiled regular expressions.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>The flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>The flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only flags with all these words in their key, name, description, owner or tags. Case and accents are ignored.</td></tr><tr><td><code>tag</code></td><td>query</td><td>Only flags with all these tags.</td></tr><tr><td><code>owner</code></td><td>query</td><td>Only flags of this owner.</td></tr><tr><td><code>state</code></td><td>query</td><td>Only flags in this state.</td></tr><tr><td><code>plan</code></td><td>query</td><td>Only flags whose audience includes this plan.</td></tr><tr><td><code>region</code></td><td>query</td><td>Only flags whose audience includes this region.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>What the team expects, for people.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td></td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td></td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr><tr><td><code>window_seconds</code></td><td>body</td><td>The conversion window: the goal counts for so long after a unit&#x27;s first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment/stop</code></summary><p>Stop the experiment of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>winner</code></td><td>body</td><td>The variation that the whole audience gets. Empty = the flag returns to its state before the experiment.</td></tr></table></details>
@@ -14559,22 +14832,22 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release-plans/{name}</code></summary><p>The steps that a release plan has for one flag. Send `plan` to start the release.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release/wait</code></summary><p>Waits until a release reaches a state. Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.</p><table><tr><td><code>for</code></td><td>query</td><td>The state to wait for; `completed` by default.</td></tr><tr><td><code>release</code></td><td>query</td><td>The revision that started or proposed the release. 0 = the latest release of the flag.</td></tr><tr><td><code>timeout</code></td><td>query</td><td>How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/restore</code></summary><p>Restore a flag to what it was at a revision, also an archived one.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/observations</code></summary><p>Report the events of many units. The cluster counts a batch that is repeated with the same id once.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>units</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/proposals</code></summary><p>Changes that wait for approvals, and earlier ones, newest first.</p><table><tr><td><code>include_finished</code></td><td>query</td><td>Those that were made or rejected too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Proposals older than this one. 0 = from the newest on.</td></tr><tr><td><code>effects_of</code></td><td>query</td><td>The ID of an open proposal whose effects on users the answer contains. 0 = none.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/proposals</code></summary><p>Changes that wait for approvals, and earlier ones, newest first.</p><table><tr><td><code>include_finished</code></td><td>query</td><td>Those that were made or rejected too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Proposals older than this one. 0 = from the newest on.</td></tr><tr><td><code>effects_of</code></td><td>query</td><td>The ID of an open proposal whose effects on users the answer contains. 0 = none.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of proposals in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/comments</code></summary><p>Comment on a proposal.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>body</code></td><td>body, required</td><td>The text of the comment.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/decision</code></summary><p></p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>approve</code></td><td>body, required</td><td>Whether it is approved or rejected.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/publications</code></summary><p>Get addresses of the environment&#x27;s rules and values that caches may keep. They need no token, and end with the one that asks for them.</p></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/releases</code></summary><p>Releases, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that ended too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Releases older than this one. 0 = from the newest on.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/removal-list</code></summary><p>List stale flags with the value to keep in the code, or the reasons not to remove them yet.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>days</code></td><td>query</td><td>The number of days that all users must have had the same variation.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/releases</code></summary><p>Releases, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that ended too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Releases older than this one. 0 = from the newest on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of releases in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/removal-list</code></summary><p>List stale flags with the value to keep in the code, or the reasons not to remove them yet.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>days</code></td><td>query</td><td>The number of days that all users must have had the same variation.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr><tr><td><code>owner</code></td><td>query</td><td>Only flags of this owner.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/reports</code></summary><p>Report the usage and the observations that an SDK has added up. See the SDK specification.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>dropped</code></td><td>body</td><td></td></tr><tr><td><code>usage</code></td><td>body</td><td></td></tr><tr><td><code>users</code></td><td>body</td><td></td></tr><tr><td><code>observations</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/rules</code></summary><p>All flags and segments of an environment at one revision, for whoever evaluates by itself.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>As it was at this revision. 0 = now.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/scan-keys</code></summary><p>List the flag keys that a code scan searches for, including those of archived flags.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments</code></summary><p>The segments of an environment, sorted by key.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Segments after this one. Empty = from the first on.</td></tr><tr><td><code>key</code></td><td>query</td><td>Only this one. Empty = all.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/scan-keys</code></summary><p>List the flag keys that a code scan searches for, including those of archived flags.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of keys in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments</code></summary><p>The segments of an environment, sorted by key.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Segments after this one. Empty = from the first on.</td></tr><tr><td><code>key</code></td><td>query</td><td>Only this one. Empty = all.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of segments in the response. 0 = as many as fit.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only segments with all these words in their key or name. Case and accents are ignored.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>The segments of an environment, sorted by key.</p></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Create or change a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td></td></tr><tr><td><code>description</code></td><td>body</td><td></td></tr><tr><td><code>attribute</code></td><td>body</td><td></td></tr><tr><td><code>included</code></td><td>body</td><td></td></tr><tr><td><code>excluded</code></td><td>body</td><td></td></tr><tr><td><code>rules</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Remove a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/stale-flags</code></summary><p>Flags that have probably done their work, sorted by key.</p><table><tr><td><code>days</code></td><td>query</td><td>For how many days a flag must have given everybody the same.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/stale-flags</code></summary><p>Flags that have probably done their work, sorted by key.</p><table><tr><td><code>days</code></td><td>query</td><td>For how many days a flag must have given everybody the same.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr><tr><td><code>owner</code></td><td>query</td><td>Only flags of this owner.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>What was used when.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>from</code></td><td>query</td><td>Inclusive.</td></tr><tr><td><code>to</code></td><td>query</td><td>Exclusive.</td></tr><tr><td><code>resolution</code></td><td>query</td><td></td></tr><tr><td><code>dimension</code></td><td>query</td><td></td></tr><tr><td><code>value</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Report the usage of one user. The cluster counts a report that is repeated with the same id once.</p><table><tr><td><code>Bandera-Context-Signature</code></td><td>header</td><td>The same as the member signature.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>flags</code></td><td>body</td><td></td></tr><tr><td><code>events</code></td><td>body</td><td></td></tr></table></details>
         <h2>History</h2>
@@ -14588,10 +14861,10 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}</code></summary><p>An organization with everything that it has, its history too.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/accounts</code></summary><p>The invitation and the kinds of credentials of each member.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/alerts</code></summary><p>Alerts, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Those that somebody has acknowledged too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Alerts older than this one. 0 = from the newest on.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/alerts</code></summary><p>Alerts, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Those that somebody has acknowledged too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Alerts older than this one. 0 = from the newest on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of alerts in the response. 0 = as many as fit.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only alerts about this flag.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/alerts/{id}/acknowledge</code></summary><p>Acknowledge an alert.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/change-sets</code></summary><p>Change sets that are proposed or scheduled, and earlier ones, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only sets that change this environment, without the organization. Empty = all that the caller may see.</td></tr><tr><td><code>scheduled</code></td><td>query</td><td>Only sets that have a time.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that were applied, were cancelled or failed too.</td></tr><tr><td><code>id</code></td><td>query</td><td>Only this set, and its plan if it still waits. 0 = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Sets older than this one. 0 = from the newest on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>listed</code></td><td>query</td><td>As in `ChangeTerms`.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of counts in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/change-sets</code></summary><p>Change sets that are proposed or scheduled, and earlier ones, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only sets that change this environment, without the organization. Empty = all that the caller may see.</td></tr><tr><td><code>scheduled</code></td><td>query</td><td>Only sets that have a time.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that were applied, were cancelled or failed too.</td></tr><tr><td><code>id</code></td><td>query</td><td>Only this set, and its plan if it still waits. 0 = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Sets older than this one. 0 = from the newest on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>listed</code></td><td>query</td><td>As in `ChangeTerms`.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of change sets in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets</code></summary><p>Make, propose or schedule a list of changes, entirely or not at all.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr><tr><td><code>changes</code></td><td>body, required</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td></td></tr><tr><td><code>dry_run</code></td><td>body</td><td></td></tr><tr><td><code>proposal</code></td><td>body</td><td></td></tr><tr><td><code>at</code></td><td>body</td><td></td></tr><tr><td><code>digest</code></td><td>body</td><td></td></tr><tr><td><code>listed</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/change-sets/{id}</code></summary><p>A change set, and its plan if it still waits.</p><table><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets/{id}/cancel</code></summary><p>Cancel a change set that is scheduled or proposed.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
@@ -14608,7 +14881,7 @@ enum APIDocuments {
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/erasures</code></summary><p>The name of a former member, in all that is recorded.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>name</code></td><td>body, required</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/history</code></summary><p>Rows of history exactly as they are recorded and chained.</p><table><tr><td><code>environment</code></td><td>query</td><td>Empty = all, and what belongs to none.</td></tr><tr><td><code>kind</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>subject</code></td><td>query</td><td>The key or id of one thing; empty means all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Rows after this one.</td></tr><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only what this actor did: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive. 0 = from the first on.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive. 0 = to the last.</td></tr><tr><td><code>newest_first</code></td><td>query</td><td>Start with the newest row. To continue, set `before` to the id of the last row of the answer.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this one. 0 = up to the newest.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/history/verification</code></summary><p>Checks the chain in this node&#x27;s own records.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>through</code></td><td>query</td><td>All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/inbox</code></summary><p>The proposals of all environments that the caller can approve, oldest first.</p><table><tr><td><code>after</code></td><td>query</td><td>Proposals newer than this one. 0 = from the oldest on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/inbox</code></summary><p>The proposals of all environments that the caller can approve, oldest first.</p><table><tr><td><code>after</code></td><td>query</td><td>Proposals newer than this one. 0 = from the oldest on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of proposals in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/members</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Organizations with what belongs to them.</p></details>
         <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Create or change a member.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>organization</code></td><td>body</td><td>Where it belongs.</td></tr><tr><td><code>name</code></td><td>body</td><td>Unique within the organization, 1-128 of `a-z A-Z 0-9 . _ - @`.</td></tr><tr><td><code>role</code></td><td>body, required</td><td>What it may do; not `superAdmin`, nor an SDK&#x27;s.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now.</td></tr><tr><td><code>environment_roles</code></td><td>body</td><td>Environments in which it has another role, sorted.</td></tr></table></details>

@@ -80,7 +80,10 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("flags")],
         body: .none,
-        names: ["environment", "include_archived", "at_least", "linearizable", "after"]
+        names: [
+            "environment", "include_archived", "at_least", "linearizable", "after", "limit",
+            "search", "tag", "owner", "state", "plan", "region",
+        ]
     ) { reader throws(FlagsError) in
         .read(
             ListFlagsRequest(
@@ -88,7 +91,14 @@ extension APIRoute {
                 includeArchived: try reader.bool("include_archived", default: false),
                 atLeast: try reader.revision("at_least"),
                 isLinearizable: try reader.bool("linearizable", default: false),
-                after: try reader.text("after", default: "")
+                after: try reader.text("after", default: ""),
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: ""),
+                tags: try reader.texts("tag"),
+                owner: try reader.text("owner", default: ""),
+                state: try reader.choiceIfAny("state") ?? .any,
+                plan: try reader.text("plan", default: ""),
+                region: try reader.text("region", default: "")
             ),
             MethodCall.listFlags
         )
@@ -167,14 +177,16 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("segments")],
         body: .none,
-        names: ["environment", "at_least", "after", "key"]
+        names: ["environment", "at_least", "after", "key", "limit", "search"]
     ) { reader throws(FlagsError) in
         .read(
             SegmentsRequest(
                 environment: try reader.environment("environment"),
                 atLeast: try reader.revision("at_least"),
                 after: try reader.text("after", default: ""),
-                key: try reader.text("key", default: "")
+                key: try reader.text("key", default: ""),
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.segments
         )
@@ -191,7 +203,9 @@ extension APIRoute {
                 environment: try reader.environment("environment"),
                 atLeast: try reader.revision("at_least"),
                 after: try reader.text("after", default: ""),
-                key: try reader.text("key", default: "")
+                key: try reader.text("key", default: ""),
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.segments,
             only: "segments",
@@ -219,14 +233,16 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("stale-flags")],
         body: .none,
-        names: ["environment", "days", "at_least", "after"]
+        names: ["environment", "days", "at_least", "after", "limit", "owner"]
     ) { reader throws(FlagsError) in
         .read(
             StaleFlagsRequest(
                 environment: try reader.environment("environment"),
                 days: try reader.whole("days"),
                 atLeast: try reader.revision("at_least"),
-                after: try reader.text("after", default: "")
+                after: try reader.text("after", default: ""),
+                limit: try reader.whole("limit", default: 0),
+                owner: try reader.text("owner", default: "")
             ),
             MethodCall.staleFlags
         )
@@ -236,13 +252,14 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("scan-keys")],
         body: .none,
-        names: ["environment", "at_least", "after"]
+        names: ["environment", "at_least", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             ScanKeysRequest(
                 environment: try reader.environment("environment"),
                 atLeast: try reader.revision("at_least"),
-                after: try reader.text("after", default: "")
+                after: try reader.text("after", default: ""),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.scanKeys
         )
@@ -267,14 +284,15 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("code-references")],
         body: .none,
-        names: ["environment", "at_least", "after", "flag"]
+        names: ["environment", "at_least", "after", "flag", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             CodeReferencesRequest(
                 environment: try reader.environment("environment"),
                 atLeast: try reader.revision("at_least"),
                 after: try reader.text("after", default: ""),
-                flag: try reader.text("flag", default: "")
+                flag: try reader.text("flag", default: ""),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.codeReferences
         )
@@ -284,14 +302,16 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("removal-list")],
         body: .none,
-        names: ["environment", "at_least", "after", "days"]
+        names: ["environment", "at_least", "after", "days", "limit", "owner"]
     ) { reader throws(FlagsError) in
         .read(
             RemovalListRequest(
                 environment: try reader.environment("environment"),
                 atLeast: try reader.revision("at_least"),
                 after: try reader.text("after", default: ""),
-                days: try reader.whole("days")
+                days: try reader.whole("days"),
+                limit: try reader.whole("limit", default: 0),
+                owner: try reader.text("owner", default: "")
             ),
             MethodCall.removalList
         )
@@ -359,7 +379,7 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("calls")],
         body: .none,
-        names: ["organization", "since", "until", "actor", "after", "at_least"]
+        names: ["organization", "since", "until", "actor", "after", "at_least", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             CallCountsRequest(
@@ -368,7 +388,8 @@ extension APIRoute {
                 until: try reader.moment("until"),
                 actor: try reader.text("actor", default: ""),
                 after: try reader.text("after", default: ""),
-                atLeast: try reader.revision("at_least")
+                atLeast: try reader.revision("at_least"),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.callCounts
         )
@@ -378,7 +399,7 @@ extension APIRoute {
         .get,
         [.word("calls")],
         body: .none,
-        names: ["organization", "since", "until", "actor", "after", "at_least"]
+        names: ["organization", "since", "until", "actor", "after", "at_least", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             CallCountsRequest(
@@ -387,7 +408,8 @@ extension APIRoute {
                 until: try reader.moment("until"),
                 actor: try reader.text("actor", default: ""),
                 after: try reader.text("after", default: ""),
-                atLeast: try reader.revision("at_least")
+                atLeast: try reader.revision("at_least"),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.callCounts
         )
@@ -464,7 +486,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: false,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "organizations"
@@ -483,7 +507,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: false,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "organizations",
@@ -503,7 +529,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: false,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "environments"
@@ -522,7 +550,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: false,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "plans"
@@ -541,7 +571,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: false,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "plans",
@@ -561,7 +593,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: try !reader.bool("without_companies", default: false),
                 wantsAccess: false,
-                company: try reader.text("id", default: "")
+                company: try reader.text("id", default: ""),
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "companies",
@@ -581,7 +615,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: true,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "members",
@@ -601,7 +637,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: true,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "tokens",
@@ -621,7 +659,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: try !reader.bool("without_companies", default: false),
                 wantsAccess: false,
-                company: try reader.text("id", default: "")
+                company: try reader.text("id", default: ""),
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "companies"
@@ -640,7 +680,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: true,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "members"
@@ -659,7 +701,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: true,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "tokens"
@@ -678,7 +722,9 @@ extension APIRoute {
                 companiesAfter: try reader.text("companies_after", default: ""),
                 wantsCompanies: false,
                 wantsAccess: true,
-                company: ""
+                company: "",
+                limit: try reader.whole("limit", default: 0),
+                search: try reader.text("search", default: "")
             ),
             MethodCall.tenancy,
             only: "tokens"
@@ -698,7 +744,7 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("releases")],
         body: .none,
-        names: ["environment", "flag", "include_finished", "at_least", "after"]
+        names: ["environment", "flag", "include_finished", "at_least", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             ReleasesRequest(
@@ -706,7 +752,8 @@ extension APIRoute {
                 flag: try reader.text("flag", default: ""),
                 includeFinished: try reader.bool("include_finished", default: false),
                 atLeast: try reader.revision("at_least"),
-                after: try reader.revision("after")
+                after: try reader.revision("after"),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.releases
         )
@@ -737,7 +784,7 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("experiments")],
         body: .none,
-        names: ["environment", "flag", "include_finished", "at_least", "after"]
+        names: ["environment", "flag", "include_finished", "at_least", "after", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             ExperimentsRequest(
@@ -745,7 +792,8 @@ extension APIRoute {
                 flag: try reader.text("flag", default: ""),
                 includeFinished: try reader.bool("include_finished", default: false),
                 atLeast: try reader.revision("at_least"),
-                after: try reader.revision("after")
+                after: try reader.revision("after"),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.experiments
         )
@@ -755,7 +803,7 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("proposals")],
         body: .none,
-        names: ["environment", "include_finished", "at_least", "after", "effects_of"]
+        names: ["environment", "include_finished", "at_least", "after", "effects_of", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             ProposalsRequest(
@@ -763,7 +811,8 @@ extension APIRoute {
                 includeFinished: try reader.bool("include_finished", default: false),
                 atLeast: try reader.revision("at_least"),
                 after: try reader.revision("after"),
-                effectsOf: try reader.revision("effects_of")
+                effectsOf: try reader.revision("effects_of"),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.proposals
         )
@@ -773,7 +822,10 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("alerts")],
         body: .none,
-        names: ["organization", "environment", "include_acknowledged", "at_least", "after"]
+        names: [
+            "organization", "environment", "include_acknowledged", "at_least", "after", "limit",
+            "flag",
+        ]
     ) { reader throws(FlagsError) in
         .read(
             AlertsRequest(
@@ -781,7 +833,9 @@ extension APIRoute {
                 environment: try reader.text("environment", default: ""),
                 includeAcknowledged: try reader.bool("include_acknowledged", default: false),
                 atLeast: try reader.revision("at_least"),
-                after: try reader.revision("after")
+                after: try reader.revision("after"),
+                limit: try reader.whole("limit", default: 0),
+                flag: try reader.text("flag", default: "")
             ),
             MethodCall.alerts
         )
@@ -791,7 +845,10 @@ extension APIRoute {
         .get,
         [.word("alerts")],
         body: .none,
-        names: ["organization", "environment", "include_acknowledged", "at_least", "after"]
+        names: [
+            "organization", "environment", "include_acknowledged", "at_least", "after", "limit",
+            "flag",
+        ]
     ) { reader throws(FlagsError) in
         .read(
             AlertsRequest(
@@ -799,7 +856,9 @@ extension APIRoute {
                 environment: try reader.text("environment", default: ""),
                 includeAcknowledged: try reader.bool("include_acknowledged", default: false),
                 atLeast: try reader.revision("at_least"),
-                after: try reader.revision("after")
+                after: try reader.revision("after"),
+                limit: try reader.whole("limit", default: 0),
+                flag: try reader.text("flag", default: "")
             ),
             MethodCall.alerts
         )
@@ -832,7 +891,7 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("metrics")],
         body: .none,
-        names: ["environment", "flag", "at_least", "after", "from", "to"]
+        names: ["environment", "flag", "at_least", "after", "from", "to", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             MetricsRequest(
@@ -841,7 +900,8 @@ extension APIRoute {
                 atLeast: try reader.revision("at_least"),
                 after: try reader.text("after", default: ""),
                 from: try reader.momentIfAny("from"),
-                to: try reader.momentIfAny("to")
+                to: try reader.momentIfAny("to"),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.metrics
         )
@@ -887,7 +947,7 @@ extension APIRoute {
         body: .none,
         names: [
             "organization", "environment", "scheduled", "include_finished", "id", "after",
-            "at_least", "listed",
+            "at_least", "listed", "limit",
         ]
     ) { reader throws(FlagsError) in
         .read(
@@ -899,7 +959,8 @@ extension APIRoute {
                 id: try reader.revision("id"),
                 after: try reader.revision("after"),
                 atLeast: try reader.revision("at_least"),
-                listed: try reader.whole("listed", default: 0)
+                listed: try reader.whole("listed", default: 0),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.changeSets
         )
@@ -909,13 +970,14 @@ extension APIRoute {
         .get,
         [.word("organizations"), .name("organization"), .word("inbox")],
         body: .none,
-        names: ["organization", "after", "at_least"]
+        names: ["organization", "after", "at_least", "limit"]
     ) { reader throws(FlagsError) in
         .read(
             InboxRequest(
                 organization: try reader.text("organization"),
                 after: try reader.revision("after"),
-                atLeast: try reader.revision("at_least")
+                atLeast: try reader.revision("at_least"),
+                limit: try reader.whole("limit", default: 0)
             ),
             MethodCall.inbox
         )

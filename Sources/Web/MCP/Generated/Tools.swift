@@ -16,7 +16,7 @@ extension Tool {
             switches: ["linearizable"],
             place: "key",
             listing:
-                #"{"name":"list_flags","description":"List the flags of an environment, with a summary of each.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"include_archived":{"type":"boolean","description":"Whether archived flags are listed too"},"after":{"type":"string","description":"Flags after this one"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_flags","description":"List the flags of an environment, with a summary of each.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"include_archived":{"type":"boolean","description":"Whether archived flags are listed too"},"after":{"type":"string","description":"Flags after this one"},"limit":{"type":"integer","description":"The maximum number of flags in the response"},"search":{"type":"string","description":"Only flags with all these words in their key, name, description, owner or tags"},"tag":{"type":"array","items":{"type":"string"},"description":"Only flags with all these tags"},"owner":{"type":"string","description":"Only flags of this owner"},"state":{"type":"string","enum":["any","draft","not_started","active","ended","paused","completed","rolled_back","archived"],"description":"Only flags in this state"},"plan":{"type":"string","description":"Only flags whose audience includes this plan"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",
@@ -40,7 +40,7 @@ extension Tool {
             switches: [],
             place: "key",
             listing:
-                #"{"name":"list_segments","description":"List the segments (groups of users) that rules can refer to.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Segments after this one"},"key":{"type":"string","description":"Only this one"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_segments","description":"List the segments (groups of users) that rules can refer to.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Segments after this one"},"key":{"type":"string","description":"Only this one"},"limit":{"type":"integer","description":"The maximum number of segments in the response"},"search":{"type":"string","description":"Only segments with all these words in their key or name"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",
@@ -48,7 +48,7 @@ extension Tool {
             switches: [],
             place: "key",
             listing:
-                #"{"name":"list_code_references","description":"List the files and lines that use flags, as of the last scan.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Flags after this one"},"flag":{"type":"string","description":"Only this flag"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_code_references","description":"List the files and lines that use flags, as of the last scan.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Flags after this one"},"flag":{"type":"string","description":"Only this flag"},"limit":{"type":"integer","description":"The maximum number of flags in the response"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",
@@ -56,7 +56,7 @@ extension Tool {
             switches: [],
             place: "key",
             listing:
-                #"{"name":"list_stale_flags","description":"List stale flags with the value to keep in the code, or what blocks their removal.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Flags after this one"},"days":{"type":"integer","description":"The number of days that all users must have had the same variation"}},"required":["environment","days"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_stale_flags","description":"List stale flags with the value to keep in the code, or what blocks their removal.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Flags after this one"},"days":{"type":"integer","description":"The number of days that all users must have had the same variation"},"limit":{"type":"integer","description":"The maximum number of flags in the response"},"owner":{"type":"string","description":"Only flags of this owner"}},"required":["environment","days"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",
@@ -80,7 +80,7 @@ extension Tool {
             switches: [],
             place: "id",
             listing:
-                #"{"name":"list_releases","description":"List gradual releases and their progress.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string","description":"Empty = of all flags"},"include_finished":{"type":"boolean","description":"Those that ended too"},"after":{"type":"integer","description":"Releases older than this one"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_releases","description":"List gradual releases and their progress.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string","description":"Empty = of all flags"},"include_finished":{"type":"boolean","description":"Those that ended too"},"after":{"type":"integer","description":"Releases older than this one"},"limit":{"type":"integer","description":"The maximum number of releases in the response"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",
@@ -88,7 +88,7 @@ extension Tool {
             switches: [],
             place: "id",
             listing:
-                #"{"name":"list_experiments","description":"List experiments and guarded releases with their results.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string","description":"Empty = of all flags"},"include_finished":{"type":"boolean","description":"Includes those that have stopped"},"after":{"type":"integer","description":"Experiments older than this one"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_experiments","description":"List experiments and guarded releases with their results.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string","description":"Empty = of all flags"},"include_finished":{"type":"boolean","description":"Includes those that have stopped"},"after":{"type":"integer","description":"Experiments older than this one"},"limit":{"type":"integer","description":"The maximum number of experiments in the response"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",
@@ -96,7 +96,7 @@ extension Tool {
             switches: [],
             place: "id",
             listing:
-                #"{"name":"list_proposals","description":"List changes that wait for a person's approval.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"include_finished":{"type":"boolean","description":"Those that were made or rejected too"},"after":{"type":"integer","description":"Proposals older than this one"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_proposals","description":"List changes that wait for a person's approval.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"include_finished":{"type":"boolean","description":"Those that were made or rejected too"},"after":{"type":"integer","description":"Proposals older than this one"},"limit":{"type":"integer","description":"The maximum number of proposals in the response"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",
@@ -104,7 +104,7 @@ extension Tool {
             switches: [],
             place: "flag",
             listing:
-                #"{"name":"get_metrics","description":"Get usage, errors, latency and adoption by flag and variation; with from, also in a period.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string","description":"Empty = all that were ever used"},"after":{"type":"string","description":"Flags after this one"},"from":{"type":["string","null"],"format":"date-time"},"to":{"type":["string","null"],"format":"date-time"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"get_metrics","description":"Get usage, errors, latency and adoption by flag and variation; with from, also in a period.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"flag":{"type":"string","description":"Empty = all that were ever used"},"after":{"type":"string","description":"Flags after this one"},"from":{"type":["string","null"],"format":"date-time"},"to":{"type":["string","null"],"format":"date-time"},"limit":{"type":"integer","description":"The maximum number of flags in the response"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "POST",

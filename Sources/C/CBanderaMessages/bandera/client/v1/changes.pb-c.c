@@ -1524,7 +1524,7 @@ const ProtobufCMessageDescriptor bandera__v1__export_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__export_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__compare_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__compare_request__field_descriptors[6] =
 {
   {
     "environment",
@@ -1586,18 +1586,31 @@ static const ProtobufCFieldDescriptor bandera__v1__compare_request__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CompareRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__compare_request__field_indices_by_name[] = {
   3,   /* field[3] = after */
   4,   /* field[4] = at_least */
   0,   /* field[0] = environment */
   2,   /* field[2] = flags */
+  5,   /* field[5] = limit */
   1,   /* field[1] = other */
 };
 static const ProtobufCIntRange bandera__v1__compare_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__compare_request__descriptor =
 {
@@ -1607,7 +1620,7 @@ const ProtobufCMessageDescriptor bandera__v1__compare_request__descriptor =
   "Bandera__V1__CompareRequest",
   "bandera.v1",
   sizeof(Bandera__V1__CompareRequest),
-  5,
+  6,
   bandera__v1__compare_request__field_descriptors,
   bandera__v1__compare_request__field_indices_by_name,
   1,  bandera__v1__compare_request__number_ranges,
@@ -1678,7 +1691,7 @@ const ProtobufCMessageDescriptor bandera__v1__compare_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__compare_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__change_sets_request__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__change_sets_request__field_descriptors[9] =
 {
   {
     "organization",
@@ -1776,6 +1789,18 @@ static const ProtobufCFieldDescriptor bandera__v1__change_sets_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSetsRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__change_sets_request__field_indices_by_name[] = {
   5,   /* field[5] = after */
@@ -1783,6 +1808,7 @@ static const unsigned bandera__v1__change_sets_request__field_indices_by_name[] 
   1,   /* field[1] = environment */
   4,   /* field[4] = id */
   3,   /* field[3] = include_finished */
+  8,   /* field[8] = limit */
   7,   /* field[7] = listed */
   0,   /* field[0] = organization */
   2,   /* field[2] = scheduled */
@@ -1790,7 +1816,7 @@ static const unsigned bandera__v1__change_sets_request__field_indices_by_name[] 
 static const ProtobufCIntRange bandera__v1__change_sets_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__change_sets_request__descriptor =
 {
@@ -1800,7 +1826,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_sets_request__descriptor =
   "Bandera__V1__ChangeSetsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__ChangeSetsRequest),
-  8,
+  9,
   bandera__v1__change_sets_request__field_descriptors,
   bandera__v1__change_sets_request__field_indices_by_name,
   1,  bandera__v1__change_sets_request__number_ranges,
@@ -1897,7 +1923,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_sets_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_sets_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__inbox_request__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__inbox_request__field_descriptors[4] =
 {
   {
     "organization",
@@ -1935,16 +1961,29 @@ static const ProtobufCFieldDescriptor bandera__v1__inbox_request__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__InboxRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__inbox_request__field_indices_by_name[] = {
   1,   /* field[1] = after */
   2,   /* field[2] = at_least */
+  3,   /* field[3] = limit */
   0,   /* field[0] = organization */
 };
 static const ProtobufCIntRange bandera__v1__inbox_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__inbox_request__descriptor =
 {
@@ -1954,7 +1993,7 @@ const ProtobufCMessageDescriptor bandera__v1__inbox_request__descriptor =
   "Bandera__V1__InboxRequest",
   "bandera.v1",
   sizeof(Bandera__V1__InboxRequest),
-  3,
+  4,
   bandera__v1__inbox_request__field_descriptors,
   bandera__v1__inbox_request__field_indices_by_name,
   1,  bandera__v1__inbox_request__number_ranges,

@@ -10731,7 +10731,7 @@ const ProtobufCMessageDescriptor bandera__v1__get_flag_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__get_flag_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__list_flags_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__list_flags_request__field_descriptors[12] =
 {
   {
     "environment",
@@ -10793,18 +10793,109 @@ static const ProtobufCFieldDescriptor bandera__v1__list_flags_request__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ListFlagsRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "search",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ListFlagsRequest, search),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "tags",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__ListFlagsRequest, n_tags),
+    offsetof(Bandera__V1__ListFlagsRequest, tags),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "owner",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ListFlagsRequest, owner),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "state",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ListFlagsRequest, state),
+    &bandera__v1__flag_state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "plan",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ListFlagsRequest, plan),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "region",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ListFlagsRequest, region),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__list_flags_request__field_indices_by_name[] = {
   4,   /* field[4] = after */
   2,   /* field[2] = at_least */
   0,   /* field[0] = environment */
   1,   /* field[1] = include_archived */
+  5,   /* field[5] = limit */
   3,   /* field[3] = linearizable */
+  8,   /* field[8] = owner */
+  10,   /* field[10] = plan */
+  11,   /* field[11] = region */
+  6,   /* field[6] = search */
+  9,   /* field[9] = state */
+  7,   /* field[7] = tags */
 };
 static const ProtobufCIntRange bandera__v1__list_flags_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor bandera__v1__list_flags_request__descriptor =
 {
@@ -10814,7 +10905,7 @@ const ProtobufCMessageDescriptor bandera__v1__list_flags_request__descriptor =
   "Bandera__V1__ListFlagsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__ListFlagsRequest),
-  5,
+  12,
   bandera__v1__list_flags_request__field_descriptors,
   bandera__v1__list_flags_request__field_indices_by_name,
   1,  bandera__v1__list_flags_request__number_ranges,
@@ -14676,7 +14767,7 @@ const ProtobufCMessageDescriptor bandera__v1__topology_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__topology_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_request__field_descriptors[7] =
 {
   {
     "organization",
@@ -14738,18 +14829,44 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_request__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__TenancyRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "search",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__TenancyRequest, search),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__tenancy_request__field_indices_by_name[] = {
   3,   /* field[3] = access */
   1,   /* field[1] = companies_after */
   4,   /* field[4] = company */
+  5,   /* field[5] = limit */
   0,   /* field[0] = organization */
+  6,   /* field[6] = search */
   2,   /* field[2] = without_companies */
 };
 static const ProtobufCIntRange bandera__v1__tenancy_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_request__descriptor =
 {
@@ -14759,7 +14876,7 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_request__descriptor =
   "Bandera__V1__TenancyRequest",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyRequest),
-  5,
+  7,
   bandera__v1__tenancy_request__field_descriptors,
   bandera__v1__tenancy_request__field_indices_by_name,
   1,  bandera__v1__tenancy_request__number_ranges,
@@ -15164,7 +15281,7 @@ const ProtobufCMessageDescriptor bandera__v1__sign_in_link_response__descriptor 
   (ProtobufCMessageInit) bandera__v1__sign_in_link_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__segments_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__segments_request__field_descriptors[6] =
 {
   {
     "environment",
@@ -15214,17 +15331,43 @@ static const ProtobufCFieldDescriptor bandera__v1__segments_request__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SegmentsRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "search",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SegmentsRequest, search),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__segments_request__field_indices_by_name[] = {
   2,   /* field[2] = after */
   1,   /* field[1] = at_least */
   0,   /* field[0] = environment */
   3,   /* field[3] = key */
+  4,   /* field[4] = limit */
+  5,   /* field[5] = search */
 };
 static const ProtobufCIntRange bandera__v1__segments_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__segments_request__descriptor =
 {
@@ -15234,7 +15377,7 @@ const ProtobufCMessageDescriptor bandera__v1__segments_request__descriptor =
   "Bandera__V1__SegmentsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__SegmentsRequest),
-  4,
+  6,
   bandera__v1__segments_request__field_descriptors,
   bandera__v1__segments_request__field_indices_by_name,
   1,  bandera__v1__segments_request__number_ranges,
@@ -15433,7 +15576,7 @@ const ProtobufCMessageDescriptor bandera__v1__rules_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__rules_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__stale_flags_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__stale_flags_request__field_descriptors[6] =
 {
   {
     "environment",
@@ -15483,17 +15626,43 @@ static const ProtobufCFieldDescriptor bandera__v1__stale_flags_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__StaleFlagsRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "owner",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__StaleFlagsRequest, owner),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__stale_flags_request__field_indices_by_name[] = {
   3,   /* field[3] = after */
   2,   /* field[2] = at_least */
   1,   /* field[1] = days */
   0,   /* field[0] = environment */
+  4,   /* field[4] = limit */
+  5,   /* field[5] = owner */
 };
 static const ProtobufCIntRange bandera__v1__stale_flags_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__stale_flags_request__descriptor =
 {
@@ -15503,7 +15672,7 @@ const ProtobufCMessageDescriptor bandera__v1__stale_flags_request__descriptor =
   "Bandera__V1__StaleFlagsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__StaleFlagsRequest),
-  4,
+  6,
   bandera__v1__stale_flags_request__field_descriptors,
   bandera__v1__stale_flags_request__field_indices_by_name,
   1,  bandera__v1__stale_flags_request__number_ranges,
@@ -15574,7 +15743,7 @@ const ProtobufCMessageDescriptor bandera__v1__stale_flags_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__stale_flags_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__scan_keys_request__field_descriptors[3] =
+static const ProtobufCFieldDescriptor bandera__v1__scan_keys_request__field_descriptors[4] =
 {
   {
     "environment",
@@ -15612,16 +15781,29 @@ static const ProtobufCFieldDescriptor bandera__v1__scan_keys_request__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ScanKeysRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__scan_keys_request__field_indices_by_name[] = {
   2,   /* field[2] = after */
   1,   /* field[1] = at_least */
   0,   /* field[0] = environment */
+  3,   /* field[3] = limit */
 };
 static const ProtobufCIntRange bandera__v1__scan_keys_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor bandera__v1__scan_keys_request__descriptor =
 {
@@ -15631,7 +15813,7 @@ const ProtobufCMessageDescriptor bandera__v1__scan_keys_request__descriptor =
   "Bandera__V1__ScanKeysRequest",
   "bandera.v1",
   sizeof(Bandera__V1__ScanKeysRequest),
-  3,
+  4,
   bandera__v1__scan_keys_request__field_descriptors,
   bandera__v1__scan_keys_request__field_indices_by_name,
   1,  bandera__v1__scan_keys_request__number_ranges,
@@ -15804,7 +15986,7 @@ const ProtobufCMessageDescriptor bandera__v1__code_scans_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__code_scans_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__code_references_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__code_references_request__field_descriptors[5] =
 {
   {
     "environment",
@@ -15854,17 +16036,30 @@ static const ProtobufCFieldDescriptor bandera__v1__code_references_request__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CodeReferencesRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__code_references_request__field_indices_by_name[] = {
   2,   /* field[2] = after */
   1,   /* field[1] = at_least */
   0,   /* field[0] = environment */
   3,   /* field[3] = flag */
+  4,   /* field[4] = limit */
 };
 static const ProtobufCIntRange bandera__v1__code_references_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__code_references_request__descriptor =
 {
@@ -15874,7 +16069,7 @@ const ProtobufCMessageDescriptor bandera__v1__code_references_request__descripto
   "Bandera__V1__CodeReferencesRequest",
   "bandera.v1",
   sizeof(Bandera__V1__CodeReferencesRequest),
-  4,
+  5,
   bandera__v1__code_references_request__field_descriptors,
   bandera__v1__code_references_request__field_indices_by_name,
   1,  bandera__v1__code_references_request__number_ranges,
@@ -15945,7 +16140,7 @@ const ProtobufCMessageDescriptor bandera__v1__code_references_response__descript
   (ProtobufCMessageInit) bandera__v1__code_references_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__removal_list_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__removal_list_request__field_descriptors[6] =
 {
   {
     "environment",
@@ -15995,17 +16190,43 @@ static const ProtobufCFieldDescriptor bandera__v1__removal_list_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemovalListRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "owner",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__RemovalListRequest, owner),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__removal_list_request__field_indices_by_name[] = {
   2,   /* field[2] = after */
   1,   /* field[1] = at_least */
   3,   /* field[3] = days */
   0,   /* field[0] = environment */
+  4,   /* field[4] = limit */
+  5,   /* field[5] = owner */
 };
 static const ProtobufCIntRange bandera__v1__removal_list_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__removal_list_request__descriptor =
 {
@@ -16015,7 +16236,7 @@ const ProtobufCMessageDescriptor bandera__v1__removal_list_request__descriptor =
   "Bandera__V1__RemovalListRequest",
   "bandera.v1",
   sizeof(Bandera__V1__RemovalListRequest),
-  4,
+  6,
   bandera__v1__removal_list_request__field_descriptors,
   bandera__v1__removal_list_request__field_indices_by_name,
   1,  bandera__v1__removal_list_request__number_ranges,
@@ -16304,7 +16525,7 @@ const ProtobufCMessageDescriptor bandera__v1__release_wait_response__descriptor 
   (ProtobufCMessageInit) bandera__v1__release_wait_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__releases_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__releases_request__field_descriptors[6] =
 {
   {
     "environment",
@@ -16366,6 +16587,18 @@ static const ProtobufCFieldDescriptor bandera__v1__releases_request__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ReleasesRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__releases_request__field_indices_by_name[] = {
   4,   /* field[4] = after */
@@ -16373,11 +16606,12 @@ static const unsigned bandera__v1__releases_request__field_indices_by_name[] = {
   0,   /* field[0] = environment */
   1,   /* field[1] = flag */
   2,   /* field[2] = include_finished */
+  5,   /* field[5] = limit */
 };
 static const ProtobufCIntRange bandera__v1__releases_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__releases_request__descriptor =
 {
@@ -16387,7 +16621,7 @@ const ProtobufCMessageDescriptor bandera__v1__releases_request__descriptor =
   "Bandera__V1__ReleasesRequest",
   "bandera.v1",
   sizeof(Bandera__V1__ReleasesRequest),
-  5,
+  6,
   bandera__v1__releases_request__field_descriptors,
   bandera__v1__releases_request__field_indices_by_name,
   1,  bandera__v1__releases_request__number_ranges,
@@ -16458,7 +16692,7 @@ const ProtobufCMessageDescriptor bandera__v1__releases_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__releases_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__experiments_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__experiments_request__field_descriptors[6] =
 {
   {
     "environment",
@@ -16520,6 +16754,18 @@ static const ProtobufCFieldDescriptor bandera__v1__experiments_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ExperimentsRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__experiments_request__field_indices_by_name[] = {
   4,   /* field[4] = after */
@@ -16527,11 +16773,12 @@ static const unsigned bandera__v1__experiments_request__field_indices_by_name[] 
   0,   /* field[0] = environment */
   1,   /* field[1] = flag */
   2,   /* field[2] = include_finished */
+  5,   /* field[5] = limit */
 };
 static const ProtobufCIntRange bandera__v1__experiments_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__experiments_request__descriptor =
 {
@@ -16541,7 +16788,7 @@ const ProtobufCMessageDescriptor bandera__v1__experiments_request__descriptor =
   "Bandera__V1__ExperimentsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__ExperimentsRequest),
-  5,
+  6,
   bandera__v1__experiments_request__field_descriptors,
   bandera__v1__experiments_request__field_indices_by_name,
   1,  bandera__v1__experiments_request__number_ranges,
@@ -16612,7 +16859,7 @@ const ProtobufCMessageDescriptor bandera__v1__experiments_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__experiments_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__proposals_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__proposals_request__field_descriptors[6] =
 {
   {
     "environment",
@@ -16674,6 +16921,18 @@ static const ProtobufCFieldDescriptor bandera__v1__proposals_request__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ProposalsRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__proposals_request__field_indices_by_name[] = {
   3,   /* field[3] = after */
@@ -16681,11 +16940,12 @@ static const unsigned bandera__v1__proposals_request__field_indices_by_name[] = 
   4,   /* field[4] = effects_of */
   0,   /* field[0] = environment */
   1,   /* field[1] = include_finished */
+  5,   /* field[5] = limit */
 };
 static const ProtobufCIntRange bandera__v1__proposals_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor bandera__v1__proposals_request__descriptor =
 {
@@ -16695,7 +16955,7 @@ const ProtobufCMessageDescriptor bandera__v1__proposals_request__descriptor =
   "Bandera__V1__ProposalsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__ProposalsRequest),
-  5,
+  6,
   bandera__v1__proposals_request__field_descriptors,
   bandera__v1__proposals_request__field_indices_by_name,
   1,  bandera__v1__proposals_request__number_ranges,
@@ -16779,7 +17039,7 @@ const ProtobufCMessageDescriptor bandera__v1__proposals_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__proposals_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__alerts_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor bandera__v1__alerts_request__field_descriptors[7] =
 {
   {
     "organization",
@@ -16841,18 +17101,44 @@ static const ProtobufCFieldDescriptor bandera__v1__alerts_request__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AlertsRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "flag",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__AlertsRequest, flag),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__alerts_request__field_indices_by_name[] = {
   3,   /* field[3] = after */
   2,   /* field[2] = at_least */
   4,   /* field[4] = environment */
+  6,   /* field[6] = flag */
   1,   /* field[1] = include_acknowledged */
+  5,   /* field[5] = limit */
   0,   /* field[0] = organization */
 };
 static const ProtobufCIntRange bandera__v1__alerts_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__alerts_request__descriptor =
 {
@@ -16862,7 +17148,7 @@ const ProtobufCMessageDescriptor bandera__v1__alerts_request__descriptor =
   "Bandera__V1__AlertsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__AlertsRequest),
-  5,
+  7,
   bandera__v1__alerts_request__field_descriptors,
   bandera__v1__alerts_request__field_indices_by_name,
   1,  bandera__v1__alerts_request__number_ranges,
@@ -17438,7 +17724,7 @@ const ProtobufCMessageDescriptor bandera__v1__audit_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__audit_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__call_counts_request__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__v1__call_counts_request__field_descriptors[7] =
 {
   {
     "organization",
@@ -17512,11 +17798,24 @@ static const ProtobufCFieldDescriptor bandera__v1__call_counts_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__CallCountsRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__call_counts_request__field_indices_by_name[] = {
   3,   /* field[3] = actor */
   4,   /* field[4] = after */
   5,   /* field[5] = at_least */
+  6,   /* field[6] = limit */
   0,   /* field[0] = organization */
   1,   /* field[1] = since_ms */
   2,   /* field[2] = until_ms */
@@ -17524,7 +17823,7 @@ static const unsigned bandera__v1__call_counts_request__field_indices_by_name[] 
 static const ProtobufCIntRange bandera__v1__call_counts_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__call_counts_request__descriptor =
 {
@@ -17534,7 +17833,7 @@ const ProtobufCMessageDescriptor bandera__v1__call_counts_request__descriptor =
   "Bandera__V1__CallCountsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__CallCountsRequest),
-  6,
+  7,
   bandera__v1__call_counts_request__field_descriptors,
   bandera__v1__call_counts_request__field_indices_by_name,
   1,  bandera__v1__call_counts_request__number_ranges,
@@ -18536,7 +18835,7 @@ const ProtobufCMessageDescriptor bandera__v1__usage_query_response__descriptor =
   (ProtobufCMessageInit) bandera__v1__usage_query_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__metrics_request__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__v1__metrics_request__field_descriptors[7] =
 {
   {
     "environment",
@@ -18610,6 +18909,18 @@ static const ProtobufCFieldDescriptor bandera__v1__metrics_request__field_descri
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "limit",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__MetricsRequest, limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__metrics_request__field_indices_by_name[] = {
   3,   /* field[3] = after */
@@ -18617,12 +18928,13 @@ static const unsigned bandera__v1__metrics_request__field_indices_by_name[] = {
   0,   /* field[0] = environment */
   1,   /* field[1] = flag */
   4,   /* field[4] = from_ms */
+  6,   /* field[6] = limit */
   5,   /* field[5] = to_ms */
 };
 static const ProtobufCIntRange bandera__v1__metrics_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__metrics_request__descriptor =
 {
@@ -18632,7 +18944,7 @@ const ProtobufCMessageDescriptor bandera__v1__metrics_request__descriptor =
   "Bandera__V1__MetricsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__MetricsRequest),
-  6,
+  7,
   bandera__v1__metrics_request__field_descriptors,
   bandera__v1__metrics_request__field_indices_by_name,
   1,  bandera__v1__metrics_request__number_ranges,
@@ -19026,6 +19338,48 @@ const ProtobufCEnumDescriptor bandera__v1__schedule_edge__descriptor =
   bandera__v1__schedule_edge__enum_values_by_name,
   1,
   bandera__v1__schedule_edge__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue bandera__v1__flag_state__enum_values_by_number[9] =
+{
+  { "FLAG_STATE_ANY", "BANDERA__V1__FLAG_STATE__FLAG_STATE_ANY", 0 },
+  { "FLAG_STATE_DRAFT", "BANDERA__V1__FLAG_STATE__FLAG_STATE_DRAFT", 1 },
+  { "FLAG_STATE_NOT_STARTED", "BANDERA__V1__FLAG_STATE__FLAG_STATE_NOT_STARTED", 2 },
+  { "FLAG_STATE_ACTIVE", "BANDERA__V1__FLAG_STATE__FLAG_STATE_ACTIVE", 3 },
+  { "FLAG_STATE_ENDED", "BANDERA__V1__FLAG_STATE__FLAG_STATE_ENDED", 4 },
+  { "FLAG_STATE_PAUSED", "BANDERA__V1__FLAG_STATE__FLAG_STATE_PAUSED", 5 },
+  { "FLAG_STATE_COMPLETED", "BANDERA__V1__FLAG_STATE__FLAG_STATE_COMPLETED", 6 },
+  { "FLAG_STATE_ROLLED_BACK", "BANDERA__V1__FLAG_STATE__FLAG_STATE_ROLLED_BACK", 7 },
+  { "FLAG_STATE_ARCHIVED", "BANDERA__V1__FLAG_STATE__FLAG_STATE_ARCHIVED", 8 },
+};
+static const ProtobufCIntRange bandera__v1__flag_state__value_ranges[] = {
+{0, 0},{0, 9}
+};
+static const ProtobufCEnumValueIndex bandera__v1__flag_state__enum_values_by_name[9] =
+{
+  { "FLAG_STATE_ACTIVE", 3 },
+  { "FLAG_STATE_ANY", 0 },
+  { "FLAG_STATE_ARCHIVED", 8 },
+  { "FLAG_STATE_COMPLETED", 6 },
+  { "FLAG_STATE_DRAFT", 1 },
+  { "FLAG_STATE_ENDED", 4 },
+  { "FLAG_STATE_NOT_STARTED", 2 },
+  { "FLAG_STATE_PAUSED", 5 },
+  { "FLAG_STATE_ROLLED_BACK", 7 },
+};
+const ProtobufCEnumDescriptor bandera__v1__flag_state__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "bandera.v1.FlagState",
+  "FlagState",
+  "Bandera__V1__FlagState",
+  "bandera.v1",
+  9,
+  bandera__v1__flag_state__enum_values_by_number,
+  9,
+  bandera__v1__flag_state__enum_values_by_name,
+  1,
+  bandera__v1__flag_state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCEnumValue bandera__v1__node_role__enum_values_by_number[5] =

@@ -298,10 +298,14 @@ struct  Bandera__V1__CompareRequest
    * Answer once the node has applied this.
    */
   uint64_t at_least;
+  /*
+   * The maximum number of differences in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
 };
 #define BANDERA__V1__COMPARE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__compare_request__descriptor) \
-    , NULL, {0,NULL}, 0,NULL, {0,NULL}, 0 }
+    , NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, 0 }
 
 
 /*
@@ -367,10 +371,14 @@ struct  Bandera__V1__ChangeSetsRequest
    * As in `ChangeTerms`.
    */
   uint32_t listed;
+  /*
+   * The maximum number of change sets in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
 };
 #define BANDERA__V1__CHANGE_SETS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_sets_request__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, 0, 0, 0, 0, 0 }
+    , {0,NULL}, {0,NULL}, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -425,10 +433,14 @@ struct  Bandera__V1__InboxRequest
    * Answer once the node has applied this.
    */
   uint64_t at_least;
+  /*
+   * The maximum number of proposals in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
 };
 #define BANDERA__V1__INBOX_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__inbox_request__descriptor) \
-    , {0,NULL}, 0, 0 }
+    , {0,NULL}, 0, 0, 0 }
 
 
 /*

@@ -195,6 +195,48 @@ typedef enum _Bandera__V1__ScheduleEdge {
   BANDERA__V1__SCHEDULE_EDGE__SCHEDULE_EDGE_END = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__SCHEDULE_EDGE)
 } Bandera__V1__ScheduleEdge;
+/*
+ * The state of a flag: its status, and whether its dates have come.
+ */
+typedef enum _Bandera__V1__FlagState {
+  /*
+   * Every state. Archived flags are included only on request.
+   */
+  BANDERA__V1__FLAG_STATE__FLAG_STATE_ANY = 0,
+  /*
+   * Not yet activated.
+   */
+  BANDERA__V1__FLAG_STATE__FLAG_STATE_DRAFT = 1,
+  /*
+   * Active, before its start date.
+   */
+  BANDERA__V1__FLAG_STATE__FLAG_STATE_NOT_STARTED = 2,
+  /*
+   * Active, between its dates.
+   */
+  BANDERA__V1__FLAG_STATE__FLAG_STATE_ACTIVE = 3,
+  /*
+   * Active, after its end date.
+   */
+  BANDERA__V1__FLAG_STATE__FLAG_STATE_ENDED = 4,
+  /*
+   * Paused.
+   */
+  BANDERA__V1__FLAG_STATE__FLAG_STATE_PAUSED = 5,
+  /*
+   * Released to everybody.
+   */
+  BANDERA__V1__FLAG_STATE__FLAG_STATE_COMPLETED = 6,
+  /*
+   * Rolled back.
+   */
+  BANDERA__V1__FLAG_STATE__FLAG_STATE_ROLLED_BACK = 7,
+  /*
+   * Archived, with any status.
+   */
+  BANDERA__V1__FLAG_STATE__FLAG_STATE_ARCHIVED = 8
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__FLAG_STATE)
+} Bandera__V1__FlagState;
 typedef enum _Bandera__V1__NodeRole {
   /*
    * The node that answers does not know.
@@ -1448,10 +1490,39 @@ struct  Bandera__V1__ListFlagsRequest
    * Flags after this one. Empty = from the first on.
    */
   ProtobufCBinaryData after;
+  /*
+   * The maximum number of flags in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
+  /*
+   * Only flags with all these words in their key, name, description, owner or tags. Case and accents are ignored.
+   */
+  ProtobufCBinaryData search;
+  /*
+   * Only flags with all these tags.
+   */
+  size_t n_tags;
+  ProtobufCBinaryData *tags;
+  /*
+   * Only flags of this owner.
+   */
+  ProtobufCBinaryData owner;
+  /*
+   * Only flags in this state.
+   */
+  Bandera__V1__FlagState state;
+  /*
+   * Only flags whose audience includes this plan.
+   */
+  ProtobufCBinaryData plan;
+  /*
+   * Only flags whose audience includes this region.
+   */
+  ProtobufCBinaryData region;
 };
 #define BANDERA__V1__LIST_FLAGS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__list_flags_request__descriptor) \
-    , NULL, 0, 0, 0, {0,NULL} }
+    , NULL, 0, 0, 0, {0,NULL}, 0, {0,NULL}, 0,NULL, {0,NULL}, BANDERA__V1__FLAG_STATE__FLAG_STATE_ANY, {0,NULL}, {0,NULL} }
 
 
 /*
@@ -2869,10 +2940,18 @@ struct  Bandera__V1__TenancyRequest
    * Only this company, and nothing else. Empty = everything.
    */
   ProtobufCBinaryData company;
+  /*
+   * The maximum number of companies in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
+  /*
+   * Only companies with all these words in their ID or name. Case and accents are ignored.
+   */
+  ProtobufCBinaryData search;
 };
 #define BANDERA__V1__TENANCY_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__tenancy_request__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, 0, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, 0, {0,NULL} }
 
 
 /*
@@ -3062,10 +3141,18 @@ struct  Bandera__V1__SegmentsRequest
    * Only this one. Empty = all.
    */
   ProtobufCBinaryData key;
+  /*
+   * The maximum number of segments in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
+  /*
+   * Only segments with all these words in their key or name. Case and accents are ignored.
+   */
+  ProtobufCBinaryData search;
 };
 #define BANDERA__V1__SEGMENTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__segments_request__descriptor) \
-    , NULL, 0, {0,NULL}, {0,NULL} }
+    , NULL, 0, {0,NULL}, {0,NULL}, 0, {0,NULL} }
 
 
 /*
@@ -3165,10 +3252,18 @@ struct  Bandera__V1__StaleFlagsRequest
    * Flags after this one. Empty = from the first on.
    */
   ProtobufCBinaryData after;
+  /*
+   * The maximum number of flags in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
+  /*
+   * Only flags of this owner.
+   */
+  ProtobufCBinaryData owner;
 };
 #define BANDERA__V1__STALE_FLAGS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__stale_flags_request__descriptor) \
-    , NULL, 0, 0, {0,NULL} }
+    , NULL, 0, 0, {0,NULL}, 0, {0,NULL} }
 
 
 /*
@@ -3214,10 +3309,14 @@ struct  Bandera__V1__ScanKeysRequest
    * Flags after this one. Empty = from the first on.
    */
   ProtobufCBinaryData after;
+  /*
+   * The maximum number of keys in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
 };
 #define BANDERA__V1__SCAN_KEYS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__scan_keys_request__descriptor) \
-    , NULL, 0, {0,NULL} }
+    , NULL, 0, {0,NULL}, 0 }
 
 
 /*
@@ -3308,10 +3407,14 @@ struct  Bandera__V1__CodeReferencesRequest
    * Only this flag. Empty = all flags, including archived ones.
    */
   ProtobufCBinaryData flag;
+  /*
+   * The maximum number of flags in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
 };
 #define BANDERA__V1__CODE_REFERENCES_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__code_references_request__descriptor) \
-    , NULL, 0, {0,NULL}, {0,NULL} }
+    , NULL, 0, {0,NULL}, {0,NULL}, 0 }
 
 
 /*
@@ -3361,10 +3464,18 @@ struct  Bandera__V1__RemovalListRequest
    * The number of days that all users must have had the same variation.
    */
   uint32_t days;
+  /*
+   * The maximum number of flags in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
+  /*
+   * Only flags of this owner.
+   */
+  ProtobufCBinaryData owner;
 };
 #define BANDERA__V1__REMOVAL_LIST_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__removal_list_request__descriptor) \
-    , NULL, 0, {0,NULL}, 0 }
+    , NULL, 0, {0,NULL}, 0, 0, {0,NULL} }
 
 
 /*
@@ -3489,10 +3600,14 @@ struct  Bandera__V1__ReleasesRequest
    * Releases older than this one. 0 = from the newest on.
    */
   uint64_t after;
+  /*
+   * The maximum number of releases in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
 };
 #define BANDERA__V1__RELEASES_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__releases_request__descriptor) \
-    , NULL, {0,NULL}, 0, 0, 0 }
+    , NULL, {0,NULL}, 0, 0, 0, 0 }
 
 
 /*
@@ -3546,10 +3661,14 @@ struct  Bandera__V1__ExperimentsRequest
    * Experiments older than this one. 0 = from the newest on.
    */
   uint64_t after;
+  /*
+   * The maximum number of experiments in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
 };
 #define BANDERA__V1__EXPERIMENTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__experiments_request__descriptor) \
-    , NULL, {0,NULL}, 0, 0, 0 }
+    , NULL, {0,NULL}, 0, 0, 0, 0 }
 
 
 /*
@@ -3603,10 +3722,14 @@ struct  Bandera__V1__ProposalsRequest
    * The ID of an open proposal whose effects on users the answer contains. 0 = none.
    */
   uint64_t effects_of;
+  /*
+   * The maximum number of proposals in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
 };
 #define BANDERA__V1__PROPOSALS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__proposals_request__descriptor) \
-    , NULL, 0, 0, 0, 0 }
+    , NULL, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -3665,10 +3788,18 @@ struct  Bandera__V1__AlertsRequest
    * Alerts older than this one. 0 = from the newest on.
    */
   uint64_t after;
+  /*
+   * The maximum number of alerts in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
+  /*
+   * Only alerts about this flag.
+   */
+  ProtobufCBinaryData flag;
 };
 #define BANDERA__V1__ALERTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__alerts_request__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, 0, 0 }
+    , {0,NULL}, {0,NULL}, 0, 0, 0, 0, {0,NULL} }
 
 
 /*
@@ -3878,10 +4009,14 @@ struct  Bandera__V1__CallCountsRequest
    * Answer once the node has applied this.
    */
   uint64_t at_least;
+  /*
+   * The maximum number of counts in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
 };
 #define BANDERA__V1__CALL_COUNTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__call_counts_request__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, 0 }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, 0, 0 }
 
 
 /*
@@ -4253,6 +4388,10 @@ struct  Bandera__V1__MetricsRequest
    * Flags after this one.
    */
   ProtobufCBinaryData after;
+  /*
+   * The maximum number of flags in the response. 0 = as many as fit.
+   */
+  uint32_t limit;
   Bandera__V1__MetricsRequest__StartCase start_case;
   union {
     int64_t from_ms;
@@ -4264,7 +4403,7 @@ struct  Bandera__V1__MetricsRequest
 };
 #define BANDERA__V1__METRICS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__metrics_request__descriptor) \
-    , NULL, {0,NULL}, 0, {0,NULL}, BANDERA__V1__METRICS_REQUEST__START__NOT_SET, {0}, BANDERA__V1__METRICS_REQUEST__END__NOT_SET, {0} }
+    , NULL, {0,NULL}, 0, {0,NULL}, 0, BANDERA__V1__METRICS_REQUEST__START__NOT_SET, {0}, BANDERA__V1__METRICS_REQUEST__END__NOT_SET, {0} }
 
 
 /*
@@ -8237,6 +8376,7 @@ void bandera__v1__usage__overview(ProtobufCService *service,
 
 extern const ProtobufCEnumDescriptor    bandera__v1__release_action__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__schedule_edge__descriptor;
+extern const ProtobufCEnumDescriptor    bandera__v1__flag_state__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__node_role__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__node_health__descriptor;
 extern const ProtobufCEnumDescriptor    bandera__v1__node_condition__descriptor;
