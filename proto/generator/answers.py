@@ -4,7 +4,12 @@ from contract import Kind, Message, Method
 from properties import EMPTY, TYPE, Contract, Property
 from values import member_name
 
-SCALARS = {"Revision": ".rawValue", "FlagKey": ".rawValue", "EnvironmentID": ".description"}
+SCALARS = {
+    "Revision": ".rawValue",
+    "FlagKey": ".rawValue",
+    "EnvironmentID": ".description",
+    "RolloutPercentage": ".percent",
+}
 
 
 def answers(contract: Contract, found: list[Method]) -> str:

@@ -18,6 +18,8 @@ extension LogCommand: WireMessage {
                 }
                 message.environment = arena.bytes(self.environment)
                 message.token = arena.bytes(self.token)
+                message.key = arena.bytes(self.key)
+                message.note = arena.bytes(self.note)
             }
         )
     }
@@ -35,7 +37,7 @@ extension LogCommand: WireMessage {
                 "organization"
             )
             let role = try message.role.string(byteCountMax: nameBytesMax, "role")
-            return LogCommand(
+            var command = LogCommand(
                 origin: try NodeID(received: message.origin),
                 incarnation: message.incarnation,
                 proposal: message.proposal,
@@ -50,6 +52,12 @@ extension LogCommand: WireMessage {
                 token: try message.token.string(byteCountMax: nameBytesMax, "token"),
                 request: message.request.array()
             )
+            command.key = try message.key.string(byteCountMax: nameBytesMax, "key")
+            command.note = try message.note.string(
+                byteCountMax: PeerProtocolLimits.noteBytesMax,
+                "note"
+            )
+            return command
         }
     }
 

@@ -25,6 +25,10 @@ package struct LogCommand: Hashable, Sendable {
     package var token: String
     /// The `WriteRequest`, exactly as the client packed it.
     package var request: [UInt8]
+    /// The hash of the actor and their idempotency key; empty without one.
+    package var key = ""
+    /// The note to keep with the key, if the write is done.
+    package var note = ""
 
     package init(
         origin: NodeID,

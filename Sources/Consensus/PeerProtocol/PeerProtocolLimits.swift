@@ -31,6 +31,8 @@ package enum PeerProtocolLimits {
     package static let addressBytesMax = 261
     /// Bytes of a node's URL: an address and its scheme.
     package static let webURLBytesMax = addressBytesMax + 8
+    /// The note that a command leaves with its idempotency key.
+    package static let noteBytesMax = 48 << 10
     /// Groups of older clients that a node tells the others of.
     package static let olderClientsMax = 2_048
     /// How many requests or answers of administration a batch may hold, each.

@@ -25,6 +25,7 @@ extension Vitals {
                 message.outage_start_ms = activity.outageStart
                 message.watches = activity.watches
                 message.slowest_push_us = activity.slowestPushMicroseconds
+                message.certificate_end_ms = activity.certificateEnd
             }
             if let clients = self.olderClients {
                 message.has_older_clients = 1
@@ -88,6 +89,7 @@ extension Vitals {
                 watches: message.watches,
                 slowestPushMicroseconds: message.slowest_push_us
             )
+            self.activity?.certificateEnd = message.certificate_end_ms
         }
         guard message.has_older_clients != 0 else { return }
         self.olderClients = try readMessages(

@@ -97,13 +97,15 @@ package struct Vitals: Hashable, Sendable {
         }
     }
 
-    /// A node's contribution to the uptime and to the figures of pushes.
+    /// A node's contribution to the uptime, to the figures of pushes and to the health checks.
     package struct Activity: Hashable, Sendable {
         /// The start of the latest time in which it knew of no working leader; 0 if that is unknown.
         package let outageStart: Int64
         package let watches: UInt64
         /// Of the last second; 0 without a push.
         package let slowestPushMicroseconds: UInt64
+        /// The end of its certificate, in milliseconds since 1970; 0 if that is unknown.
+        package var certificateEnd: Int64 = 0
 
         package init(outageStart: Int64, watches: UInt64, slowestPushMicroseconds: UInt64) {
             self.outageStart = outageStart

@@ -1,4 +1,3 @@
-internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
 
@@ -19,8 +18,8 @@ package struct ApplyJob: Sendable {
 
     /// Applies the command; any thread can.
     package consuming func performed() -> ApplyJob {
-        let stamp = self.write.stamp(at: self.revision)
-        self.applied = self.store.apply(self.write.request.command, stamp: stamp)
+        let (write, revision) = (self.write, self.revision)
+        self.applied = self.store.apply(write, at: revision)
         return self
     }
 }

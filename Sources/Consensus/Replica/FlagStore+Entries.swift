@@ -78,6 +78,16 @@ extension FlagStore {
             return nil
         }
         if let level = write.raisedFormat, level > FormatLevel.newest { throw .olderBuild(level) }
-        return self.apply(write.request.command, stamp: write.stamp(at: revision))
+        return self.apply(write, at: revision)
+    }
+
+    /// Applies a command of the log.
+    mutating func apply(_ write: LoggedWrite, at revision: Revision) -> Applied {
+        self.apply(
+            write.request.command,
+            stamp: write.stamp(at: revision),
+            key: write.command.key,
+            note: write.command.note
+        )
     }
 }

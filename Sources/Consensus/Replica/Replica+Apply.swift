@@ -72,8 +72,7 @@ extension Replica {
             (turn.applyJob, self.applying) = (job, (job, []))
             return
         }
-        let request = write.request
-        let applied = self.store.apply(request.command, stamp: write.stamp(at: revision))
+        let applied = self.store.apply(write, at: revision)
         self.follow(write, applied, at: revision)
     }
 

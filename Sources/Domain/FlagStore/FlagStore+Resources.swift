@@ -49,6 +49,7 @@ extension FlagStore {
         self.resources[resource.kind, default: [:]][resource.organization, default: [:]][
             resource.name
         ] = resource
+        if let entry = ReceiptOrder.Entry(resource) { self.receipts.insert(entry) }
         return .resource(resource)
     }
 
@@ -61,7 +62,8 @@ extension FlagStore {
             .map { self.remove($0) }
     }
 
-    private mutating func remove(_ resource: Resource) -> Effect {
+    mutating func remove(_ resource: Resource) -> Effect {
+        if let entry = ReceiptOrder.Entry(resource) { self.receipts.remove(entry) }
         let (kind, organization) = (resource.kind, resource.organization)
         self.resources[kind]?[organization]?[resource.name] = nil
         if self.resources[kind]?[organization]?.isEmpty == true {

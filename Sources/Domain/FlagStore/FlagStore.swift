@@ -125,6 +125,7 @@ package struct FlagStore: Sendable {
     /// By kind, organization and name.
     var resources:
         TreeDictionary<String, TreeDictionary<String, TreeDictionary<String, Resource>>> = [:]
+    var receipts = ReceiptOrder()
     /// The organizations that the kept alerts are of.
     var alertHomes: TreeDictionary<Revision, String>
     /// The organizations of the experiments without a final result.

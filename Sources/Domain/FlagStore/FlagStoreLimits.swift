@@ -8,6 +8,14 @@ package struct FlagStoreLimits: Hashable, Sendable {
     package static let resourcesPerKindMax = 100_000
     /// The size of a resource as JSON.
     package static let resourceBytesMax = 64 << 10
+    /// How long the receipt of an idempotency key is kept, by the times of commands.
+    package static let receiptMilliseconds: Int64 = 86_400_000
+    /// Old receipts that one command may end, so that no command takes long.
+    static let receiptsEndedPerCommandMax = 256
+    /// Receipts of one organization; its oldest one ends when there are more.
+    package var receiptsPerOrganizationMax = 10_000
+    /// The same for the size of their notes.
+    package var receiptBytesPerOrganizationMax = 8 << 20
     /// Open sessions; the least recently used one ends when there are more.
     package var sessionsMax = 100_000
     /// Open sessions of one actor; the actor's own least recently used one ends when there are more.

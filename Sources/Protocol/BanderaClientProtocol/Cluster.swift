@@ -16,6 +16,21 @@ package enum NodeHealth: String, Hashable, Sendable, CaseIterable {
     case unreachable
 }
 
+/// The result of a health check.
+package enum HealthLevel: String, Hashable, Sendable, CaseIterable {
+    case ok, warning, critical, unknown
+
+    /// The exit code of Nagios plugins; a greater one is worse.
+    package var code: Int32 {
+        switch self {
+        case .ok: 0
+        case .warning: 1
+        case .critical: 2
+        case .unknown: 3
+        }
+    }
+}
+
 /// Why a node lags, when that is known.
 package enum NodeCondition: String, Hashable, Sendable, CaseIterable {
     case unknown

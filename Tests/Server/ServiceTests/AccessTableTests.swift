@@ -20,7 +20,7 @@ struct AccessTableTests {
             .watch, .codeScans, .codeReferences, .removalList,
             .releases, .proposals, .waitForRelease, .experiments, .releasePlans, .fitReleasePlan,
             .alerts, .queryUsage, .metrics, .overview, .tenancy, .status,
-            .compareEnvironments, .changeSets, .inbox, .exportFile,
+            .compareEnvironments, .changeSets, .inbox, .exportFile, .clusterHealth, .previewRelease,
         ]
         let viewer = everybody.union(reads).union([.signInLink])
         let developer = viewer.union([
@@ -61,7 +61,9 @@ struct AccessTableTests {
         let caller = Self.caller(role)
         // About the caller and the nodes only.
         // A transfer is checked as the call that it makes.
-        let placeless: Set<ClientMethod> = [.whoAmI, .topology, .status, .signInLink, .transfer]
+        let placeless: Set<ClientMethod> = [
+            .whoAmI, .topology, .status, .clusterHealth, .signInLink, .transfer,
+        ]
         for method in ClientMethod.allCases where !placeless.contains(method) {
             let call = try Self.call(method, in: Self.foreign)
             #expect(!Self.permits(caller, call), "\(role) \(method)")
@@ -286,6 +288,7 @@ struct AccessTableTests {
         case .testChannel: TestChannelRequest(organization: organization, name: "ops").encode()
         case .whoAmI: WhoAmIRequest().encode()
         case .status: StatusRequest().encode()
+        case .clusterHealth: ClusterHealthRequest().encode()
         case .topology: TopologyRequest().encode()
         case .administer: AdministerRequest(command: .transfer(to: nil)).encode()
         case .startBackup: StartBackupRequest().encode()
@@ -310,6 +313,12 @@ struct AccessTableTests {
         case .releasePlans: ReleasePlansRequest(organization: organization).encode()
         case .fitReleasePlan:
             FitReleasePlanRequest(environment: environment, key: key, name: "quick").encode()
+        case .previewRelease:
+            PreviewReleaseRequest(
+                environment: environment,
+                key: key,
+                plan: ReleasePlan(steps: [ReleaseStep(rollout: .all)])
+            ).encode()
         case .saveReleasePlan:
             SaveReleasePlanRequest(
                 organization: organization,

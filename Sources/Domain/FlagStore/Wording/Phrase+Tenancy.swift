@@ -8,6 +8,10 @@ extension Phrase {
         es:
             "la organización {0} puede hacer {1} cambios por segundo: espera un momento o pide una cuota de escrituras mayor"
     )
+    static let idempotencyKeyTaken = Phrase(
+        en: "another request with this idempotency key has made its change: use a new key",
+        es: "otra solicitud con esta clave de idempotencia ya hizo su cambio: usa una clave nueva"
+    )
     static let companiesOf = Phrase(en: "companies of {0}", es: "empresas en {0}")
     static let unarchivedFlags = Phrase(en: "flags that are not archived", es: "flags sin archivar")
     static let quotaExceeded = Phrase(

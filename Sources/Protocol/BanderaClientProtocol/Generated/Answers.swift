@@ -174,6 +174,25 @@ extension OldUsageResponse: JSONAnswer {
     }
 }
 
+extension ClusterHealthResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("status", self.status.rawValue)
+        json.member("checks", self.checks)
+        json.endObject()
+    }
+}
+
+extension HealthFinding: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("name", self.name)
+        json.member("status", self.status.rawValue)
+        json.member("message", self.message)
+        json.endObject()
+    }
+}
+
 extension DiskUseResponse: JSONAnswer {
     package func write(to json: inout JSONWriter) {
         json.beginObject()
@@ -555,6 +574,7 @@ extension InviteResponse: JSONAnswer {
         json.member("origin", self.origin)
         json.member("path", self.path)
         json.member("expires_at", self.expiresAt)
+        if self.warnings != [] { json.member("warnings", self.warnings) }
         json.endObject()
     }
 }
@@ -611,6 +631,32 @@ extension FitReleasePlanResponse: JSONAnswer {
         json.beginObject()
         json.member("flag_revision", self.flagRevision.rawValue)
         json.member("plan", self.plan.document)
+        json.endObject()
+    }
+}
+
+extension PreviewReleaseResponse: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("environment", self.environment.description)
+        json.member("key", self.key.rawValue)
+        json.member("steps", self.steps)
+        if self.guardrails != [] { json.member("guardrails", self.guardrails) }
+        if self.warnings != [] { json.member("warnings", self.warnings) }
+        json.endObject()
+    }
+}
+
+extension PreviewedStep: JSONAnswer {
+    package func write(to json: inout JSONWriter) {
+        json.beginObject()
+        json.member("step", self.step)
+        json.member("earliest_start", self.earliestStart)
+        json.member("earliest_end", self.earliestEnd)
+        json.member("rollout_percentage", self.rollout.percent)
+        json.member("audience", self.audience.document)
+        json.member("approvals", self.approvals)
+        json.member("evaluations_min", self.evaluationsMin)
         json.endObject()
     }
 }

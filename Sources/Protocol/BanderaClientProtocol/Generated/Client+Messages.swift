@@ -1103,23 +1103,28 @@ package struct WriteResponse: Hashable, Sendable {
     package var warnings: [String]
     /// The effects on the values that users receive, the most important first.
     package var effects: [UserEffect]
+    /// Whether this repeats the answer to an earlier request with the same idempotency key.
+    package var isReplayed: Bool
 
     package init(
         revision: Revision,
         previews: [WritePreview] = [],
         warnings: [String] = [],
-        effects: [UserEffect] = []
+        effects: [UserEffect] = [],
+        isReplayed: Bool = false
     ) {
         self.revision = revision
         self.previews = previews
         self.warnings = warnings
         self.effects = effects
+        self.isReplayed = isReplayed
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.revision == rhs.revision && lhs.previews == rhs.previews
             && lhs.warnings.isSame(as: rhs.warnings) && lhs.effects == rhs.effects
+            && lhs.isReplayed == rhs.isReplayed
     }
 }
 
@@ -1136,6 +1141,7 @@ extension WriteResponse: WireStruct {
         message.warnings = arena.strings(self.warnings)
         message.n_effects = self.effects.count
         message.effects = arena.messages(self.effects)
+        message.replayed = self.isReplayed ? 1 : 0
     }
 
     init(_ message: UnsafePointer<Bandera__V1__WriteResponse>) throws(WireError) {
@@ -1154,7 +1160,8 @@ extension WriteResponse: WireStruct {
                 raw.effects,
                 max: ListMax.userEffect,
                 "effects"
-            )
+            ),
+            isReplayed: raw.replayed != 0
         )
     }
 }

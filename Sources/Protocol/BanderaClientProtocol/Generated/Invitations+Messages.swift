@@ -85,18 +85,29 @@ package struct InviteResponse: Hashable, Sendable {
     package var path: String
     /// When the link expires.
     package var expiresAt: Timestamp
+    /// Says why `path` is empty, if this repeats the answer to an earlier request with the same
+    /// idempotency key.
+    package var warnings: [String]
 
-    package init(revision: Revision, origin: String, path: String, expiresAt: Timestamp) {
+    package init(
+        revision: Revision,
+        origin: String,
+        path: String,
+        expiresAt: Timestamp,
+        warnings: [String] = []
+    ) {
         self.revision = revision
         self.origin = origin
         self.path = path
         self.expiresAt = expiresAt
+        self.warnings = warnings
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.revision == rhs.revision && lhs.origin.isSame(as: rhs.origin)
             && lhs.path.isSame(as: rhs.path) && lhs.expiresAt == rhs.expiresAt
+            && lhs.warnings.isSame(as: rhs.warnings)
     }
 }
 
@@ -110,6 +121,8 @@ extension InviteResponse: WireStruct {
         message.origin = arena.bytes(self.origin)
         message.path = arena.bytes(self.path)
         message.expires_at_ms = self.expiresAt.milliseconds
+        message.n_warnings = self.warnings.count
+        message.warnings = arena.strings(self.warnings)
     }
 
     init(_ message: UnsafePointer<Bandera__V1__InviteResponse>) throws(WireError) {
@@ -118,7 +131,8 @@ extension InviteResponse: WireStruct {
             revision: Revision(raw.revision),
             origin: try raw.origin.text("origin"),
             path: try raw.path.text("path"),
-            expiresAt: Timestamp(milliseconds: raw.expires_at_ms)
+            expiresAt: Timestamp(milliseconds: raw.expires_at_ms),
+            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 64, "warnings")
         )
     }
 }

@@ -5,6 +5,7 @@ enum ListMax {
     static let regionUptime = 64
     static let leadership = 128
     static let pushMinute = 64
+    static let healthFinding = 64
     static let notificationChannel = 1_024
     static let notificationSender = 1_024
     static let notificationDelivery = 1_024
@@ -87,4 +88,5 @@ enum ListMax {
     static let channelSummary = 1_024
     static let accountSummary = 20_000
     static let namedReleasePlan = 256
+    static let previewedStep = 1_024
 }

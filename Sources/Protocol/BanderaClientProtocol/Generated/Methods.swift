@@ -96,6 +96,13 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``StatusRequest`` → ``StatusResponse``.
     case status = "bandera.v1.Cluster/Status"
+    /// Checks the leader, nodes, links, disks, clocks, certificates and backups, as the node
+    /// that answers sees them.
+    ///
+    /// The call succeeds even if a check fails: read `status`.
+    ///
+    /// ``ClusterHealthRequest`` → ``ClusterHealthResponse``.
+    case clusterHealth = "bandera.v1.Cluster/Health"
     /// The disk use of the node that answers.
     ///
     /// ``DiskUseRequest`` → ``DiskUseResponse``.
@@ -283,6 +290,12 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``FitReleasePlanRequest`` → ``FitReleasePlanResponse``.
     case fitReleasePlan = "bandera.v1.ReleasePlans/Fit"
+    /// Shows what each step of a release would do to a flag, and when it would start.
+    ///
+    /// It changes nothing.
+    ///
+    /// ``PreviewReleaseRequest`` → ``PreviewReleaseResponse``.
+    case previewRelease = "bandera.v1.ReleasePlans/Preview"
     /// Save a release plan, or replace the one with this name.
     ///
     /// ``SaveReleasePlanRequest`` → ``WriteResponse``.
@@ -318,6 +331,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .oldRows: OldRowsRequest.self
         case .oldUsage: OldUsageRequest.self
         case .status: StatusRequest.self
+        case .clusterHealth: ClusterHealthRequest.self
         case .diskUse: DiskUseRequest.self
         case .topology: TopologyRequest.self
         case .administer: AdministerRequest.self
@@ -359,6 +373,7 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
         case .accounts: AccountsRequest.self
         case .releasePlans: ReleasePlansRequest.self
         case .fitReleasePlan: FitReleasePlanRequest.self
+        case .previewRelease: PreviewReleaseRequest.self
         case .saveReleasePlan: SaveReleasePlanRequest.self
         case .removeReleasePlan: RemoveReleasePlanRequest.self
         }
@@ -399,6 +414,7 @@ package enum MethodCall: Hashable, Sendable {
     case oldRows(OldRowsRequest)
     case oldUsage(OldUsageRequest)
     case status(StatusRequest)
+    case clusterHealth(ClusterHealthRequest)
     case diskUse(DiskUseRequest)
     case topology(TopologyRequest)
     case administer(AdministerRequest)
@@ -440,6 +456,7 @@ package enum MethodCall: Hashable, Sendable {
     case accounts(AccountsRequest)
     case releasePlans(ReleasePlansRequest)
     case fitReleasePlan(FitReleasePlanRequest)
+    case previewRelease(PreviewReleaseRequest)
     case saveReleasePlan(SaveReleasePlanRequest)
     case removeReleasePlan(RemoveReleasePlanRequest)
 
@@ -468,6 +485,7 @@ package enum MethodCall: Hashable, Sendable {
         case .oldRows: self = .oldRows(try OldRowsRequest.decode(body))
         case .oldUsage: self = .oldUsage(try OldUsageRequest.decode(body))
         case .status: self = .status(try StatusRequest.decode(body))
+        case .clusterHealth: self = .clusterHealth(try ClusterHealthRequest.decode(body))
         case .diskUse: self = .diskUse(try DiskUseRequest.decode(body))
         case .topology: self = .topology(try TopologyRequest.decode(body))
         case .administer: self = .administer(try AdministerRequest.decode(body))
@@ -510,6 +528,7 @@ package enum MethodCall: Hashable, Sendable {
         case .accounts: self = .accounts(try AccountsRequest.decode(body))
         case .releasePlans: self = .releasePlans(try ReleasePlansRequest.decode(body))
         case .fitReleasePlan: self = .fitReleasePlan(try FitReleasePlanRequest.decode(body))
+        case .previewRelease: self = .previewRelease(try PreviewReleaseRequest.decode(body))
         case .saveReleasePlan: self = .saveReleasePlan(try SaveReleasePlanRequest.decode(body))
         case .removeReleasePlan:
             self = .removeReleasePlan(try RemoveReleasePlanRequest.decode(body))
@@ -540,6 +559,7 @@ package enum MethodCall: Hashable, Sendable {
         case .oldRows(let request): request
         case .oldUsage(let request): request
         case .status(let request): request
+        case .clusterHealth(let request): request
         case .diskUse(let request): request
         case .topology(let request): request
         case .administer(let request): request
@@ -581,6 +601,7 @@ package enum MethodCall: Hashable, Sendable {
         case .accounts(let request): request
         case .releasePlans(let request): request
         case .fitReleasePlan(let request): request
+        case .previewRelease(let request): request
         case .saveReleasePlan(let request): request
         case .removeReleasePlan(let request): request
         }
@@ -610,6 +631,7 @@ package enum MethodCall: Hashable, Sendable {
         case .oldRows(let request): request.question(own: own)
         case .oldUsage(let request): request.question(own: own)
         case .status(let request): request.question(own: own)
+        case .clusterHealth(let request): request.question(own: own)
         case .diskUse(let request): request.question(own: own)
         case .topology(let request): request.question(own: own)
         case .administer(let request): request.question(own: own)
@@ -651,6 +673,7 @@ package enum MethodCall: Hashable, Sendable {
         case .accounts(let request): request.question(own: own)
         case .releasePlans(let request): request.question(own: own)
         case .fitReleasePlan(let request): request.question(own: own)
+        case .previewRelease(let request): request.question(own: own)
         case .saveReleasePlan(let request): request.question(own: own)
         case .removeReleasePlan(let request): request.question(own: own)
         }
@@ -1011,6 +1034,17 @@ extension StatusRequest: MethodRequest {
 }
 
 extension StatusRequest: JSONRequest {}
+
+extension ClusterHealthRequest: MethodRequest {
+    package typealias Answer = ClusterHealthResponse
+    package static let method = ClientMethod.clusterHealth
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readCluster, organization: own.organization, environment: own.environment)
+    }
+}
+
+extension ClusterHealthRequest: JSONRequest {}
 
 extension DiskUseRequest: MethodRequest {
     package typealias Answer = DiskUseResponse
@@ -1558,6 +1592,17 @@ extension FitReleasePlanRequest: MethodRequest {
 }
 
 extension FitReleasePlanRequest: JSONRequest {}
+
+extension PreviewReleaseRequest: MethodRequest {
+    package typealias Answer = PreviewReleaseResponse
+    package static let method = ClientMethod.previewRelease
+
+    package func question(own: Authority) -> AccessQuestion {
+        AccessQuestion(.readReleases, self.environment)
+    }
+}
+
+extension PreviewReleaseRequest: JSONRequest {}
 
 extension SaveReleasePlanRequest: MethodRequest {
     package typealias Answer = WriteResponse

@@ -503,3 +503,145 @@ extension PushMinute: WireStruct {
         self.init(start: Timestamp(milliseconds: raw.start_ms), slowestMicroseconds: raw.slowest_us)
     }
 }
+
+/// Asks for the health checks of the cluster.
+package struct ClusterHealthRequest: Hashable, Sendable {
+
+    package init() {
+    }
+}
+
+extension ClusterHealthRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ClusterHealthRequest>?) {
+        bandera__v1__cluster_health_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ClusterHealthRequest, in arena: Arena) {
+    }
+
+    init(_ _: UnsafePointer<Bandera__V1__ClusterHealthRequest>) throws(WireError) {
+        self.init()
+    }
+}
+
+extension ClusterHealthRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ClusterHealthRequest {
+        try arena.unpack(bytes, with: bandera__v1__cluster_health_request__unpack) {
+            (message) throws(WireError) -> ClusterHealthRequest in try ClusterHealthRequest(message)
+        }
+    }
+}
+
+/// The results of the health checks.
+package struct ClusterHealthResponse: Hashable, Sendable {
+    /// The worst result of all checks.
+    package var status: HealthLevel
+    /// Only operators receive the checks `certificates`, `notifications`, `backups` and
+    /// `group`.
+    package var checks: [HealthFinding]
+
+    package init(status: HealthLevel, checks: [HealthFinding]) {
+        self.status = status
+        self.checks = checks
+    }
+}
+
+extension ClusterHealthResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__ClusterHealthResponse>?) {
+        bandera__v1__cluster_health_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__ClusterHealthResponse, in arena: Arena) {
+        message.status = self.status.raw
+        message.n_checks = self.checks.count
+        message.checks = arena.messages(self.checks)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__ClusterHealthResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            status: HealthLevel(raw.status),
+            checks: try readMessages(raw.n_checks, raw.checks, max: ListMax.healthFinding, "checks")
+        )
+    }
+}
+
+extension ClusterHealthResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> ClusterHealthResponse {
+        try arena.unpack(bytes, with: bandera__v1__cluster_health_response__unpack) {
+            (message) throws(WireError) -> ClusterHealthResponse in
+            try ClusterHealthResponse(message)
+        }
+    }
+}
+
+/// The result of one health check.
+package struct HealthFinding: Hashable, Sendable {
+    /// The check: `connection`, `leader`, `nodes`, `disks`, `clocks`, `certificates`,
+    /// `notifications`, `links`, `timing`, `backups` or `group`.
+    package var name: String
+    /// The result.
+    package var status: HealthLevel
+    /// The state or the problems, for people.
+    package var message: String
+
+    package init(name: String, status: HealthLevel, message: String) {
+        self.name = name
+        self.status = status
+        self.message = message
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.name.isSame(as: rhs.name) && lhs.status == rhs.status
+            && lhs.message.isSame(as: rhs.message)
+    }
+}
+
+extension HealthFinding: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__HealthFinding>?) {
+        bandera__v1__health_finding__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__HealthFinding, in arena: Arena) {
+        message.name = arena.bytes(self.name)
+        message.status = self.status.raw
+        message.message = arena.bytes(self.message)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__HealthFinding>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            name: try raw.name.identifier("name"),
+            status: HealthLevel(raw.status),
+            message: try raw.message.text("message")
+        )
+    }
+}
+
+extension HealthLevel: TolerantWireEnum {
+    static var unnamed: HealthLevel { .unknown }
+
+    var raw: Bandera__V1__HealthLevel {
+        switch self {
+        case .unknown: BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_UNSPECIFIED
+        case .ok: BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_OK
+        case .warning: BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_WARNING
+        case .critical: BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_CRITICAL
+        }
+    }
+}

@@ -259,6 +259,207 @@ extension FitReleasePlanResponse: WireMessage {
     }
 }
 
+/// Asks for the preview of a release.
+package struct PreviewReleaseRequest: Hashable, Sendable {
+    /// The environment of the flag.
+    package var environment: EnvironmentID
+    /// The key of the flag.
+    package var key: FlagKey
+    /// The plan that the release would start with.
+    package var plan: ReleasePlan
+
+    package init(environment: EnvironmentID, key: FlagKey, plan: ReleasePlan) {
+        self.environment = environment
+        self.key = key
+        self.plan = plan
+    }
+}
+
+extension PreviewReleaseRequest: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__PreviewReleaseRequest>?) {
+        bandera__v1__preview_release_request__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__PreviewReleaseRequest, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.key = arena.bytes(self.key.rawValue)
+        message.plan = self.plan.build(in: arena)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__PreviewReleaseRequest>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            key: try FlagKey(raw.key.identifier("key")),
+            plan: try readMessage(raw.plan, "plan")
+        )
+    }
+}
+
+extension PreviewReleaseRequest: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> PreviewReleaseRequest {
+        try arena.unpack(bytes, with: bandera__v1__preview_release_request__unpack) {
+            (message) throws(WireError) -> PreviewReleaseRequest in
+            try PreviewReleaseRequest(message)
+        }
+    }
+}
+
+/// The steps of a release, if it started now.
+package struct PreviewReleaseResponse: Hashable, Sendable {
+    /// The environment of the flag.
+    package var environment: EnvironmentID
+    /// The key of the flag.
+    package var key: FlagKey
+    /// The steps, in order.
+    package var steps: [PreviewedStep]
+    /// The guardrails that are checked during every step.
+    package var guardrails: [Guardrail]
+    /// Problems of the guardrails that do not prevent the release.
+    package var warnings: [String]
+
+    package init(
+        environment: EnvironmentID,
+        key: FlagKey,
+        steps: [PreviewedStep],
+        guardrails: [Guardrail] = [],
+        warnings: [String] = []
+    ) {
+        self.environment = environment
+        self.key = key
+        self.steps = steps
+        self.guardrails = guardrails
+        self.warnings = warnings
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.key == rhs.key && lhs.steps == rhs.steps
+            && lhs.guardrails == rhs.guardrails && lhs.warnings.isSame(as: rhs.warnings)
+    }
+}
+
+extension PreviewReleaseResponse: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__PreviewReleaseResponse>?) {
+        bandera__v1__preview_release_response__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__PreviewReleaseResponse, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.key = arena.bytes(self.key.rawValue)
+        message.n_steps = self.steps.count
+        message.steps = arena.messages(self.steps)
+        message.n_guardrails = self.guardrails.count
+        message.guardrails = arena.messages(self.guardrails)
+        message.n_warnings = self.warnings.count
+        message.warnings = arena.strings(self.warnings)
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__PreviewReleaseResponse>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            key: try FlagKey(raw.key.identifier("key")),
+            steps: try readMessages(raw.n_steps, raw.steps, max: ListMax.previewedStep, "steps"),
+            guardrails: try readMessages(
+                raw.n_guardrails,
+                raw.guardrails,
+                max: ListMax.guardrail,
+                "guardrails"
+            ),
+            warnings: try readIdentifiers(raw.n_warnings, raw.warnings, max: 4096, "warnings")
+        )
+    }
+}
+
+extension PreviewReleaseResponse: WireMessage {
+    package func build(in arena: Arena) -> BuiltMessage {
+        BuiltMessage(self.build(in: arena))
+    }
+
+    package static func decode(
+        _ bytes: UnsafeRawBufferPointer,
+        using arena: Arena
+    ) throws(WireError) -> PreviewReleaseResponse {
+        try arena.unpack(bytes, with: bandera__v1__preview_release_response__unpack) {
+            (message) throws(WireError) -> PreviewReleaseResponse in
+            try PreviewReleaseResponse(message)
+        }
+    }
+}
+
+/// One step in the preview of a release.
+package struct PreviewedStep: Hashable, Sendable {
+    /// The number of the step; the first is 1.
+    package var step: UInt32
+    /// When the step starts, if no earlier step waits longer than its minimum duration.
+    package var earliestStart: Timestamp
+    /// When the next step starts or the release ends, on the same condition.
+    package var earliestEnd: Timestamp
+    /// The share of the audience that gets the flag during the step.
+    package var rollout: RolloutPercentage
+    /// The audience of the flag during the step.
+    package var audience: Audience
+    /// The number of people who must approve before the next step.
+    package var approvals: UInt32
+    /// The number of evaluations that must be reported before the next step.
+    package var evaluationsMin: UInt64
+
+    package init(
+        step: UInt32,
+        earliestStart: Timestamp,
+        earliestEnd: Timestamp,
+        rollout: RolloutPercentage,
+        audience: Audience,
+        approvals: UInt32,
+        evaluationsMin: UInt64
+    ) {
+        self.step = step
+        self.earliestStart = earliestStart
+        self.earliestEnd = earliestEnd
+        self.rollout = rollout
+        self.audience = audience
+        self.approvals = approvals
+        self.evaluationsMin = evaluationsMin
+    }
+}
+
+extension PreviewedStep: WireStruct {
+    static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__PreviewedStep>?) {
+        bandera__v1__previewed_step__init(message)
+    }
+
+    func fill(_ message: inout Bandera__V1__PreviewedStep, in arena: Arena) {
+        message.step = self.step
+        message.earliest_start_ms = self.earliestStart.milliseconds
+        message.earliest_end_ms = self.earliestEnd.milliseconds
+        message.rollout = self.rollout.thousandths
+        message.audience = self.audience.build(in: arena)
+        message.approvals = self.approvals
+        message.evaluations_min = self.evaluationsMin
+    }
+
+    init(_ message: UnsafePointer<Bandera__V1__PreviewedStep>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            step: raw.step,
+            earliestStart: Timestamp(milliseconds: raw.earliest_start_ms),
+            earliestEnd: Timestamp(milliseconds: raw.earliest_end_ms),
+            rollout: try RolloutPercentage(received: raw.rollout),
+            audience: try readMessage(raw.audience, "audience"),
+            approvals: raw.approvals,
+            evaluationsMin: raw.evaluations_min
+        )
+    }
+}
+
 /// A release plan to save.
 package struct SaveReleasePlanRequest: Hashable, Sendable {
     /// The organization.

@@ -324,6 +324,62 @@ enum APIDocuments {
         }
         }
         },
+        "/cluster/health": {
+        "get": {
+        "operationId": "clusterHealth",
+        "summary": "Checks the leader, nodes, links, disks, clocks, certificates and backups, as the node that answers sees them",
+        "description": "Checks the leader, nodes, links, disks, clocks, certificates and backups, as the node that answers sees them. The call succeeds even if a check fails: read `status`.",
+        "parameters": [],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        },
+        "304": {
+        "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
         "/cluster/nodes": {
         "post": {
         "operationId": "addNode",
@@ -5466,6 +5522,117 @@ enum APIDocuments {
         },
         "304": {
         "description": "The client has the answer already, by its `If-None-Match`."
+        }
+        }
+        }
+        },
+        "/environments/{organization}/{environment}/flags/{key}/release-preview": {
+        "post": {
+        "operationId": "previewRelease",
+        "summary": "Shows what each step of a release would do to a flag, and when it would start",
+        "description": "Shows what each step of a release would do to a flag, and when it would start. It changes nothing.",
+        "parameters": [
+        {
+        "name": "organization",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "environment",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        }
+        },
+        {
+        "name": "key",
+        "in": "path",
+        "required": true,
+        "schema": {
+        "type": "string"
+        },
+        "description": "The key of the flag."
+        }
+        ],
+        "responses": {
+        "200": {
+        "description": "The answer, as the command line prints it with `-o json`.",
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object"
+        }
+        }
+        }
+        },
+        "400": {
+        "$ref": "#/components/responses/400"
+        },
+        "401": {
+        "$ref": "#/components/responses/401"
+        },
+        "403": {
+        "$ref": "#/components/responses/403"
+        },
+        "404": {
+        "$ref": "#/components/responses/404"
+        },
+        "408": {
+        "$ref": "#/components/responses/408"
+        },
+        "409": {
+        "$ref": "#/components/responses/409"
+        },
+        "412": {
+        "$ref": "#/components/responses/412"
+        },
+        "413": {
+        "$ref": "#/components/responses/413"
+        },
+        "429": {
+        "$ref": "#/components/responses/429"
+        },
+        "431": {
+        "$ref": "#/components/responses/431"
+        },
+        "503": {
+        "$ref": "#/components/responses/503"
+        }
+        },
+        "requestBody": {
+        "required": true,
+        "content": {
+        "application/json": {
+        "schema": {
+        "type": "object",
+        "description": "What shall happen to a flag, step by step.",
+        "properties": {
+        "steps": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/ReleaseStep"
+        },
+        "description": "In order, at least one."
+        },
+        "guardrails": {
+        "type": "array",
+        "items": {
+        "$ref": "#/components/schemas/Guardrail"
+        },
+        "description": "Checked during every step. A step ends only when all of them pass."
+        },
+        "servers_only": {
+        "type": "boolean",
+        "description": "Whether reports of `client_sdk` tokens are excluded from the steps' evaluations and from the guardrails."
+        }
+        },
+        "additionalProperties": false
+        }
+        }
         }
         }
         }
@@ -14788,6 +14955,7 @@ enum APIDocuments {
         <details><summary><b>GET</b> <code>/api/v1/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = calls that were about no organization.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of counts in the response. 0 = as many as fit.</td></tr></table></details>
         <h2>Cluster</h2>
         <details><summary><b>GET</b> <code>/api/v1/cluster</code></summary><p>How the nodes are.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/cluster/health</code></summary><p>Checks the leader, nodes, links, disks, clocks, certificates and backups, as the node that answers sees them. The call succeeds even if a check fails: read `status`.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/nodes</code></summary><p>Adds a learner: it gets everything and votes on nothing.</p><table><tr><td><code>id</code></td><td>body, required</td><td>Never 0, and never one that was used before.</td></tr><tr><td><code>name</code></td><td>body, required</td><td>For people.</td></tr><tr><td><code>region</code></td><td>body, required</td><td>Where the node is.</td></tr><tr><td><code>zone</code></td><td>body, required</td><td>Where in the region.</td></tr><tr><td><code>peer_address</code></td><td>body, required</td><td>Where it takes nodes, as `host:port`.</td></tr><tr><td><code>client_address</code></td><td>body, required</td><td>Where it takes clients, as `host:port`.</td></tr><tr><td><code>priority</code></td><td>body</td><td>Who should rather lead: higher is tried first. 0 = no preference.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/nodes/{from}/replace</code></summary><p>Promotes the learner `to` and removes `from` in one change.</p><table><tr><td><code>to</code></td><td>body, required</td><td></td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/cluster/nodes/{id}</code></summary><p>Takes a node out for good: its id is never accepted again.</p></details>
@@ -14830,6 +14998,7 @@ enum APIDocuments {
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/evaluation</code></summary><p>Evaluates one flag, in the region that is asked for when it can be reached.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>region</code></td><td>body</td><td>Where to evaluate. Empty = on the node that is asked.</td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>explain</code></td><td>body</td><td>Say how it came about.</td></tr><tr><td><code>as_of</code></td><td>body</td><td>With flags and segments as they were at this revision. 0 = now.</td></tr><tr><td><code>time</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/history</code></summary><p>The last changes of a flag, newest first.</p><table><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this revision. 0 = from the newest on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release-plans/{name}</code></summary><p>The steps that a release plan has for one flag. Send `plan` to start the release.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release-preview</code></summary><p>Shows what each step of a release would do to a flag, and when it would start. It changes nothing.</p><table><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the steps&#x27; evaluations and from the guardrails.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release/wait</code></summary><p>Waits until a release reaches a state. Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.</p><table><tr><td><code>for</code></td><td>query</td><td>The state to wait for; `completed` by default.</td></tr><tr><td><code>release</code></td><td>query</td><td>The revision that started or proposed the release. 0 = the latest release of the flag.</td></tr><tr><td><code>timeout</code></td><td>query</td><td>How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/restore</code></summary><p>Restore a flag to what it was at a revision, also an archived one.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr></table></details>

@@ -8,20 +8,20 @@ extension APIRoute {
         .rankOrganizations, .getFlag, .listFlags, .history, .evaluate, .evaluateAll, .segments,
         .getSegment, .rules, .staleFlags, .scanKeys, .codeScans, .codeReferences, .removalList,
         .audit, .auditPlatform, .callCounts, .callCountsPlatform, .verifyHistory,
-        .verifyHistoryPlatform, .status, .topology, .revocations, .listOrganizations,
-        .getOrganization, .listEnvironments, .listPlans, .getPlan, .getCompany, .getMember,
-        .getToken, .listCompanys, .listMembers, .listTokens, .listTokensPlatform, .whoAmI,
-        .releases, .waitForRelease, .experiments, .proposals, .alerts, .alertsPlatform, .queryUsage,
-        .metrics, .overview, .overviewPlatform, .changeSets, .inbox, .notifications, .channels,
-        .putChannel, .removeChannel, .testChannel, .invite, .withdrawInvitation, .accounts,
-        .releasePlans, .fitReleasePlan, .saveReleasePlan, .removeReleasePlan, .putOrganization,
-        .putEnvironment, .putPlan, .putCompany, .createFlag, .updateFlag, .archiveFlag, .putMember,
-        .removeMember, .revokeToken, .setOverride, .removeOverride, .putSegment, .removeSegment,
-        .emergencyRollback, .startRelease, .controlRelease, .acknowledgeAlert, .removeCompany,
-        .removePlan, .deleteFlag, .removeEnvironment, .removeOrganization, .decideProposal,
-        .erasePerson, .putCodeScan, .removeCodeScan, .startExperiment, .stopExperiment,
-        .cancelChangeSet, .commentOnProposal, .addNode, .promoteNode, .removeNode, .replaceNode,
-        .transferNode,
+        .verifyHistoryPlatform, .status, .clusterHealth, .topology, .revocations,
+        .listOrganizations, .getOrganization, .listEnvironments, .listPlans, .getPlan, .getCompany,
+        .getMember, .getToken, .listCompanys, .listMembers, .listTokens, .listTokensPlatform,
+        .whoAmI, .releases, .waitForRelease, .experiments, .proposals, .alerts, .alertsPlatform,
+        .queryUsage, .metrics, .overview, .overviewPlatform, .changeSets, .inbox, .notifications,
+        .channels, .putChannel, .removeChannel, .testChannel, .invite, .withdrawInvitation,
+        .accounts, .releasePlans, .fitReleasePlan, .previewRelease, .saveReleasePlan,
+        .removeReleasePlan, .putOrganization, .putEnvironment, .putPlan, .putCompany, .createFlag,
+        .updateFlag, .archiveFlag, .putMember, .removeMember, .revokeToken, .setOverride,
+        .removeOverride, .putSegment, .removeSegment, .emergencyRollback, .startRelease,
+        .controlRelease, .acknowledgeAlert, .removeCompany, .removePlan, .deleteFlag,
+        .removeEnvironment, .removeOrganization, .decideProposal, .erasePerson, .putCodeScan,
+        .removeCodeScan, .startExperiment, .stopExperiment, .cancelChangeSet, .commentOnProposal,
+        .addNode, .promoteNode, .removeNode, .replaceNode, .transferNode,
     ]
 
     /// The operations that a change set can have, by name.
@@ -454,6 +454,15 @@ extension APIRoute {
         names: []
     ) { reader throws(FlagsError) in
         .read(StatusRequest(), MethodCall.status)
+    }
+
+    private static let clusterHealth = APIRoute(
+        .get,
+        [.word("cluster"), .word("health")],
+        body: .none,
+        names: []
+    ) { reader throws(FlagsError) in
+        .read(ClusterHealthRequest(), MethodCall.clusterHealth)
     }
 
     private static let topology = APIRoute(
@@ -1162,6 +1171,25 @@ extension APIRoute {
                 atLeast: try reader.revision("at_least")
             ),
             MethodCall.fitReleasePlan
+        )
+    }
+
+    private static let previewRelease = APIRoute(
+        .post,
+        [
+            .word("environments"), .pair("environment"), .word("flags"), .name("key"),
+            .word("release-preview"),
+        ],
+        body: .member("plan"),
+        names: ["environment", "key", "plan"]
+    ) { reader throws(FlagsError) in
+        .read(
+            PreviewReleaseRequest(
+                environment: try reader.environment("environment"),
+                key: try FlagKey(reader.text("key")),
+                plan: try reader.item("plan")
+            ),
+            MethodCall.previewRelease
         )
     }
 

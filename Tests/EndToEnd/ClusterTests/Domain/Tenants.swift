@@ -112,6 +112,7 @@ enum EveryMethod {
         case .watch:
             for try await _ in try await client.watch(WatchRequest(environment: place)) { return }
         case .status: _ = try await client.status()
+        case .clusterHealth: _ = try await client.call(ClusterHealthRequest())
         case .topology: _ = try await client.topology()
         case .administer: _ = try await client.administer(.transfer(to: nil))
         case .startBackup: _ = try await client.call(StartBackupRequest())
@@ -154,6 +155,11 @@ enum EveryMethod {
         case .fitReleasePlan:
             _ = try await client.call(
                 FitReleasePlanRequest(environment: place, key: FlagKey(subject), name: "quick")
+            )
+        case .previewRelease:
+            let plan = ReleasePlan(steps: [ReleaseStep(rollout: .all)])
+            _ = try await client.call(
+                PreviewReleaseRequest(environment: place, key: FlagKey(subject), plan: plan)
             )
         case .saveReleasePlan:
             let plan = ReleasePlan(steps: [ReleaseStep(rollout: .all)])
@@ -231,7 +237,8 @@ enum EveryMethod {
     static let ofNobody: Set<ClientMethod> = [
         .oldRows, .oldUsage, .diskUse, .rankOrganizations,
         .notifications, .testNotification,
-        .whoAmI, .topology, .status, .administer, .stateHash, .revocations, .inject, .signInLink,
+        .whoAmI, .topology, .status, .clusterHealth, .administer, .stateHash, .revocations, .inject,
+        .signInLink,
         .startBackup, .readBackup, .transfer,
     ]
 }

@@ -10371,7 +10371,7 @@ const ProtobufCMessageDescriptor bandera__v1__advance_release__descriptor =
   (ProtobufCMessageInit) bandera__v1__advance_release__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__write_response__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__write_response__field_descriptors[5] =
 {
   {
     "revision",
@@ -10421,10 +10421,23 @@ static const ProtobufCFieldDescriptor bandera__v1__write_response__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "replayed",
+    91,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__WriteResponse, replayed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__write_response__field_indices_by_name[] = {
   3,   /* field[3] = effects */
   1,   /* field[1] = previews */
+  4,   /* field[4] = replayed */
   0,   /* field[0] = revision */
   2,   /* field[2] = warnings */
 };
@@ -10432,7 +10445,7 @@ static const ProtobufCIntRange bandera__v1__write_response__number_ranges[2 + 1]
 {
   { 1, 0 },
   { 90, 3 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__write_response__descriptor =
 {
@@ -10442,7 +10455,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_response__descriptor =
   "Bandera__V1__WriteResponse",
   "bandera.v1",
   sizeof(Bandera__V1__WriteResponse),
-  4,
+  5,
   bandera__v1__write_response__field_descriptors,
   bandera__v1__write_response__field_indices_by_name,
   2,  bandera__v1__write_response__number_ranges,
@@ -19793,9 +19806,10 @@ void bandera__v1__flags__init (Bandera__V1__Flags_Service *service,
                                      &bandera__v1__flags__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }
-static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[6] =
+static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[7] =
 {
   { "Status", &bandera__v1__status_request__descriptor, &bandera__v1__status_response__descriptor },
+  { "Health", &bandera__v1__cluster_health_request__descriptor, &bandera__v1__cluster_health_response__descriptor },
   { "DiskUse", &bandera__v1__disk_use_request__descriptor, &bandera__v1__disk_use_response__descriptor },
   { "Topology", &bandera__v1__topology_request__descriptor, &bandera__v1__topology_response__descriptor },
   { "Administer", &bandera__v1__administer_request__descriptor, &bandera__v1__administer_response__descriptor },
@@ -19803,12 +19817,13 @@ static const ProtobufCMethodDescriptor bandera__v1__cluster__method_descriptors[
   { "Revocations", &bandera__v1__revocations_request__descriptor, &bandera__v1__revocations_response__descriptor },
 };
 const unsigned bandera__v1__cluster__method_indices_by_name[] = {
-  3,        /* Administer */
-  1,        /* DiskUse */
-  5,        /* Revocations */
-  4,        /* StateHash */
+  4,        /* Administer */
+  2,        /* DiskUse */
+  1,        /* Health */
+  6,        /* Revocations */
+  5,        /* StateHash */
   0,        /* Status */
-  2         /* Topology */
+  3         /* Topology */
 };
 const ProtobufCServiceDescriptor bandera__v1__cluster__descriptor =
 {
@@ -19817,7 +19832,7 @@ const ProtobufCServiceDescriptor bandera__v1__cluster__descriptor =
   "Cluster",
   "Bandera__V1__Cluster",
   "bandera.v1",
-  6,
+  7,
   bandera__v1__cluster__method_descriptors,
   bandera__v1__cluster__method_indices_by_name
 };
@@ -19829,13 +19844,21 @@ void bandera__v1__cluster__status(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
   service->invoke(service, 0, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__cluster__health(ProtobufCService *service,
+                                  const Bandera__V1__ClusterHealthRequest *input,
+                                  Bandera__V1__ClusterHealthResponse_Closure closure,
+                                  void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__cluster__descriptor);
+  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__cluster__disk_use(ProtobufCService *service,
                                     const Bandera__V1__DiskUseRequest *input,
                                     Bandera__V1__DiskUseResponse_Closure closure,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__topology(ProtobufCService *service,
                                     const Bandera__V1__TopologyRequest *input,
@@ -19843,7 +19866,7 @@ void bandera__v1__cluster__topology(ProtobufCService *service,
                                     void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__administer(ProtobufCService *service,
                                       const Bandera__V1__AdministerRequest *input,
@@ -19851,7 +19874,7 @@ void bandera__v1__cluster__administer(ProtobufCService *service,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__state_hash(ProtobufCService *service,
                                       const Bandera__V1__StateHashRequest *input,
@@ -19859,7 +19882,7 @@ void bandera__v1__cluster__state_hash(ProtobufCService *service,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__revocations(ProtobufCService *service,
                                        const Bandera__V1__RevocationsRequest *input,
@@ -19867,7 +19890,7 @@ void bandera__v1__cluster__revocations(ProtobufCService *service,
                                        void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__cluster__descriptor);
-  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 6, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
                                  Bandera__V1__Cluster_ServiceDestroy destroy)

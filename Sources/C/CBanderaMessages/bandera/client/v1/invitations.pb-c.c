@@ -399,7 +399,7 @@ const ProtobufCMessageDescriptor bandera__v1__invite_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__invite_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__invite_response__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__v1__invite_response__field_descriptors[5] =
 {
   {
     "revision",
@@ -449,17 +449,30 @@ static const ProtobufCFieldDescriptor bandera__v1__invite_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__InviteResponse, n_warnings),
+    offsetof(Bandera__V1__InviteResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__invite_response__field_indices_by_name[] = {
   3,   /* field[3] = expires_at_ms */
   1,   /* field[1] = origin */
   2,   /* field[2] = path */
   0,   /* field[0] = revision */
+  4,   /* field[4] = warnings */
 };
 static const ProtobufCIntRange bandera__v1__invite_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__v1__invite_response__descriptor =
 {
@@ -469,7 +482,7 @@ const ProtobufCMessageDescriptor bandera__v1__invite_response__descriptor =
   "Bandera__V1__InviteResponse",
   "bandera.v1",
   sizeof(Bandera__V1__InviteResponse),
-  4,
+  5,
   bandera__v1__invite_response__field_descriptors,
   bandera__v1__invite_response__field_indices_by_name,
   1,  bandera__v1__invite_response__number_ranges,

@@ -457,6 +457,141 @@ void   bandera__v1__push_minute__free_unpacked
   assert(message->base.descriptor == &bandera__v1__push_minute__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__cluster_health_request__init
+                     (Bandera__V1__ClusterHealthRequest         *message)
+{
+  static const Bandera__V1__ClusterHealthRequest init_value = BANDERA__V1__CLUSTER_HEALTH_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__cluster_health_request__get_packed_size
+                     (const Bandera__V1__ClusterHealthRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__cluster_health_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__cluster_health_request__pack
+                     (const Bandera__V1__ClusterHealthRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__cluster_health_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__cluster_health_request__pack_to_buffer
+                     (const Bandera__V1__ClusterHealthRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__cluster_health_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ClusterHealthRequest *
+       bandera__v1__cluster_health_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ClusterHealthRequest *)
+     protobuf_c_message_unpack (&bandera__v1__cluster_health_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__cluster_health_request__free_unpacked
+                     (Bandera__V1__ClusterHealthRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__cluster_health_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__cluster_health_response__init
+                     (Bandera__V1__ClusterHealthResponse         *message)
+{
+  static const Bandera__V1__ClusterHealthResponse init_value = BANDERA__V1__CLUSTER_HEALTH_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__cluster_health_response__get_packed_size
+                     (const Bandera__V1__ClusterHealthResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__cluster_health_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__cluster_health_response__pack
+                     (const Bandera__V1__ClusterHealthResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__cluster_health_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__cluster_health_response__pack_to_buffer
+                     (const Bandera__V1__ClusterHealthResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__cluster_health_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__ClusterHealthResponse *
+       bandera__v1__cluster_health_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__ClusterHealthResponse *)
+     protobuf_c_message_unpack (&bandera__v1__cluster_health_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__cluster_health_response__free_unpacked
+                     (Bandera__V1__ClusterHealthResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__cluster_health_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__health_finding__init
+                     (Bandera__V1__HealthFinding         *message)
+{
+  static const Bandera__V1__HealthFinding init_value = BANDERA__V1__HEALTH_FINDING__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__health_finding__get_packed_size
+                     (const Bandera__V1__HealthFinding *message)
+{
+  assert(message->base.descriptor == &bandera__v1__health_finding__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__health_finding__pack
+                     (const Bandera__V1__HealthFinding *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__health_finding__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__health_finding__pack_to_buffer
+                     (const Bandera__V1__HealthFinding *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__health_finding__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__HealthFinding *
+       bandera__v1__health_finding__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__HealthFinding *)
+     protobuf_c_message_unpack (&bandera__v1__health_finding__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__health_finding__free_unpacked
+                     (Bandera__V1__HealthFinding *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__health_finding__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 static const ProtobufCFieldDescriptor bandera__v1__rank_organizations_request__field_descriptors[3] =
 {
   {
@@ -1213,6 +1348,171 @@ const ProtobufCMessageDescriptor bandera__v1__push_minute__descriptor =
   1,  bandera__v1__push_minute__number_ranges,
   (ProtobufCMessageInit) bandera__v1__push_minute__init,
   NULL,NULL,NULL    /* reserved[123] */
+};
+#define bandera__v1__cluster_health_request__field_descriptors NULL
+#define bandera__v1__cluster_health_request__field_indices_by_name NULL
+#define bandera__v1__cluster_health_request__number_ranges NULL
+const ProtobufCMessageDescriptor bandera__v1__cluster_health_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ClusterHealthRequest",
+  "ClusterHealthRequest",
+  "Bandera__V1__ClusterHealthRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__ClusterHealthRequest),
+  0,
+  bandera__v1__cluster_health_request__field_descriptors,
+  bandera__v1__cluster_health_request__field_indices_by_name,
+  0,  bandera__v1__cluster_health_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__cluster_health_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__cluster_health_response__field_descriptors[2] =
+{
+  {
+    "status",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ClusterHealthResponse, status),
+    &bandera__v1__health_level__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "checks",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ClusterHealthResponse, n_checks),
+    offsetof(Bandera__V1__ClusterHealthResponse, checks),
+    &bandera__v1__health_finding__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__cluster_health_response__field_indices_by_name[] = {
+  1,   /* field[1] = checks */
+  0,   /* field[0] = status */
+};
+static const ProtobufCIntRange bandera__v1__cluster_health_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor bandera__v1__cluster_health_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.ClusterHealthResponse",
+  "ClusterHealthResponse",
+  "Bandera__V1__ClusterHealthResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__ClusterHealthResponse),
+  2,
+  bandera__v1__cluster_health_response__field_descriptors,
+  bandera__v1__cluster_health_response__field_indices_by_name,
+  1,  bandera__v1__cluster_health_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__cluster_health_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__health_finding__field_descriptors[3] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__HealthFinding, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "status",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__HealthFinding, status),
+    &bandera__v1__health_level__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "message",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__HealthFinding, message),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__health_finding__field_indices_by_name[] = {
+  2,   /* field[2] = message */
+  0,   /* field[0] = name */
+  1,   /* field[1] = status */
+};
+static const ProtobufCIntRange bandera__v1__health_finding__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__health_finding__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.HealthFinding",
+  "HealthFinding",
+  "Bandera__V1__HealthFinding",
+  "bandera.v1",
+  sizeof(Bandera__V1__HealthFinding),
+  3,
+  bandera__v1__health_finding__field_descriptors,
+  bandera__v1__health_finding__field_indices_by_name,
+  1,  bandera__v1__health_finding__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__health_finding__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue bandera__v1__health_level__enum_values_by_number[4] =
+{
+  { "HEALTH_LEVEL_UNSPECIFIED", "BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_UNSPECIFIED", 0 },
+  { "HEALTH_LEVEL_OK", "BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_OK", 1 },
+  { "HEALTH_LEVEL_WARNING", "BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_WARNING", 2 },
+  { "HEALTH_LEVEL_CRITICAL", "BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_CRITICAL", 3 },
+};
+static const ProtobufCIntRange bandera__v1__health_level__value_ranges[] = {
+{0, 0},{0, 4}
+};
+static const ProtobufCEnumValueIndex bandera__v1__health_level__enum_values_by_name[4] =
+{
+  { "HEALTH_LEVEL_CRITICAL", 3 },
+  { "HEALTH_LEVEL_OK", 1 },
+  { "HEALTH_LEVEL_UNSPECIFIED", 0 },
+  { "HEALTH_LEVEL_WARNING", 2 },
+};
+const ProtobufCEnumDescriptor bandera__v1__health_level__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "bandera.v1.HealthLevel",
+  "HealthLevel",
+  "Bandera__V1__HealthLevel",
+  "bandera.v1",
+  4,
+  bandera__v1__health_level__enum_values_by_number,
+  4,
+  bandera__v1__health_level__enum_values_by_name,
+  1,
+  bandera__v1__health_level__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCMethodDescriptor bandera__v1__platform__method_descriptors[1] =
 {

@@ -232,6 +232,141 @@ void   bandera__v1__fit_release_plan_response__free_unpacked
   assert(message->base.descriptor == &bandera__v1__fit_release_plan_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__preview_release_request__init
+                     (Bandera__V1__PreviewReleaseRequest         *message)
+{
+  static const Bandera__V1__PreviewReleaseRequest init_value = BANDERA__V1__PREVIEW_RELEASE_REQUEST__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__preview_release_request__get_packed_size
+                     (const Bandera__V1__PreviewReleaseRequest *message)
+{
+  assert(message->base.descriptor == &bandera__v1__preview_release_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__preview_release_request__pack
+                     (const Bandera__V1__PreviewReleaseRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__preview_release_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__preview_release_request__pack_to_buffer
+                     (const Bandera__V1__PreviewReleaseRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__preview_release_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__PreviewReleaseRequest *
+       bandera__v1__preview_release_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__PreviewReleaseRequest *)
+     protobuf_c_message_unpack (&bandera__v1__preview_release_request__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__preview_release_request__free_unpacked
+                     (Bandera__V1__PreviewReleaseRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__preview_release_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__preview_release_response__init
+                     (Bandera__V1__PreviewReleaseResponse         *message)
+{
+  static const Bandera__V1__PreviewReleaseResponse init_value = BANDERA__V1__PREVIEW_RELEASE_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__preview_release_response__get_packed_size
+                     (const Bandera__V1__PreviewReleaseResponse *message)
+{
+  assert(message->base.descriptor == &bandera__v1__preview_release_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__preview_release_response__pack
+                     (const Bandera__V1__PreviewReleaseResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__preview_release_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__preview_release_response__pack_to_buffer
+                     (const Bandera__V1__PreviewReleaseResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__preview_release_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__PreviewReleaseResponse *
+       bandera__v1__preview_release_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__PreviewReleaseResponse *)
+     protobuf_c_message_unpack (&bandera__v1__preview_release_response__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__preview_release_response__free_unpacked
+                     (Bandera__V1__PreviewReleaseResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__preview_release_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   bandera__v1__previewed_step__init
+                     (Bandera__V1__PreviewedStep         *message)
+{
+  static const Bandera__V1__PreviewedStep init_value = BANDERA__V1__PREVIEWED_STEP__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__previewed_step__get_packed_size
+                     (const Bandera__V1__PreviewedStep *message)
+{
+  assert(message->base.descriptor == &bandera__v1__previewed_step__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__previewed_step__pack
+                     (const Bandera__V1__PreviewedStep *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__previewed_step__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__previewed_step__pack_to_buffer
+                     (const Bandera__V1__PreviewedStep *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__previewed_step__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__PreviewedStep *
+       bandera__v1__previewed_step__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__PreviewedStep *)
+     protobuf_c_message_unpack (&bandera__v1__previewed_step__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__previewed_step__free_unpacked
+                     (Bandera__V1__PreviewedStep *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__previewed_step__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__save_release_plan_request__init
                      (Bandera__V1__SaveReleasePlanRequest         *message)
 {
@@ -603,6 +738,276 @@ const ProtobufCMessageDescriptor bandera__v1__fit_release_plan_response__descrip
   (ProtobufCMessageInit) bandera__v1__fit_release_plan_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor bandera__v1__preview_release_request__field_descriptors[3] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewReleaseRequest, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewReleaseRequest, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "plan",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewReleaseRequest, plan),
+    &bandera__flags__v1__release_plan__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__preview_release_request__field_indices_by_name[] = {
+  0,   /* field[0] = environment */
+  1,   /* field[1] = key */
+  2,   /* field[2] = plan */
+};
+static const ProtobufCIntRange bandera__v1__preview_release_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor bandera__v1__preview_release_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.PreviewReleaseRequest",
+  "PreviewReleaseRequest",
+  "Bandera__V1__PreviewReleaseRequest",
+  "bandera.v1",
+  sizeof(Bandera__V1__PreviewReleaseRequest),
+  3,
+  bandera__v1__preview_release_request__field_descriptors,
+  bandera__v1__preview_release_request__field_indices_by_name,
+  1,  bandera__v1__preview_release_request__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__preview_release_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__preview_release_response__field_descriptors[5] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewReleaseResponse, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewReleaseResponse, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "steps",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__PreviewReleaseResponse, n_steps),
+    offsetof(Bandera__V1__PreviewReleaseResponse, steps),
+    &bandera__v1__previewed_step__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "guardrails",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__PreviewReleaseResponse, n_guardrails),
+    offsetof(Bandera__V1__PreviewReleaseResponse, guardrails),
+    &bandera__flags__v1__guardrail__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__PreviewReleaseResponse, n_warnings),
+    offsetof(Bandera__V1__PreviewReleaseResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__preview_release_response__field_indices_by_name[] = {
+  0,   /* field[0] = environment */
+  3,   /* field[3] = guardrails */
+  1,   /* field[1] = key */
+  2,   /* field[2] = steps */
+  4,   /* field[4] = warnings */
+};
+static const ProtobufCIntRange bandera__v1__preview_release_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor bandera__v1__preview_release_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.PreviewReleaseResponse",
+  "PreviewReleaseResponse",
+  "Bandera__V1__PreviewReleaseResponse",
+  "bandera.v1",
+  sizeof(Bandera__V1__PreviewReleaseResponse),
+  5,
+  bandera__v1__preview_release_response__field_descriptors,
+  bandera__v1__preview_release_response__field_indices_by_name,
+  1,  bandera__v1__preview_release_response__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__preview_release_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__previewed_step__field_descriptors[7] =
+{
+  {
+    "step",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewedStep, step),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "earliest_start_ms",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewedStep, earliest_start_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "earliest_end_ms",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewedStep, earliest_end_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "rollout",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewedStep, rollout),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "audience",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewedStep, audience),
+    &bandera__flags__v1__audience__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "approvals",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewedStep, approvals),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "evaluations_min",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__PreviewedStep, evaluations_min),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__previewed_step__field_indices_by_name[] = {
+  5,   /* field[5] = approvals */
+  4,   /* field[4] = audience */
+  2,   /* field[2] = earliest_end_ms */
+  1,   /* field[1] = earliest_start_ms */
+  6,   /* field[6] = evaluations_min */
+  3,   /* field[3] = rollout */
+  0,   /* field[0] = step */
+};
+static const ProtobufCIntRange bandera__v1__previewed_step__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor bandera__v1__previewed_step__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.PreviewedStep",
+  "PreviewedStep",
+  "Bandera__V1__PreviewedStep",
+  "bandera.v1",
+  sizeof(Bandera__V1__PreviewedStep),
+  7,
+  bandera__v1__previewed_step__field_descriptors,
+  bandera__v1__previewed_step__field_indices_by_name,
+  1,  bandera__v1__previewed_step__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__previewed_step__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor bandera__v1__save_release_plan_request__field_descriptors[5] =
 {
   {
@@ -770,18 +1175,20 @@ const ProtobufCMessageDescriptor bandera__v1__remove_release_plan_request__descr
   (ProtobufCMessageInit) bandera__v1__remove_release_plan_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCMethodDescriptor bandera__v1__release_plans__method_descriptors[4] =
+static const ProtobufCMethodDescriptor bandera__v1__release_plans__method_descriptors[5] =
 {
   { "List", &bandera__v1__release_plans_request__descriptor, &bandera__v1__release_plans_response__descriptor },
   { "Fit", &bandera__v1__fit_release_plan_request__descriptor, &bandera__v1__fit_release_plan_response__descriptor },
+  { "Preview", &bandera__v1__preview_release_request__descriptor, &bandera__v1__preview_release_response__descriptor },
   { "Save", &bandera__v1__save_release_plan_request__descriptor, &bandera__v1__write_response__descriptor },
   { "Remove", &bandera__v1__remove_release_plan_request__descriptor, &bandera__v1__write_response__descriptor },
 };
 const unsigned bandera__v1__release_plans__method_indices_by_name[] = {
   1,        /* Fit */
   0,        /* List */
-  3,        /* Remove */
-  2         /* Save */
+  2,        /* Preview */
+  4,        /* Remove */
+  3         /* Save */
 };
 const ProtobufCServiceDescriptor bandera__v1__release_plans__descriptor =
 {
@@ -790,7 +1197,7 @@ const ProtobufCServiceDescriptor bandera__v1__release_plans__descriptor =
   "ReleasePlans",
   "Bandera__V1__ReleasePlans",
   "bandera.v1",
-  4,
+  5,
   bandera__v1__release_plans__method_descriptors,
   bandera__v1__release_plans__method_indices_by_name
 };
@@ -810,13 +1217,21 @@ void bandera__v1__release_plans__fit(ProtobufCService *service,
   assert(service->descriptor == &bandera__v1__release_plans__descriptor);
   service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void bandera__v1__release_plans__preview(ProtobufCService *service,
+                                         const Bandera__V1__PreviewReleaseRequest *input,
+                                         Bandera__V1__PreviewReleaseResponse_Closure closure,
+                                         void *closure_data)
+{
+  assert(service->descriptor == &bandera__v1__release_plans__descriptor);
+  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void bandera__v1__release_plans__save(ProtobufCService *service,
                                       const Bandera__V1__SaveReleasePlanRequest *input,
                                       Bandera__V1__WriteResponse_Closure closure,
                                       void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__release_plans__descriptor);
-  service->invoke(service, 2, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__release_plans__remove(ProtobufCService *service,
                                         const Bandera__V1__RemoveReleasePlanRequest *input,
@@ -824,7 +1239,7 @@ void bandera__v1__release_plans__remove(ProtobufCService *service,
                                         void *closure_data)
 {
   assert(service->descriptor == &bandera__v1__release_plans__descriptor);
-  service->invoke(service, 3, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void bandera__v1__release_plans__init (Bandera__V1__ReleasePlans_Service *service,
                                        Bandera__V1__ReleasePlans_ServiceDestroy destroy)

@@ -2962,7 +2962,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__snapshot_status__descriptor 
   (ProtobufCMessageInit) bandera__peer__v1__snapshot_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[24] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descriptors[25] =
 {
   {
     "role",
@@ -3252,11 +3252,24 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__vitals__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "certificate_end_ms",
+    174,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__Vitals, certificate_end_ms),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__vitals__field_indices_by_name[] = {
   4,   /* field[4] = applied */
   15,   /* field[15] = backup_interval_ms */
   16,   /* field[16] = backup_newest_ms */
+  24,   /* field[24] = certificate_end_ms */
   3,   /* field[3] = commit */
   6,   /* field[6] = condition */
   7,   /* field[7] = durable */
@@ -3286,7 +3299,7 @@ static const ProtobufCIntRange bandera__peer__v1__vitals__number_ranges[5 + 1] =
   { 130, 15 },
   { 160, 18 },
   { 170, 20 },
-  { 0, 24 }
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
 {
@@ -3296,7 +3309,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__vitals__descriptor =
   "Bandera__Peer__V1__Vitals",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__Vitals),
-  24,
+  25,
   bandera__peer__v1__vitals__field_descriptors,
   bandera__peer__v1__vitals__field_indices_by_name,
   5,  bandera__peer__v1__vitals__number_ranges,
@@ -4652,7 +4665,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__routed_answer__descriptor =
   (ProtobufCMessageInit) bandera__peer__v1__routed_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__log_command__field_descriptors[10] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__log_command__field_descriptors[12] =
 {
   {
     "origin",
@@ -4774,11 +4787,37 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__log_command__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "key",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__LogCommand, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "note",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__LogCommand, note),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__log_command__field_indices_by_name[] = {
   4,   /* field[4] = actor */
   8,   /* field[8] = environment */
   1,   /* field[1] = incarnation */
+  10,   /* field[10] = key */
+  11,   /* field[11] = note */
   5,   /* field[5] = organization */
   0,   /* field[0] = origin */
   2,   /* field[2] = proposal */
@@ -4790,7 +4829,7 @@ static const unsigned bandera__peer__v1__log_command__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__peer__v1__log_command__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__log_command__descriptor =
 {
@@ -4800,7 +4839,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__log_command__descriptor =
   "Bandera__Peer__V1__LogCommand",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__LogCommand),
-  10,
+  12,
   bandera__peer__v1__log_command__field_descriptors,
   bandera__peer__v1__log_command__field_indices_by_name,
   1,  bandera__peer__v1__log_command__number_ranges,

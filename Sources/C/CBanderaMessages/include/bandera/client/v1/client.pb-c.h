@@ -1354,10 +1354,14 @@ struct  Bandera__V1__WriteResponse
    */
   size_t n_effects;
   Bandera__V1__UserEffect **effects;
+  /*
+   * Whether this repeats the answer to an earlier request with the same idempotency key.
+   */
+  protobuf_c_boolean replayed;
 };
 #define BANDERA__V1__WRITE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__write_response__descriptor) \
-    , 0, 0,NULL, 0,NULL, 0,NULL }
+    , 0, 0,NULL, 0,NULL, 0,NULL, 0 }
 
 
 /*
@@ -8148,6 +8152,10 @@ struct Bandera__V1__Cluster_Service
                  const Bandera__V1__StatusRequest *input,
                  Bandera__V1__StatusResponse_Closure closure,
                  void *closure_data);
+  void (*health)(Bandera__V1__Cluster_Service *service,
+                 const Bandera__V1__ClusterHealthRequest *input,
+                 Bandera__V1__ClusterHealthResponse_Closure closure,
+                 void *closure_data);
   void (*disk_use)(Bandera__V1__Cluster_Service *service,
                    const Bandera__V1__DiskUseRequest *input,
                    Bandera__V1__DiskUseResponse_Closure closure,
@@ -8177,6 +8185,7 @@ void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
 #define BANDERA__V1__CLUSTER__INIT(function_prefix__) \
     { BANDERA__V1__CLUSTER__BASE_INIT,\
       function_prefix__ ## status,\
+      function_prefix__ ## health,\
       function_prefix__ ## disk_use,\
       function_prefix__ ## topology,\
       function_prefix__ ## administer,\
@@ -8185,6 +8194,10 @@ void bandera__v1__cluster__init (Bandera__V1__Cluster_Service *service,
 void bandera__v1__cluster__status(ProtobufCService *service,
                                   const Bandera__V1__StatusRequest *input,
                                   Bandera__V1__StatusResponse_Closure closure,
+                                  void *closure_data);
+void bandera__v1__cluster__health(ProtobufCService *service,
+                                  const Bandera__V1__ClusterHealthRequest *input,
+                                  Bandera__V1__ClusterHealthResponse_Closure closure,
                                   void *closure_data);
 void bandera__v1__cluster__disk_use(ProtobufCService *service,
                                     const Bandera__V1__DiskUseRequest *input,

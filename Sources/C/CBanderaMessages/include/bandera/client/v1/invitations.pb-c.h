@@ -79,10 +79,15 @@ struct  Bandera__V1__InviteResponse
    * When the link expires.
    */
   int64_t expires_at_ms;
+  /*
+   * Says why `path` is empty, if this repeats the answer to an earlier request with the same idempotency key.
+   */
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define BANDERA__V1__INVITE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__invite_response__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, 0 }
+    , 0, {0,NULL}, {0,NULL}, 0, 0,NULL }
 
 
 /*

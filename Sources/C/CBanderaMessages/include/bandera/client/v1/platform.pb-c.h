@@ -25,10 +25,35 @@ typedef struct Bandera__V1__RegionUptime Bandera__V1__RegionUptime;
 typedef struct Bandera__V1__Leadership Bandera__V1__Leadership;
 typedef struct Bandera__V1__NodeLoad Bandera__V1__NodeLoad;
 typedef struct Bandera__V1__PushMinute Bandera__V1__PushMinute;
+typedef struct Bandera__V1__ClusterHealthRequest Bandera__V1__ClusterHealthRequest;
+typedef struct Bandera__V1__ClusterHealthResponse Bandera__V1__ClusterHealthResponse;
+typedef struct Bandera__V1__HealthFinding Bandera__V1__HealthFinding;
 
 
 /* --- enums --- */
 
+/*
+ * The result of a health check.
+ */
+typedef enum _Bandera__V1__HealthLevel {
+  /*
+   * The check could not be made.
+   */
+  BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_UNSPECIFIED = 0,
+  /*
+   * The check passed.
+   */
+  BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_OK = 1,
+  /*
+   * The cluster works, and needs attention.
+   */
+  BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_WARNING = 2,
+  /*
+   * Writes fail, or will fail soon.
+   */
+  BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_CRITICAL = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__HEALTH_LEVEL)
+} Bandera__V1__HealthLevel;
 
 /* --- messages --- */
 
@@ -270,6 +295,64 @@ struct  Bandera__V1__PushMinute
     , 0, 0 }
 
 
+/*
+ * Asks for the health checks of the cluster.
+ */
+struct  Bandera__V1__ClusterHealthRequest
+{
+  ProtobufCMessage base;
+};
+#define BANDERA__V1__CLUSTER_HEALTH_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__cluster_health_request__descriptor) \
+     }
+
+
+/*
+ * The results of the health checks.
+ */
+struct  Bandera__V1__ClusterHealthResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The worst result of all checks.
+   */
+  Bandera__V1__HealthLevel status;
+  /*
+   * Only operators receive the checks `certificates`, `notifications`, `backups` and `group`.
+   */
+  size_t n_checks;
+  Bandera__V1__HealthFinding **checks;
+};
+#define BANDERA__V1__CLUSTER_HEALTH_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__cluster_health_response__descriptor) \
+    , BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_UNSPECIFIED, 0,NULL }
+
+
+/*
+ * The result of one health check.
+ */
+struct  Bandera__V1__HealthFinding
+{
+  ProtobufCMessage base;
+  /*
+   * The check: `connection`, `leader`, `nodes`, `disks`, `clocks`, `certificates`, `notifications`, `links`,
+   * `timing`, `backups` or `group`.
+   */
+  ProtobufCBinaryData name;
+  /*
+   * The result.
+   */
+  Bandera__V1__HealthLevel status;
+  /*
+   * The state or the problems, for people.
+   */
+  ProtobufCBinaryData message;
+};
+#define BANDERA__V1__HEALTH_FINDING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__health_finding__descriptor) \
+    , {0,NULL}, BANDERA__V1__HEALTH_LEVEL__HEALTH_LEVEL_UNSPECIFIED, {0,NULL} }
+
+
 /* Bandera__V1__RankOrganizationsRequest methods */
 void   bandera__v1__rank_organizations_request__init
                      (Bandera__V1__RankOrganizationsRequest         *message);
@@ -460,6 +543,63 @@ Bandera__V1__PushMinute *
 void   bandera__v1__push_minute__free_unpacked
                      (Bandera__V1__PushMinute *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__ClusterHealthRequest methods */
+void   bandera__v1__cluster_health_request__init
+                     (Bandera__V1__ClusterHealthRequest         *message);
+size_t bandera__v1__cluster_health_request__get_packed_size
+                     (const Bandera__V1__ClusterHealthRequest   *message);
+size_t bandera__v1__cluster_health_request__pack
+                     (const Bandera__V1__ClusterHealthRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__cluster_health_request__pack_to_buffer
+                     (const Bandera__V1__ClusterHealthRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ClusterHealthRequest *
+       bandera__v1__cluster_health_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__cluster_health_request__free_unpacked
+                     (Bandera__V1__ClusterHealthRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__ClusterHealthResponse methods */
+void   bandera__v1__cluster_health_response__init
+                     (Bandera__V1__ClusterHealthResponse         *message);
+size_t bandera__v1__cluster_health_response__get_packed_size
+                     (const Bandera__V1__ClusterHealthResponse   *message);
+size_t bandera__v1__cluster_health_response__pack
+                     (const Bandera__V1__ClusterHealthResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__cluster_health_response__pack_to_buffer
+                     (const Bandera__V1__ClusterHealthResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__ClusterHealthResponse *
+       bandera__v1__cluster_health_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__cluster_health_response__free_unpacked
+                     (Bandera__V1__ClusterHealthResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__HealthFinding methods */
+void   bandera__v1__health_finding__init
+                     (Bandera__V1__HealthFinding         *message);
+size_t bandera__v1__health_finding__get_packed_size
+                     (const Bandera__V1__HealthFinding   *message);
+size_t bandera__v1__health_finding__pack
+                     (const Bandera__V1__HealthFinding   *message,
+                      uint8_t             *out);
+size_t bandera__v1__health_finding__pack_to_buffer
+                     (const Bandera__V1__HealthFinding   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__HealthFinding *
+       bandera__v1__health_finding__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__health_finding__free_unpacked
+                     (Bandera__V1__HealthFinding *message,
+                      ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
 typedef void (*Bandera__V1__RankOrganizationsRequest_Closure)
@@ -492,6 +632,15 @@ typedef void (*Bandera__V1__NodeLoad_Closure)
 typedef void (*Bandera__V1__PushMinute_Closure)
                  (const Bandera__V1__PushMinute *message,
                   void *closure_data);
+typedef void (*Bandera__V1__ClusterHealthRequest_Closure)
+                 (const Bandera__V1__ClusterHealthRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__ClusterHealthResponse_Closure)
+                 (const Bandera__V1__ClusterHealthResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__HealthFinding_Closure)
+                 (const Bandera__V1__HealthFinding *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -519,6 +668,7 @@ void bandera__v1__platform__rank_organizations(ProtobufCService *service,
 
 /* --- descriptors --- */
 
+extern const ProtobufCEnumDescriptor    bandera__v1__health_level__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__rank_organizations_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__rank_organizations_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__open_work__descriptor;
@@ -529,6 +679,9 @@ extern const ProtobufCMessageDescriptor bandera__v1__region_uptime__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__leadership__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__node_load__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__push_minute__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__cluster_health_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__cluster_health_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__health_finding__descriptor;
 extern const ProtobufCServiceDescriptor bandera__v1__platform__descriptor;
 
 PROTOBUF_C__END_DECLS

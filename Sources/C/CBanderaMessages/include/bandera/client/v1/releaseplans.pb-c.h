@@ -22,6 +22,9 @@ typedef struct Bandera__V1__ReleasePlansRequest Bandera__V1__ReleasePlansRequest
 typedef struct Bandera__V1__ReleasePlansResponse Bandera__V1__ReleasePlansResponse;
 typedef struct Bandera__V1__FitReleasePlanRequest Bandera__V1__FitReleasePlanRequest;
 typedef struct Bandera__V1__FitReleasePlanResponse Bandera__V1__FitReleasePlanResponse;
+typedef struct Bandera__V1__PreviewReleaseRequest Bandera__V1__PreviewReleaseRequest;
+typedef struct Bandera__V1__PreviewReleaseResponse Bandera__V1__PreviewReleaseResponse;
+typedef struct Bandera__V1__PreviewedStep Bandera__V1__PreviewedStep;
 typedef struct Bandera__V1__SaveReleasePlanRequest Bandera__V1__SaveReleasePlanRequest;
 typedef struct Bandera__V1__RemoveReleasePlanRequest Bandera__V1__RemoveReleasePlanRequest;
 
@@ -138,6 +141,105 @@ struct  Bandera__V1__FitReleasePlanResponse
 #define BANDERA__V1__FIT_RELEASE_PLAN_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__fit_release_plan_response__descriptor) \
     , 0, NULL }
+
+
+/*
+ * Asks for the preview of a release.
+ */
+struct  Bandera__V1__PreviewReleaseRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The environment of the flag.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * The key of the flag.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The plan that the release would start with.
+   */
+  Bandera__Flags__V1__ReleasePlan *plan;
+};
+#define BANDERA__V1__PREVIEW_RELEASE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__preview_release_request__descriptor) \
+    , NULL, {0,NULL}, NULL }
+
+
+/*
+ * The steps of a release, if it started now.
+ */
+struct  Bandera__V1__PreviewReleaseResponse
+{
+  ProtobufCMessage base;
+  /*
+   * The environment of the flag.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * The key of the flag.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The steps, in order.
+   */
+  size_t n_steps;
+  Bandera__V1__PreviewedStep **steps;
+  /*
+   * The guardrails that are checked during every step.
+   */
+  size_t n_guardrails;
+  Bandera__Flags__V1__Guardrail **guardrails;
+  /*
+   * Problems of the guardrails that do not prevent the release.
+   */
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define BANDERA__V1__PREVIEW_RELEASE_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__preview_release_response__descriptor) \
+    , NULL, {0,NULL}, 0,NULL, 0,NULL, 0,NULL }
+
+
+/*
+ * One step in the preview of a release.
+ */
+struct  Bandera__V1__PreviewedStep
+{
+  ProtobufCMessage base;
+  /*
+   * The number of the step; the first is 1.
+   */
+  uint32_t step;
+  /*
+   * When the step starts, if no earlier step waits longer than its minimum duration.
+   */
+  int64_t earliest_start_ms;
+  /*
+   * When the next step starts or the release ends, on the same condition.
+   */
+  int64_t earliest_end_ms;
+  /*
+   * The share of the audience that gets the flag during the step.
+   */
+  uint32_t rollout;
+  /*
+   * The audience of the flag during the step.
+   */
+  Bandera__Flags__V1__Audience *audience;
+  /*
+   * The number of people who must approve before the next step.
+   */
+  uint32_t approvals;
+  /*
+   * The number of evaluations that must be reported before the next step.
+   */
+  uint64_t evaluations_min;
+};
+#define BANDERA__V1__PREVIEWED_STEP__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__previewed_step__descriptor) \
+    , 0, 0, 0, 0, NULL, 0, 0 }
 
 
 /*
@@ -295,6 +397,63 @@ Bandera__V1__FitReleasePlanResponse *
 void   bandera__v1__fit_release_plan_response__free_unpacked
                      (Bandera__V1__FitReleasePlanResponse *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__PreviewReleaseRequest methods */
+void   bandera__v1__preview_release_request__init
+                     (Bandera__V1__PreviewReleaseRequest         *message);
+size_t bandera__v1__preview_release_request__get_packed_size
+                     (const Bandera__V1__PreviewReleaseRequest   *message);
+size_t bandera__v1__preview_release_request__pack
+                     (const Bandera__V1__PreviewReleaseRequest   *message,
+                      uint8_t             *out);
+size_t bandera__v1__preview_release_request__pack_to_buffer
+                     (const Bandera__V1__PreviewReleaseRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__PreviewReleaseRequest *
+       bandera__v1__preview_release_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__preview_release_request__free_unpacked
+                     (Bandera__V1__PreviewReleaseRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__PreviewReleaseResponse methods */
+void   bandera__v1__preview_release_response__init
+                     (Bandera__V1__PreviewReleaseResponse         *message);
+size_t bandera__v1__preview_release_response__get_packed_size
+                     (const Bandera__V1__PreviewReleaseResponse   *message);
+size_t bandera__v1__preview_release_response__pack
+                     (const Bandera__V1__PreviewReleaseResponse   *message,
+                      uint8_t             *out);
+size_t bandera__v1__preview_release_response__pack_to_buffer
+                     (const Bandera__V1__PreviewReleaseResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__PreviewReleaseResponse *
+       bandera__v1__preview_release_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__preview_release_response__free_unpacked
+                     (Bandera__V1__PreviewReleaseResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Bandera__V1__PreviewedStep methods */
+void   bandera__v1__previewed_step__init
+                     (Bandera__V1__PreviewedStep         *message);
+size_t bandera__v1__previewed_step__get_packed_size
+                     (const Bandera__V1__PreviewedStep   *message);
+size_t bandera__v1__previewed_step__pack
+                     (const Bandera__V1__PreviewedStep   *message,
+                      uint8_t             *out);
+size_t bandera__v1__previewed_step__pack_to_buffer
+                     (const Bandera__V1__PreviewedStep   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__PreviewedStep *
+       bandera__v1__previewed_step__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__previewed_step__free_unpacked
+                     (Bandera__V1__PreviewedStep *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__SaveReleasePlanRequest methods */
 void   bandera__v1__save_release_plan_request__init
                      (Bandera__V1__SaveReleasePlanRequest         *message);
@@ -350,6 +509,15 @@ typedef void (*Bandera__V1__FitReleasePlanRequest_Closure)
 typedef void (*Bandera__V1__FitReleasePlanResponse_Closure)
                  (const Bandera__V1__FitReleasePlanResponse *message,
                   void *closure_data);
+typedef void (*Bandera__V1__PreviewReleaseRequest_Closure)
+                 (const Bandera__V1__PreviewReleaseRequest *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__PreviewReleaseResponse_Closure)
+                 (const Bandera__V1__PreviewReleaseResponse *message,
+                  void *closure_data);
+typedef void (*Bandera__V1__PreviewedStep_Closure)
+                 (const Bandera__V1__PreviewedStep *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__SaveReleasePlanRequest_Closure)
                  (const Bandera__V1__SaveReleasePlanRequest *message,
                   void *closure_data);
@@ -371,6 +539,10 @@ struct Bandera__V1__ReleasePlans_Service
               const Bandera__V1__FitReleasePlanRequest *input,
               Bandera__V1__FitReleasePlanResponse_Closure closure,
               void *closure_data);
+  void (*preview)(Bandera__V1__ReleasePlans_Service *service,
+                  const Bandera__V1__PreviewReleaseRequest *input,
+                  Bandera__V1__PreviewReleaseResponse_Closure closure,
+                  void *closure_data);
   void (*save)(Bandera__V1__ReleasePlans_Service *service,
                const Bandera__V1__SaveReleasePlanRequest *input,
                Bandera__V1__WriteResponse_Closure closure,
@@ -389,6 +561,7 @@ void bandera__v1__release_plans__init (Bandera__V1__ReleasePlans_Service *servic
     { BANDERA__V1__RELEASE_PLANS__BASE_INIT,\
       function_prefix__ ## list,\
       function_prefix__ ## fit,\
+      function_prefix__ ## preview,\
       function_prefix__ ## save,\
       function_prefix__ ## remove  }
 void bandera__v1__release_plans__list(ProtobufCService *service,
@@ -399,6 +572,10 @@ void bandera__v1__release_plans__fit(ProtobufCService *service,
                                      const Bandera__V1__FitReleasePlanRequest *input,
                                      Bandera__V1__FitReleasePlanResponse_Closure closure,
                                      void *closure_data);
+void bandera__v1__release_plans__preview(ProtobufCService *service,
+                                         const Bandera__V1__PreviewReleaseRequest *input,
+                                         Bandera__V1__PreviewReleaseResponse_Closure closure,
+                                         void *closure_data);
 void bandera__v1__release_plans__save(ProtobufCService *service,
                                       const Bandera__V1__SaveReleasePlanRequest *input,
                                       Bandera__V1__WriteResponse_Closure closure,
@@ -415,6 +592,9 @@ extern const ProtobufCMessageDescriptor bandera__v1__release_plans_request__desc
 extern const ProtobufCMessageDescriptor bandera__v1__release_plans_response__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__fit_release_plan_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__fit_release_plan_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__preview_release_request__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__preview_release_response__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__previewed_step__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__save_release_plan_request__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__remove_release_plan_request__descriptor;
 extern const ProtobufCServiceDescriptor bandera__v1__release_plans__descriptor;

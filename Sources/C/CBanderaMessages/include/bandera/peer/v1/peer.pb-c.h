@@ -593,13 +593,17 @@ struct  Bandera__Peer__V1__Vitals
    */
   uint64_t slowest_push_us;
   /*
-   * Whether this message has the three fields above.
+   * The end of its certificate, in milliseconds since 1970. 0 = not said.
+   */
+  int64_t certificate_end_ms;
+  /*
+   * Whether this message has the four fields above.
    */
   protobuf_c_boolean has_activity;
 };
 #define BANDERA__PEER__V1__VITALS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__vitals__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -1040,10 +1044,18 @@ struct  Bandera__Peer__V1__LogCommand
    * judged. Empty = that of a certificate, or of a token of the configuration file.
    */
   ProtobufCBinaryData token;
+  /*
+   * From format level 3 on: the SHA-256 of the actor and their idempotency key, in hexadecimal. Empty = there is none.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * What a node needs to answer a repetition. It is kept with the key if the write is done.
+   */
+  ProtobufCBinaryData note;
 };
 #define BANDERA__PEER__V1__LOG_COMMAND__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__log_command__descriptor) \
-    , 0, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+    , 0, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 /* Bandera__Peer__V1__PeerBatch methods */
