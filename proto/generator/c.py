@@ -11,6 +11,9 @@ from google.protobuf import descriptor_pb2
 
 # FieldOptions with pb_c_field (1019) { string_as_bytes (1): true }, which Debian has no Python code for.
 AS_BYTES = b"\xda\x3f\x02\x08\x01"
+# FileOptions with pb_c_file (1019) { no_generate (1): true }. It is not in options.proto, because other compilers
+# lack the file that declares it.
+NO_GENERATE = b"\xda\x3f\x02\x08\x01"
 
 
 def mark(messages: Iterable[descriptor_pb2.DescriptorProto]) -> None:
@@ -27,7 +30,9 @@ def main() -> None:
     source, target = map(Path, sys.argv[1:])
     files = descriptor_pb2.FileDescriptorSet.FromString(source.read_bytes())
     for file in files.file:
-        if file.name.startswith("bandera/"):
+        if file.name == "bandera/options.proto":
+            file.options.MergeFromString(NO_GENERATE)
+        elif file.name.startswith("bandera/"):
             mark(file.message_type)
     target.write_bytes(files.SerializeToString())
 

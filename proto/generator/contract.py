@@ -93,7 +93,7 @@ def load(data: bytes) -> dict[str, File]:
     """Reads a FileDescriptorSet that has all imports and comments."""
     pool = descriptor_pool.Default()
     for proto in descriptor_pb2.FileDescriptorSet.FromString(data).file:
-        if proto.name == OPTIONS or proto.name.startswith("protobuf-c/"):
+        if proto.name == OPTIONS:
             pool.Add(proto)
             for extension in proto.extension:
                 name = ".".join(filter(None, [proto.package, extension.name]))
@@ -122,11 +122,13 @@ def _options(options: message.Message, shape: type[Options]) -> Options:
     return cast(Options, found)
 
 
+def _doc(comment: str) -> str:
+    """A comment without its lines `Unit:` and `Encoding:`, which are not true of Swift and JSON."""
+    return re.sub(r"^ ((Unit|Encoding): .*)?", "", comment, flags=re.MULTILINE).strip()
+
+
 def _file(proto: descriptor_pb2.FileDescriptorProto) -> File:
-    docs = {
-        tuple(location.path): re.sub(r"^ ", "", location.leading_comments, flags=re.MULTILINE).strip()
-        for location in proto.source_code_info.location
-    }
+    docs = {tuple(location.path): _doc(location.leading_comments) for location in proto.source_code_info.location}
     file = File(proto.name, [], [], [], set())
 
     def enums(items: Iterable[descriptor_pb2.EnumDescriptorProto], scope: str) -> None:

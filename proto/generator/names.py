@@ -34,7 +34,7 @@ def constant(name: str) -> str:
 
 def comment(doc: str) -> list[str]:
     """A documentation comment: the first sentence, a blank line, the others."""
-    parts = re.split(r"(?<=[a-z0-9`)]\.)\s+", " ".join(doc.split()), maxsplit=1)
+    parts = re.split(r"(?<=[A-Za-z0-9`)%]\.)\s+", " ".join(doc.split()), maxsplit=1)
     paragraphs = ["\n".join(textwrap.wrap(part, 88)) for part in parts if part]
     return [f"/// {line}".rstrip() for line in "\n\n".join(paragraphs).splitlines()]
 

@@ -76,7 +76,7 @@ def test_the_tools_are_those_of_the_page_and_all_reads_work(team, transport, mod
         tools = assistant.tools()
         table = "".join(re.findall(r"^\| `.*", PAGE, re.M))
         assert {tool.name for tool in tools} == set(re.findall(r"`(\w+)`", table))
-        assert sum(len(tool.model_dump_json(exclude_none=True)) for tool in tools) < 22_200
+        assert sum(len(tool.model_dump_json(exclude_none=True)) for tool in tools) < 24_500
         for tool in tools:
             jsonschema.Draft202012Validator.check_schema(tool.input_schema)
             if tool.annotations.read_only_hint:

@@ -2,15 +2,15 @@
 package import Flags
 
 extension Release {
-    /// Somebody's consent to a step.
+    /// An approval of a step or of a proposal.
     package struct Approval: Hashable, Sendable {
-        /// Which step.
+        /// The approved step, from 0.
         package var step: UInt32
-        /// Who.
+        /// The actor who approved.
         package var actor: String
-        /// When.
+        /// The time of the approval.
         package var time: Timestamp
-        /// The id of the member's token that was shown; empty for all others.
+        /// The ID of the member's token; empty for other callers.
         package var token: String
 
         package init(step: UInt32, actor: String, time: Timestamp, token: String = "") {
@@ -55,41 +55,38 @@ extension Release.Approval: Documented {
     }
 }
 
-/// A plan that is being carried out: what the replicated state remembers of it.
-///
-/// A pure machine (`Release+Machine.swift`): it is told the time and what was counted, and
-/// says what it sets.
+/// A gradual release of a flag, with its progress.
 package struct Release: Hashable, Sendable {
-    /// The revision that started it.
+    /// The ID, which is the revision that started the release.
     package var id: Revision
     /// Where the flag lives.
     package var environment: EnvironmentID
-    /// Whose release it is.
+    /// The flag that is released.
     package var flag: FlagKey
-    /// What it does.
+    /// The steps and guardrails.
     package var plan: ReleasePlan
-    /// Where it stands.
+    /// The state.
     package var state: Release.State
-    /// The step that it is at, from 0.
+    /// The current step, from 0.
     package var step: UInt32
-    /// When that step began, moved on by every pause.
+    /// The start of the current step, moved later by the length of each pause.
     package var stepStartedAt: Timestamp
-    /// When it was paused; `nil` while it is not.
+    /// The start of the pause; absent unless the release is paused.
     package var pausedAt: Timestamp?
-    /// Of all steps, in order.
+    /// The approvals of all steps, in order.
     package var approvals: [Release.Approval]
     /// The flag's evaluations that do not count for the step: earlier ones, and those that
     /// `servers_only` excludes.
     package var evaluationsBefore: UInt64
-    /// Who started it: nobody approves their own.
+    /// The actor who started the release, and who therefore cannot approve it.
     package var startedBy: String
-    /// When it was started.
+    /// The time of the start.
     package var startedAt: Timestamp
-    /// When it ended; `nil` while it has not.
+    /// The time of the end; absent until then.
     package var finishedAt: Timestamp?
-    /// The change that made it what it is now.
+    /// The revision of the last change.
     package var revision: Revision
-    /// The id of the member's token that it was started with; empty for all others.
+    /// The ID of the member's token that started it; empty for other callers.
     package var startedWith: String
 
     package init(
@@ -189,22 +186,22 @@ extension Release: Documented {
     }
 }
 
-/// A change of what users get that is made when others have approved it.
+/// A change that takes effect when others have approved it.
 ///
-/// What it changes is named by `kind` and `subject`; what comes of it is one of `flag`,
-/// `segment` and `plan`.
+/// `kind` and `subject` name the object. Its new state is in `flag`, `segment`, `plan`,
+/// `setting` or `experiment`.
 package struct Proposal: Hashable, Sendable {
-    /// The revision that proposed it.
+    /// The ID, which is the revision that proposed the change.
     package var id: Revision
-    /// Where it is made.
+    /// The environment of the change.
     package var environment: EnvironmentID
     /// `flag`, `segment`, `release`, `experiment`, `environment` or `change_set`.
     package var kind: String
-    /// The key of what it changes; of an environment its id.
+    /// The key of the object, or the ID of the environment.
     package var subject: String
-    /// What it does, as the history calls it.
+    /// The action, as the history names it.
     package var action: String
-    /// The revision of what it changes, and of nothing later; 0 for what is new.
+    /// The revision of the object that the proposal is based on; 0 for a new object.
     package var basedOn: Revision
     /// The flag as it will be.
     package var flag: FlagDefinition?
@@ -214,25 +211,25 @@ package struct Proposal: Hashable, Sendable {
     package var plan: ReleasePlan?
     /// The environment as it will be.
     package var setting: Environment?
-    /// Where it stands.
+    /// The state.
     package var state: Proposal.State
-    /// Why, in the words of who proposed it.
+    /// The author's reason.
     package var reason: String
-    /// Who proposed it: nobody approves their own.
+    /// The author, who cannot approve the proposal.
     package var proposedBy: String
-    /// The id of the member's token that it was proposed with; empty for all others.
+    /// The ID of the member's token that proposed it; empty for other callers.
     package var proposedWith: String
-    /// When it was proposed.
+    /// The time of the proposal.
     package var proposedAt: Timestamp
-    /// Who approved it so far, in order.
+    /// The approvals so far, in order.
     package var approvals: [Release.Approval]
-    /// When it was made or rejected; `nil` while it is open.
+    /// The time at which it was applied or rejected; absent while it is open.
     package var finishedAt: Timestamp?
-    /// Who made it or rejected it by the last decision.
+    /// The actor who made the final decision.
     package var finishedBy: String
-    /// The change that made it what it is now.
+    /// The revision of the last change.
     package var revision: Revision
-    /// Why, in the words of who made it or rejected it.
+    /// The reason for the final decision.
     package var finishedReason: String
     /// The experiment that will start.
     package var experiment: ExperimentPlan?

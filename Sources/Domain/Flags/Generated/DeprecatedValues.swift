@@ -229,7 +229,9 @@ extension NotificationDelivery: Documented {
     }
 }
 
-/// What a node has done for a channel.
+/// The deliveries that a node made for a channel.
+///
+/// Only for nodes.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -365,7 +367,9 @@ extension NodeIncident: Documented {
     }
 }
 
-/// A partial change of a flag: `nil` leaves a field as it is.
+/// A partial change of a flag.
+///
+/// Absent fields stay as they are.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -374,7 +378,9 @@ public struct FlagPatch: Hashable, Sendable {
     public internal(set) var values = FlagDefinition.nothing
     /// The fields that the patch sets.
     public internal(set) var fields: FieldSet<Flag.Field> = []
-    /// Why, for the history; the command's own reason when it is empty.
+    /// The reason, for the history.
+    ///
+    /// Empty = the reason of the write.
     public var reason: String = ""
 
     /// Creates a patch that changes nothing.
@@ -416,7 +422,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// The share that gets `onVariation`.
+    /// The share of the audience that gets the on variation.
     public var rollout: RolloutPercentage? {
         get { self.fields.contains(.rollout) ? self.values.rollout : nil }
         set {
@@ -461,7 +467,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// Sets or takes away the start.
+    /// Sets or removes the start of the schedule.
     public var start: FlagPatch.Bound? {
         get { self.fields.contains(.start) ? FlagPatch.Bound(self.values.start) : nil }
         set {
@@ -470,7 +476,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// Sets or takes away the end.
+    /// Sets or removes the end of the schedule.
     public var end: FlagPatch.Bound? {
         get { self.fields.contains(.end) ? FlagPatch.Bound(self.values.end) : nil }
         set {
@@ -488,7 +494,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// Names the variation that the rollout gives.
+    /// The name of the variation that the rollout serves.
     public var onVariation: String? {
         get { self.fields.contains(.onVariation) ? self.values.onVariation : nil }
         set {
@@ -497,7 +503,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// Names the variation that everybody else gets.
+    /// The name of the variation that all other contexts get.
     public var offVariation: String? {
         get { self.fields.contains(.offVariation) ? self.values.offVariation : nil }
         set {
@@ -524,7 +530,7 @@ public struct FlagPatch: Hashable, Sendable {
         }
     }
 
-    /// Replaces the schema; null takes it away.
+    /// Replaces the schema; null removes it.
     public var schema: Value? {
         get { self.fields.contains(.schema) ? self.values.labels.schema : nil }
         set {
@@ -622,22 +628,22 @@ public struct FlagPatch: Hashable, Sendable {
 
 }
 
-/// A named set of contexts that the rules of an environment's flags can ask for.
+/// A segment: its definition, and the metadata of its creation and last change.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Segment: Hashable, Sendable {
-    /// What its author decided.
+    /// The fields that users can edit.
     public var definition: SegmentDefinition
-    /// When it was created.
+    /// The time of creation.
     public var createdAt: Timestamp
-    /// Who created it.
+    /// The actor who created it.
     public var createdBy: String
-    /// When it was last changed.
+    /// The time of the last change.
     public var updatedAt: Timestamp
-    /// Who changed it last.
+    /// The actor who made the last change.
     public var updatedBy: String
-    /// The change that made it what it is now.
+    /// The revision of the last change.
     public var revision: Revision
 
     /// Creates a value without validating it.
@@ -673,12 +679,12 @@ extension Segment: Packed {
     }
 }
 
-/// What shall happen to a flag, step by step.
+/// The steps and guardrails of a gradual release.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct ReleasePlan: Hashable, Sendable {
-    /// In order, at least one.
+    /// The steps, in order; at least one.
     public var steps: [ReleaseStep]
     /// Checked during every step.
     ///
@@ -839,7 +845,7 @@ extension FlagMetric: Documented {
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Guardrail: Hashable, Sendable {
-    /// What is measured; absent if there is a query.
+    /// The metric; absent if there is a query.
     public var metric: FlagMetric?
     /// A PromQL expression whose value must not exceed the threshold.
     public var query: String
@@ -852,7 +858,7 @@ public struct Guardrail: Hashable, Sendable {
     /// Whether the margin is a fraction of the control group's value, and not in the unit of
     /// the metric.
     public var relative: Bool
-    /// What a breach does.
+    /// The effect of a breach.
     public var action: Guardrail.Action
     /// Whether a predicted breach pauses the release.
     ///
@@ -974,12 +980,12 @@ extension BanditPlan: Documented {
     }
 }
 
-/// What an experiment compares, for whom and for how long.
+/// The variations, audience, metrics and duration of an experiment.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct ExperimentPlan: Hashable, Sendable {
-    /// What the team expects, for people.
+    /// The expected result, in words.
     public var hypothesis: String
     /// The first is the control group.
     ///
@@ -1132,27 +1138,28 @@ extension ExperimentPlan: Documented {
     }
 }
 
-/// A step of a release: what it sets when it begins, and what must be so before the next
-/// begins.
+/// A step of a release: the changes at its start, and the conditions for the next step.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct ReleaseStep: Hashable, Sendable {
-    /// The share that gets the flag from here on; `nil` leaves it.
+    /// The rollout from this step on.
+    ///
+    /// Absent = unchanged.
     public var rollout: RolloutPercentage?
-    /// Who the flag is for from here on; `nil` leaves it.
+    /// The audience from this step on.
     ///
-    /// Of a wave, its regions are added to those of the steps before.
+    /// Absent = unchanged. In a wave, its regions are added to those of the earlier steps.
     public var audience: Audience?
-    /// Regions that this step opens: a wave.
+    /// The regions that this step adds to those of the earlier steps, which makes it a wave.
     ///
-    /// They are added to those of the steps before; empty leaves the audience's regions as they
-    /// are.
+    /// Empty = unchanged.
     public var regions: [String]
-    /// The gate before the next step: how long to wait, how many must approve, how often the
-    /// flag must have been evaluated.
+    /// The minimum duration of the step.
     public var holdMilliseconds: Int64
-    /// How many people must approve before the next step, none of them who started the release.
+    /// The number of people who must approve before the next step.
+    ///
+    /// The person who started the release cannot approve.
     public var approvals: UInt32
     /// How many evaluations of the flag must be reported during the step.
     public var evaluationsMin: UInt64
@@ -1190,7 +1197,7 @@ extension ReleaseStep: Packed {
 }
 
 extension Alert {
-    /// How a node's watchers got a change.
+    /// The delivery of a change to the watchers of one node.
     #if BANDERA_IS_DEPENDENCY
     @available(
         *,
@@ -1201,13 +1208,13 @@ extension Alert {
     public struct Delivery: Hashable, Sendable {
         /// The node's region.
         public var region: String
-        /// The node.
+        /// The ID of the node.
         public var node: UInt64
-        /// How many watchers it had when the change came.
+        /// The number of watchers when the change arrived.
         public var watchers: UInt32
-        /// How many of them acknowledged it.
+        /// The number of watchers that acknowledged the change.
         public var acknowledged: UInt32
-        /// From when the command was taken in to the last acknowledgement.
+        /// The time from receiving the command to the last acknowledgement.
         public var milliseconds: UInt32
 
         /// Creates a value without validating it.
@@ -1268,29 +1275,30 @@ extension Alert.Delivery: Documented {
     }
 }
 
-/// Something that people must know: raised by the state machine, kept until it is
-/// acknowledged and after.
+/// An event that needs attention, such as an emergency rollback.
+///
+/// It is kept after it is acknowledged.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Alert: Hashable, Sendable {
-    /// The revision that raised it.
+    /// The ID, which is the revision that raised the alert.
     public var id: Revision
     /// Where the flag lives.
     public var environment: EnvironmentID
-    /// Which flag it is about.
+    /// The affected flag.
     public var flag: FlagKey
-    /// What it is about.
+    /// The cause.
     public var kind: Alert.Kind
-    /// What happened, for people.
+    /// A description for people.
     public var message: String
-    /// When the command that raised it was taken in.
+    /// The time of the command that raised the alert.
     public var raisedAt: Timestamp
-    /// Whose command it was.
+    /// The actor of that command.
     public var raisedBy: String
-    /// When somebody said that they know; `nil` while nobody has.
+    /// The time of the acknowledgement; absent until then.
     public var acknowledgedAt: Timestamp?
-    /// Who said so.
+    /// The actor who acknowledged the alert.
     public var acknowledgedBy: String
     /// How the change reached each region, sorted by region and node.
     public var deliveries: [Alert.Delivery]
@@ -1401,23 +1409,23 @@ extension Alert: Documented {
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct HistoryRow: Hashable, Sendable {
-    /// Where the flag lives.
+    /// The environment.
     public var environment: EnvironmentID
-    /// The change's place in the one order.
+    /// The revision of the change.
     public var revision: Revision
-    /// When it was asked for.
+    /// The time of the change.
     public var time: Timestamp
-    /// Who asked for it.
+    /// The actor who made the change.
     public var actor: String
-    /// What was done.
+    /// The action.
     public var action: HistoryAction
-    /// Why, in the words of who asked; may be empty.
+    /// The actor's reason; can be empty.
     public var reason: String
-    /// `nil` when the flag was created by this change.
+    /// The flag before the change; absent if the change created it.
     public var before: Flag?
-    /// The flag as the change left it.
+    /// The flag after the change.
     public var after: Flag
-    /// The id of the member's token that was shown; empty for all others.
+    /// The ID of the member's token; empty for other callers.
     public var token: String
 
     /// Creates a value without validating it.
@@ -1461,24 +1469,24 @@ extension HistoryRow: Packed {
     }
 }
 
-/// `revision` is that of the change that made a thing what it is.
-///
-/// Who writes it leaves it out.
+/// A tenant of the cluster, which owns environments, plans, companies and members.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Organization: Hashable, Sendable {
-    /// 1–64 of `a–z 0–9 -`.
+    /// The ID: 1-64 of `a-z 0-9 -`.
     public var id: String
-    /// For people.
+    /// The display name.
     public var name: String
-    /// How its pages and mails look.
+    /// The look of its pages and e-mails.
     public var branding: Branding
-    /// How much of everything it may have.
+    /// The limits of the organization.
     public var quotas: Quotas
-    /// The change that made it what it is now; the state machine sets it.
+    /// The revision of the last change.
+    ///
+    /// The cluster sets it.
     public var revision: Revision
-    /// Where dates without an offset are midnight, such as `America/Mexico_City`; empty means
+    /// The time zone of dates without an offset, such as `America/Mexico_City`; empty means
     /// UTC.
     public var timeZone: String
 
@@ -1546,7 +1554,9 @@ extension Organization: Documented {
     }
 }
 
-/// How an organization presents itself; every part may be empty.
+/// The look of an organization's panel.
+///
+/// Every field can be empty.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -1556,13 +1566,13 @@ public struct Branding: Hashable, Sendable {
     /// From format level 2 on, also a base64 `data:` URL of a PNG, JPEG, WebP or SVG image; the
     /// list of all organizations omits those.
     public var logo: String
-    /// `#rrggbb`.
+    /// The main color, as `#rrggbb`.
     public var primaryColor: String
-    /// `#rrggbb`.
+    /// The accent color, as `#rrggbb`.
     public var accentColor: String
     /// A language tag, such as `es-MX`.
     public var locale: String
-    /// The name of the host that its panel is served at.
+    /// The host name of the organization's panel.
     public var host: String
 
     /// Creates a value without validating it.
@@ -1626,19 +1636,20 @@ extension Branding: Documented {
     }
 }
 
-/// How much of everything an organization may have; 0 means what the cluster allows
-/// anybody.
+/// The limits of an organization.
+///
+/// 0 means the cluster's general limit.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Quotas: Hashable, Sendable {
-    /// Flags of all its environments together, archived ones not counted.
+    /// The maximum number of flags in all environments, without archived ones.
     public var flags: UInt32
-    /// Companies.
+    /// The maximum number of companies.
     public var companies: UInt32
-    /// Watches on one node.
+    /// The maximum number of watches on one node.
     public var watches: UInt32
-    /// Changes in one second.
+    /// The maximum number of changes per second.
     public var writesPerSecond: UInt32
 
     /// Creates a value without validating it.
@@ -1688,26 +1699,31 @@ extension Quotas: Documented {
     }
 }
 
-/// A place of an organization that flags live in, such as production.
+/// A separate set of flags and segments of an organization, such as production.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Environment: Hashable, Sendable {
-    /// Where it belongs and its own id.
+    /// The organization and the ID of the environment.
     public var id: EnvironmentID
-    /// For people.
+    /// The display name.
     public var name: String
-    /// The change that made it what it is now; the state machine sets it.
+    /// The revision of the last change.
+    ///
+    /// The cluster sets it.
     public var revision: Revision
-    /// How many others must approve a change of what users get; `nil` for none, and where it is
-    /// put: as it was.
+    /// The number of approvals that a change of what users get requires.
+    ///
+    /// Absent = none; in a write, unchanged.
     public var approvals: UInt32?
-    /// Whose pages may call the HTTP interfaces from a browser: origins such as
-    /// `https://shop.example`, separated by spaces, or `*`; `nil` for none, and where it is
-    /// put: as it was.
+    /// The origins that may call the HTTP API from a browser, such as `https://shop.example`,
+    /// or `*`.
+    ///
+    /// Absent = none; in a write, unchanged.
     public var webOrigins: String?
-    /// Whether new flags are hidden from browsers and apps, unless they say `client_side`;
-    /// `nil` for no, and where it is put: as it was.
+    /// Whether new flags are hidden from browsers and apps by default.
+    ///
+    /// Absent = no; in a write, unchanged.
     public var hidesNewFlags: Bool?
 
     /// Creates a value without validating it.
@@ -1777,22 +1793,24 @@ extension Environment: Documented {
     }
 }
 
-/// What an organization's customers can buy.
+/// A subscription plan that an organization sells.
 ///
-/// What a plan grants are the overrides of flags at its level.
+/// Overrides at the level of the plan grant its features.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Plan: Hashable, Sendable {
     /// The organization that sells it.
     public var organization: String
-    /// For example `ENTERPRISE`.
+    /// The ID, such as `ENTERPRISE`.
     public var id: String
-    /// For people.
+    /// The display name.
     public var name: String
-    /// For people; may have several lines.
+    /// The description, which can have several lines.
     public var description: String
-    /// The change that made it what it is now; the state machine sets it.
+    /// The revision of the last change.
+    ///
+    /// The cluster sets it.
     public var revision: Revision
 
     /// Creates a value without validating it.
@@ -1862,17 +1880,19 @@ extension Plan: Documented {
 public struct Company: Hashable, Sendable {
     /// The organization whose customer it is.
     public var organization: String
-    /// 1-128 of `a-z A-Z 0-9 . _ -`.
+    /// The ID: 1-128 of `a-z A-Z 0-9 . _ -`.
     public var id: String
-    /// For people.
+    /// The display name.
     public var name: String
     /// The id of its plan; empty when it has none.
     public var plan: String
-    /// The region that it is in; empty when unknown.
+    /// The company's region; empty if it is unknown.
     public var region: String
-    /// Whatever else is known of it, sorted by name.
+    /// Custom attributes, sorted by name.
     public var attributes: [Value.Field]
-    /// The change that made it what it is now; the state machine sets it.
+    /// The revision of the last change.
+    ///
+    /// The cluster sets it.
     public var revision: Revision
 
     /// Creates a value without validating it.
@@ -1946,14 +1966,14 @@ extension Company: Documented {
     }
 }
 
-/// What somebody may do in one environment, whatever their role is elsewhere.
+/// A role in one environment, which replaces the member's general role there.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct EnvironmentRole: Hashable, Sendable {
-    /// The environment's own id, without its organization's.
+    /// The environment, without the organization.
     public var environment: String
-    /// What they may do there.
+    /// The role in that environment.
     public var role: Role
 
     /// Creates a value without validating it.
@@ -1992,21 +2012,20 @@ extension EnvironmentRole: Documented {
     }
 }
 
-/// In whose name a call is made: a role, and where it holds.
+/// The permissions of a caller: a role, and where it applies.
 ///
-/// Found out by the node from a certificate or a token; travels with a write through the
-/// log, so that the state machine judges it too.
+/// The node derives them from a certificate or token.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct Authority: Hashable, Sendable {
-    /// What it may do.
+    /// The role.
     public var role: Role
-    /// The only organization in which it holds; empty means all.
+    /// The only organization in which the role applies; empty means all.
     public var organization: String
-    /// The only environment of the organization in which it holds; empty means all.
+    /// The only environment in which the role applies; empty means all.
     public var environment: String
-    /// Environments in which another role holds.
+    /// The environments in which another role applies.
     public var environmentRoles: [EnvironmentRole]
     /// The scopes of the token, which limit the role; empty means no limit.
     public var scopes: [String]
@@ -2042,20 +2061,22 @@ extension Authority: Packed {
     }
 }
 
-/// Somebody who belongs to an organization.
+/// A person who belongs to an organization.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct TeamMember: Hashable, Sendable {
-    /// Where it belongs.
+    /// The ID of the organization.
     public var organization: String
     /// Unique within the organization, 1-128 of `a-z A-Z 0-9 . _ - @`.
     public var name: String
-    /// What it may do; not `superAdmin`, nor an SDK's.
+    /// The role.
+    ///
+    /// It cannot be `super_admin` or the role of an SDK.
     public var role: Role
-    /// The change that made it what it is now.
+    /// The revision of the last change.
     public var revision: Revision
-    /// Environments in which it has another role, sorted.
+    /// The environments in which the member has another role, sorted.
     public var environmentRoles: [EnvironmentRole]
 
     /// Creates a value without validating it.
@@ -2118,42 +2139,47 @@ extension TeamMember: Documented {
     }
 }
 
-/// A bearer token, as it is stored: its secret is shown once, to who made it, and never
-/// stored.
+/// A bearer token.
+///
+/// The cluster stores only the hash of its secret.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct AccessToken: Hashable, Sendable {
     /// Unique within the organization, 1-128 of `a-z A-Z 0-9 . _ -`.
     public var id: String
-    /// Where it holds; empty for a super admin's.
+    /// The ID of the organization; empty for a super admin's token.
     public var organization: String
-    /// The only environment in which it holds; empty means all.
+    /// The only environment in which the token is valid; empty means all.
     ///
-    /// SDKs must have one.
+    /// Tokens of SDKs must have one.
     public var environment: String
-    /// What it may do, at most what its member may do now.
-    public var role: Role
-    /// The member it stands for; empty for a program's.
+    /// The role.
     ///
-    /// Without the member it is worth nothing.
+    /// A member's token never has more permissions than the member.
+    public var role: Role
+    /// The member that the token belongs to; empty for a program's token.
+    ///
+    /// Removing the member revokes it.
     public var member: String
     /// SHA-256 of the secret, in lower-case hexadecimal.
     public var sha256: String
-    /// From when on it is refused; `nil` for never.
+    /// The time of expiry; absent for never.
     public var expiresAt: Timestamp?
-    /// When it was created.
+    /// The time of creation.
     public var createdAt: Timestamp
-    /// Who created it.
+    /// The actor who created it.
     public var createdBy: String
-    /// When it was revoked; `nil` while it is not.
+    /// The time of revocation; absent unless the token is revoked.
     public var revokedAt: Timestamp?
-    /// The change that made it what it is now.
+    /// The revision of the last change.
     public var revision: Revision
-    /// The Ed25519 key, in lower-case hexadecimal, by which contexts must be signed; empty when
-    /// they need not be.
+    /// The Ed25519 public key that verifies signed contexts, in lower-case hexadecimal.
+    ///
+    /// Empty = contexts need no signature.
     public var contextKey: String
-    /// Limits the role to some tasks, such as `release`: see `TokenScope`.
+    /// Limits the role to some tasks: `wait`, `read`, `rollback`, `prepare`, `release` or
+    /// `references`.
     ///
     /// Empty means no limit.
     public var scopes: [String]
@@ -2283,19 +2309,20 @@ extension Explanation: Documented {
     }
 }
 
-/// Calls of one caller, counted: those that were refused for lack of rights, or people's
-/// reads.
+/// The number of denied calls, or of reads, of one caller.
+///
+/// Only for nodes.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct CallCount: Hashable, Sendable {
-    /// Who called; `anonymous` when that is not known.
+    /// The caller; `anonymous` if it is unknown.
     public var actor: String
     /// The organization whose object was asked for, as the caller wrote it; may be empty.
     public var organization: String
-    /// What was called.
+    /// The method that was called.
     public var method: String
-    /// How often.
+    /// The number of calls.
     public var count: UInt64
 
     /// Creates a value without validating it.
@@ -2321,7 +2348,9 @@ extension CallCount: Packed {
     }
 }
 
-/// How a change reached one node's watchers.
+/// The delivery of a change to the watchers of one node.
+///
+/// Only for nodes.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
@@ -2343,31 +2372,32 @@ extension DeliveryReport: Packed {
     package var packedBytesMax: Int { fieldBytesMax * 2 + self.delivery.packedBytesMax }
 }
 
-/// How a flag does, over all that was ever reported.
+/// The metrics of a flag, over all reported usage.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct FeatureMetrics: Hashable, Sendable {
-    /// Which flag.
+    /// The key of the flag.
     public var flag: FlagKey
-    /// How often it was evaluated.
+    /// The number of evaluations.
     public var usageCount: UInt64
-    /// Errors among evaluations, 0 through 1; `nil` without any of either.
+    /// Errors among evaluations, 0 through 1; absent without any of either.
     public var errorRate: Double?
-    /// Mean latency of those who have the feature over that of those who have not, less one:
-    /// 0.1 is 10 % slower; `nil` when either is unknown.
+    /// The relative difference in mean latency between users with and without the feature.
+    ///
+    /// 0.1 is 10 % slower. Absent if either latency is unknown.
     public var performanceImpact: Double?
-    /// Users who have the feature among all users, 0 through 1; `nil` when no user is known.
+    /// Users who have the feature among all users, 0 through 1; absent when no user is known.
     public var adoptionRate: Double?
-    /// Mean of the scores, 0 through 5; `nil` without any.
+    /// Mean of the scores, 0 through 5; absent without any.
     public var userFeedbackScore: Double?
     /// Distinct users, estimated.
     public var users: UInt64
-    /// When the last report came.
+    /// The time of the last report.
     public var lastUpdated: Timestamp
     /// The same for each variation, sorted by name.
     public var variations: [VariationMetrics]
-    /// The metrics of the period that the request names; `nil` without one.
+    /// The metrics of the period that the request names; absent without one.
     public var period: PeriodMetrics?
 
     /// Creates a value without validating it.
@@ -2460,13 +2490,13 @@ public struct VariationMetrics: Hashable, Sendable {
     public var evaluations: UInt64
     /// The number of errors that its users had.
     public var errors: UInt64
-    /// Errors among evaluations, 0 through 1; `nil` without any of either.
+    /// Errors among evaluations, 0 through 1; absent without any of either.
     public var errorRate: Double?
-    /// The mean latency; `nil` without any.
+    /// The mean latency; absent without any.
     public var latencyMilliseconds: Double?
-    /// The mean of the scores, 0 through 5; `nil` without any.
+    /// The mean of the scores, 0 through 5; absent without any.
     public var userFeedbackScore: Double?
-    /// Distinct users, estimated; `nil` in a period, for which they are not kept.
+    /// Distinct users, estimated; absent in a period, for which they are not kept.
     public var users: UInt64?
 
     /// Creates a value without validating it.
@@ -2552,10 +2582,10 @@ public struct PeriodMetrics: Hashable, Sendable {
     public var from: Timestamp
     /// The end, exclusive, rounded up likewise.
     public var to: Timestamp
-    /// Evaluations that gave the feature among those that gave a variation, 0 through 1; `nil`
+    /// Evaluations that gave the feature among those that gave a variation, 0 through 1; absent
     /// without any.
     public var adoptionRate: Double?
-    /// The same in the latest minute with evaluations, among the period's last ten; `nil`
+    /// The same in the latest minute with evaluations, among the period's last ten; absent
     /// without one.
     public var latestAdoptionRate: Double?
     /// Sorted by name.
@@ -2614,25 +2644,27 @@ extension PeriodMetrics: Documented {
     }
 }
 
-/// A flag that has probably done its work: it is past the date until when it was needed, or
-/// everybody has got the same from it for long.
+/// A flag that is probably no longer needed.
+///
+/// It is past its `temporary_until` date, or all users have had the same variation for a
+/// long time.
 #if BANDERA_IS_DEPENDENCY
 @available(*, deprecated, message: "This type is not part of the SDK, and will become internal.")
 #endif
 public struct StaleFlag: Hashable, Sendable {
-    /// Which flag.
+    /// The key of the flag.
     public var key: FlagKey
-    /// Who looks after it; may be empty.
+    /// The person or team that is responsible for the flag; can be empty.
     public var owner: String
-    /// Until when it was needed; `nil` unless that is over.
+    /// The time by which the flag should have been removed; absent unless it has passed.
     public var temporaryUntil: Timestamp?
-    /// What everybody gets; empty when that differs, or has not been so for long.
+    /// The variation that all users get; empty if they differ, or if it changed recently.
     public var variation: String
-    /// Since when everybody gets it.
+    /// The time since which all users get that variation.
     public var unchangedSince: Timestamp?
     /// The number of lines of code that contain the key; absent if no scan has searched for it.
     public var codeReferences: UInt32?
-    /// The flag's end date; `nil` unless it is in the future and the flag is serving.
+    /// The flag's end date; absent unless it is in the future and the flag is serving.
     public var endsAt: Timestamp?
 
     /// Creates a value without validating it.

@@ -337,9 +337,7 @@ public struct FlagDefinition: Hashable, Sendable {
         }
     }
 
-    /// The share of the audience that gets `onVariation`.
-    ///
-    /// In 1/100,000 of the population, 0 through 100,000.
+    /// The share of the audience that gets the on variation.
     public var rollout: RolloutPercentage {
         get { self.parts.rollout }
         set {
@@ -357,7 +355,7 @@ public struct FlagDefinition: Hashable, Sendable {
         }
     }
 
-    /// The start of the schedule, inclusive; `nil` if there is none.
+    /// The start of the schedule, inclusive; absent if there is none.
     public var start: Timestamp? {
         get { self.parts.start }
         set {
@@ -366,7 +364,7 @@ public struct FlagDefinition: Hashable, Sendable {
         }
     }
 
-    /// The end of the schedule, exclusive; `nil` if there is none.
+    /// The end of the schedule, exclusive; absent if there is none.
     public var end: Timestamp? {
         get { self.parts.end }
         set {
@@ -441,7 +439,7 @@ public struct FlagDefinition: Hashable, Sendable {
         }
     }
 
-    /// Whether browsers and mobile apps can see the flag.
+    /// The visibility of the flag to browsers and apps.
     public var clientSide: Bool {
         get { self.parts.clientSide }
         set {
@@ -964,7 +962,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The lifecycle status; `draft` or `active` for a new flag.
+    /// The lifecycle status.
     public var status: FlagStatus {
         get { self.parts.definition.status }
         set {
@@ -984,9 +982,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The share of the audience that gets `onVariation`.
-    ///
-    /// In 1/100,000 of the population, 0 through 100,000.
+    /// The share of the audience that gets the on variation.
     public var rollout: RolloutPercentage {
         get { self.parts.definition.rollout }
         set {
@@ -1004,7 +1000,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The start of the schedule, inclusive; `nil` if there is none.
+    /// The start of the schedule, inclusive; absent if there is none.
     public var start: Timestamp? {
         get { self.parts.definition.start }
         set {
@@ -1013,7 +1009,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The end of the schedule, exclusive; `nil` if there is none.
+    /// The end of the schedule, exclusive; absent if there is none.
     public var end: Timestamp? {
         get { self.parts.definition.end }
         set {
@@ -1022,8 +1018,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The values that the flag can serve, with unique names; by default `on` = true and `off`
-    /// = false.
+    /// The values that the flag can serve, with unique names.
     public var variations: [Variation] {
         get { self.parts.definition.variations }
         set {
@@ -1032,7 +1027,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The name of the variation that the rollout serves; by default the first.
+    /// The name of the variation that the rollout serves.
     public var onVariation: String {
         get { self.parts.definition.onVariation }
         set {
@@ -1041,7 +1036,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The name of the variation that all other contexts get; by default the last.
+    /// The name of the variation that all other contexts get.
     public var offVariation: String {
         get { self.parts.definition.offVariation }
         set {
@@ -1050,7 +1045,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The salt of the rollout's hash; by default the key.
+    /// The salt of the rollout's hash.
     ///
     /// It cannot be changed, so raising a percentage never removes a user from the rollout.
     public var salt: String {
@@ -1061,7 +1056,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The context attribute that the rollout hashes; by default `targetingKey`.
+    /// The context attribute that the rollout hashes.
     public var bucketBy: String {
         get { self.parts.definition.bucketBy }
         set {
@@ -1142,7 +1137,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The last start of the schedule that the history has recorded; `nil` if there is none.
+    /// The last start of the schedule that the history has recorded; absent if there is none.
     public var recordedStart: Timestamp? {
         get { self.parts.recordedStart }
         set {
@@ -1151,7 +1146,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The last end of the schedule that the history has recorded; `nil` if there is none.
+    /// The last end of the schedule that the history has recorded; absent if there is none.
     public var recordedEnd: Timestamp? {
         get { self.parts.recordedEnd }
         set {
@@ -1160,7 +1155,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// The ID of the release that controls the flag; `nil` if there is none.
+    /// The ID of the release that controls the flag; absent if there is none.
     public var release: Revision? {
         get { self.parts.release }
         set {
@@ -1169,7 +1164,7 @@ public struct Flag: Hashable, Sendable {
         }
     }
 
-    /// Whether browsers and mobile apps can see the flag.
+    /// The visibility of the flag to browsers and apps.
     public var clientSide: Bool {
         get { self.parts.definition.clientSide }
         set {
@@ -1431,7 +1426,7 @@ public struct FlagLabels: Hashable, Sendable {
     public var owner: String
     /// A JSON schema that object values must conform to; null if there is none.
     public var schema: Value
-    /// The time by which a temporary flag should be removed; `nil` for a permanent flag.
+    /// The time by which a temporary flag should be removed; absent for a permanent flag.
     public var temporaryUntil: Timestamp?
 
     /// Creates a value without validating it.
@@ -1507,11 +1502,11 @@ public struct Targeting: Hashable, Sendable {
     ///
     /// The first match wins.
     public var rules: [Rule]
-    /// The split of the rollout among variations; if empty, the whole rollout gets
-    /// `onVariation`.
+    /// The split of the rollout among variations; if empty, the whole rollout gets the on
+    /// variation.
     ///
-    /// The weights add up to `WeightedVariation.total`. A context's variation does not depend
-    /// on the rollout percentage.
+    /// The weights add up to 100 %. A context's variation does not depend on the rollout
+    /// percentage.
     public var weights: [WeightedVariation]
     /// The hashing of the rollout; if empty, Bandera's own with the salt.
     ///
@@ -1844,7 +1839,7 @@ extension Target: Documented {
 public struct WeightedVariation: Hashable, Sendable {
     /// The name of the variation.
     public var variation: String
-    /// The share, from 0 through `total`.
+    /// The share of the variation.
     public var weight: UInt32
 
     /// Creates a value without validating it.
@@ -1931,7 +1926,7 @@ extension Rule: Documented {
 public struct Split: Hashable, Sendable {
     /// The shares, in order.
     ///
-    /// Their weights add up to `WeightedVariation.total`.
+    /// They add up to 100 %.
     public var weights: [WeightedVariation]
     /// The context attribute that the split hashes; empty means that of the flag.
     public var bucketBy: String

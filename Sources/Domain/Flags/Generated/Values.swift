@@ -132,9 +132,11 @@ extension ResultInterval: Documented {
 
 /// One metric in one arm, compared with the control group.
 ///
-/// What cannot be computed is absent.
+/// An arm is the group of units that gets one variation. Values that cannot be computed are
+/// absent.
 package struct ArmResult: Hashable, Sendable {
     package var variation: String
+    /// The number of units, such as users, in the arm.
     package var units: UInt64
     /// The value of the metric, without adjustment by a covariate.
     package var value: Double?
@@ -150,6 +152,7 @@ package struct ArmResult: Hashable, Sendable {
     package var pValue: Double?
     /// The difference by Welch's test, valid for a single look.
     package var welch: ResultInterval?
+    /// The p-value of Welch's test.
     package var welchPValue: Double?
     /// The probability that the arm is better than the control group, with a flat prior.
     ///
@@ -835,9 +838,9 @@ extension SteeringDecision: Documented {
     }
 }
 
-/// What the leader has computed for an experiment.
+/// A decision or result that the leader computed for an experiment.
 ///
-/// The state machine computes no statistics.
+/// Only for nodes.
 package struct SteeringCommand: Hashable, Sendable {
     /// Where the flag lives.
     package var environment: EnvironmentID
@@ -1053,19 +1056,20 @@ package struct Experiment: Hashable, Sendable {
     package var slot: String
     /// The flag before the experiment.
     package var previous: Experiment.Allocation?
+    /// The time of the stop; absent while the experiment runs.
     package var stoppedAt: Timestamp?
     package var stoppedBy: String
     /// The variation that was chosen at the stop.
     package var winner: String
-    /// The latest ones, oldest first.
+    /// The latest automatic decisions, oldest first.
     package var decisions: [SteeringDecision]
-    /// The latest ones, oldest first.
+    /// The latest checkpoints, oldest first.
     package var checkpoints: [Experiment.Checkpoint]
-    /// Answers always contain it.
+    /// The analysis.
     ///
-    /// It is stored once the experiment has stopped.
+    /// Responses always contain it. It is final once the experiment has stopped.
     package var result: ExperimentResult?
-    /// The latest ones, oldest first.
+    /// The latest disruptions, oldest first.
     package var disruptions: [Experiment.Disruption]
 
     package init(
@@ -1196,6 +1200,8 @@ extension Experiment: Documented {
 }
 
 /// A document of an organization, such as a saved release plan or a member's passkey.
+///
+/// Only for nodes.
 package struct Resource: Hashable, Sendable {
     /// The organization; empty for the platform.
     package var organization: String
@@ -1283,6 +1289,8 @@ extension Resource: Documented {
 }
 
 /// A new state of a resource.
+///
+/// Only for nodes.
 package struct ResourceEdit: Hashable, Sendable {
     /// The resource.
     ///
@@ -1306,6 +1314,8 @@ extension ResourceEdit: Packed {
 }
 
 /// Edits of resources that are made together or not at all.
+///
+/// Only for nodes.
 package struct ResourceChange: Hashable, Sendable {
     /// The organization of all edits; empty for the platform.
     package var organization: String
@@ -1348,6 +1358,8 @@ extension ResourceChange: Packed {
 }
 
 /// Consecutive parts of a change set.
+///
+/// Only for nodes.
 package struct ChangeSetPortion: Hashable, Sendable {
     /// The organization that all parts belong to.
     package var organization: String
@@ -1381,9 +1393,9 @@ package struct ChangeSetPortion: Hashable, Sendable {
     }
 }
 
-/// The last entry of a change set.
+/// The last log entry of a change set.
 ///
-/// Its reason, and whether it is a proposal, are those of the write.
+/// Only for nodes. Its reason, and whether it is a proposal, are those of the write.
 package struct ChangeSubmission: Hashable, Sendable {
     /// The organization that all parts belong to.
     package var organization: String
@@ -1391,7 +1403,7 @@ package struct ChangeSubmission: Hashable, Sendable {
     package var portion: ChangeSetPortion
     /// The environment that lists its proposal and its alert, without the organization.
     package var home: String
-    /// The time at which it runs; `nil` for at once.
+    /// The time at which it runs; absent for at once.
     package var at: Timestamp?
     /// As in `ChangeSet`.
     package var source: String
@@ -1444,7 +1456,7 @@ package struct ChangeSet: Hashable, Sendable {
     package var authorToken: String
     /// The time of submission.
     package var createdAt: Timestamp
-    /// The time at which it runs; `nil` if it is not scheduled.
+    /// The time at which it runs; absent if it is not scheduled.
     package var at: Timestamp?
     /// The environments that it changes, without their organization, sorted.
     package var environments: [String]
@@ -1454,7 +1466,7 @@ package struct ChangeSet: Hashable, Sendable {
     package var counts: [ChangeTally]
     /// The size of its parts in the log.
     package var bytes: UInt64
-    /// The later change that keeps it from running; `nil` if there is none.
+    /// The later change that keeps it from running; absent if there is none.
     package var conflict: ChangeConflict?
     /// The cause of its failure, or the reason for its cancellation.
     package var problem: String

@@ -387,7 +387,9 @@ package struct ExportRequest: Hashable, Sendable {
     package var compiled: Bool
     /// Write YAML instead of JSON.
     package var yaml: Bool
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(
@@ -521,9 +523,11 @@ package struct CompareRequest: Hashable, Sendable {
     package var flags: [String]
     /// Objects after this one, such as `flag/new_search`.
     ///
-    /// Empty = from the first on.
+    /// Empty = the first page.
     package var after: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
     /// The maximum number of differences in the response.
     ///
@@ -599,11 +603,11 @@ extension CompareRequest: WireMessage {
 
 /// The differences between two environments.
 package struct CompareResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// `before` is the object in the first environment, and `after` in the second.
     package var differences: [ObjectChange]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, differences: [ObjectChange], hasMore: Bool = false) {
@@ -655,7 +659,7 @@ extension CompareResponse: WireMessage {
     }
 }
 
-/// Asks for change sets.
+/// Requests change sets.
 package struct ChangeSetsRequest: Hashable, Sendable {
     /// The organization.
     package var organization: String
@@ -665,19 +669,23 @@ package struct ChangeSetsRequest: Hashable, Sendable {
     package var environment: String
     /// Only sets that have a time.
     package var scheduled: Bool
-    /// Those that were applied, were cancelled or failed too.
+    /// Include applied, cancelled and failed sets.
     package var includeFinished: Bool
     /// Only this set, and its plan if it still waits.
     ///
     /// 0 = all.
     package var id: Revision
-    /// Sets older than this one.
+    /// Only sets older than this ID.
     ///
-    /// 0 = from the newest on.
+    /// 0 = the first page.
     package var after: Revision
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
-    /// As in `ChangeTerms`.
+    /// The number of changed objects that a plan lists with their differences.
+    ///
+    /// 0 = 100.
     package var listed: UInt32
     /// The maximum number of change sets in the response.
     ///
@@ -763,13 +771,13 @@ extension ChangeSetsRequest: WireMessage {
     }
 }
 
-/// A portion of the change sets.
+/// A page of change sets.
 package struct ChangeSetsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Newest first.
     package var changeSets: [ChangeSet]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
     /// The plan of the set `id` in the current state, if it has one.
     package var plans: [ChangeResponse]
@@ -845,15 +853,17 @@ extension ChangeSetsResponse: WireMessage {
     }
 }
 
-/// Asks for the proposals that wait for the caller.
+/// Requests the proposals that wait for the caller.
 package struct InboxRequest: Hashable, Sendable {
     /// The organization.
     package var organization: String
-    /// Proposals newer than this one.
+    /// Only proposals newer than this ID.
     ///
-    /// 0 = from the oldest on.
+    /// 0 = the first page.
     package var after: Revision
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
     /// The maximum number of proposals in the response.
     ///
@@ -917,13 +927,13 @@ extension InboxRequest: WireMessage {
     }
 }
 
-/// A portion of the proposals that wait for the caller.
+/// A page of the proposals that wait for the caller.
 package struct InboxResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Oldest first.
     package var proposals: [Proposal]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, proposals: [Proposal], hasMore: Bool = false) {

@@ -4,11 +4,13 @@ package import BanderaWire
 internal import CBanderaMessages
 package import Flags
 
-/// Asks for the channels of an organization.
+/// Requests the channels of an organization.
 package struct ChannelsRequest: Hashable, Sendable {
     /// The organization.
     package var organization: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(organization: String, atLeast: Revision = .zero) {
@@ -58,7 +60,7 @@ extension ChannelsRequest: WireMessage {
 
 /// The channels of an organization.
 package struct ChannelsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Sorted by name.
     package var channels: [ChannelSummary]
@@ -259,7 +261,7 @@ package struct PutChannelRequest: Hashable, Sendable {
     package var language: String
     /// Turn it off.
     package var isDisabled: Bool
-    /// Why, for the history.
+    /// The reason, for the history.
     package var reason: String
     /// Only check the change.
     package var isDryRun: Bool
@@ -387,7 +389,7 @@ package struct RemoveChannelRequest: Hashable, Sendable {
     package var organization: String
     /// The name of the channel.
     package var name: String
-    /// Why, for the history.
+    /// The reason, for the history.
     package var reason: String
     /// Only check the change.
     package var isDryRun: Bool
@@ -460,7 +462,7 @@ extension RemoveChannelRequest: WireMessage {
     }
 }
 
-/// Asks for a test message to a channel of an organization.
+/// Requests a test message to a channel of an organization.
 package struct TestChannelRequest: Hashable, Sendable {
     /// The organization.
     package var organization: String

@@ -311,38 +311,42 @@ extension Command {
     }
 }
 
-/// One mutation.
+/// One change, with its options.
 ///
-/// `session` and `sequence` make it safe to repeat: a session's sequence number is applied
-/// once, and repeating it gives the first answer again.
+/// To retry safely, set `session` and `sequence`: the cluster applies each pair once, and a
+/// repeated request gets the first response again.
 package struct WriteRequest: Hashable, Sendable {
-    /// What OpenSession answered.
+    /// The `revision` of the response to `open_session`.
     ///
-    /// 0 = no session: repeating may apply it twice.
+    /// 0 = no session, so a retry can apply the change twice. A session expires after an hour
+    /// without writes.
     package var session: Revision
-    /// Counts the session's writes from 1.
+    /// The number of this write in its session, from 1.
+    ///
+    /// Send one write of a session at a time.
     package var sequence: UInt64
-    /// A change of the replicated state.
+    /// The change to make.
     ///
-    /// The client encodes it once, and each node decodes and validates it when it applies the
-    /// log. Releases have published these cases, so new commands belong to `TenancyCommand`.
+    /// Exactly one must be set. Newer commands are in `tenancy`.
     package var command: Command
-    /// Why, for the history.
+    /// The reason, for the history.
     package var reason: String
-    /// The revision of the thing that the change is based on: refused when it has changed
-    /// since.
+    /// The revision of the object that you read.
     ///
-    /// Absent = that does not matter.
+    /// The write fails if the object has changed since. Absent = no check.
     package var basedOn: Revision?
-    /// Judge it, and say what it would change, but change nothing.
+    /// Only validate the change, and return what it would change.
     package var isDryRun: Bool
-    /// Make it when others have approved it.
+    /// Propose the change.
+    ///
+    /// It takes effect when others have approved it.
     package var isProposal: Bool
-    /// A new flag is client-side if its definition says so, although the environment hides new
-    /// flags.
+    /// Use `server_only` of a new flag as it is sent, even if the environment has
+    /// `hide_new_flags`.
     package var choosesClientSide: Bool
-    /// The author wrote a variation as a float, such as `2.0`, which a `Value` does not tell
-    /// from `2`.
+    /// Whether the author wrote a variation as a float, such as `2.0`.
+    ///
+    /// A `Value` does not distinguish it from `2`.
     package var writesFloats: Bool
 
     package init(
@@ -721,13 +725,17 @@ extension ChangeSubmission: WireStruct {
     }
 }
 
-/// Counts the rows that are older than a time.
+/// Requests the number of rows that are older than a time.
 package struct OldRowsRequest: Hashable, Sendable {
+    /// The ID of the organization.
+    ///
     /// Empty = the platform's own rows.
     package var organization: String
-    /// Exclusive.
+    /// The time before which rows count, exclusive.
     package var before: Timestamp
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(organization: String, before: Timestamp, atLeast: Revision = .zero) {
@@ -779,7 +787,7 @@ extension OldRowsRequest: WireMessage {
     }
 }
 
-/// What pruning would delete.
+/// The rows that pruning would delete.
 package struct OldRowsResponse: Hashable, Sendable {
     /// The revision of the last of the history rows.
     ///
@@ -833,13 +841,15 @@ extension OldRowsResponse: WireMessage {
     }
 }
 
-/// Reads the rows that the next `PruneUsage` deletes.
+/// Requests the rows that the next `PruneUsage` deletes.
 package struct OldUsageRequest: Hashable, Sendable {
     /// The organization's id.
     package var organization: String
     /// As in `PruneUsage`.
     package var before: Timestamp
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(organization: String, before: Timestamp, atLeast: Revision = .zero) {
@@ -936,7 +946,7 @@ extension OldUsageResponse: WireMessage {
     }
 }
 
-/// Asks a node for its own disk use.
+/// Requests the disk use of the node that answers.
 package struct DiskUseRequest: Hashable, Sendable {
 
     package init() {
@@ -1091,15 +1101,18 @@ extension SignInCertificate: WireStruct {
     }
 }
 
-/// A write that a majority has on disk.
+/// The result of a write.
+///
+/// Unless it was a dry run, a majority of the nodes has it on disk.
 package struct WriteResponse: Hashable, Sendable {
-    /// Of the change; for OpenSession also the session's id.
+    /// The revision of the change.
     ///
-    /// Of a dry run: at which it was judged.
+    /// Send it as `at_least` to read your own write from any node. For `open_session`, it is
+    /// the ID of the session; for a dry run, the revision at which the change was validated.
     package var revision: Revision
-    /// Of a dry run.
+    /// The objects that a dry run would change.
     package var previews: [WritePreview]
-    /// Names in the change that reach nobody, such as that of an unknown plan.
+    /// Probable mistakes in the change, such as the name of an unknown plan.
     package var warnings: [String]
     /// The effects on the values that users receive, the most important first.
     package var effects: [UserEffect]
@@ -1224,19 +1237,19 @@ extension UserEffect: WireStruct {
     }
 }
 
-/// One thing that a write would change.
+/// One object that a write would change.
 package struct WritePreview: Hashable, Sendable {
-    /// `flag` or an `ObjectHistoryRow.Kind`.
+    /// The kind of object, such as `flag`, `segment` or `company`.
     package var kind: String
-    /// Its key or id.
+    /// The key or ID of the object.
     package var subject: String
-    /// Its document as it is.
+    /// The object before the change, as in the JSON API.
     ///
-    /// Absent = there is none.
+    /// Absent = it is new.
     package var before: Value
-    /// Its document as it would be.
+    /// The object after the change, as in the JSON API.
     ///
-    /// Absent = it would be gone.
+    /// Absent = it would be removed.
     package var after: Value
 
     package init(kind: String, subject: String, before: Value, after: Value) {
@@ -1276,17 +1289,21 @@ extension WritePreview: WireStruct {
     }
 }
 
-/// Asks for one flag.
+/// Requests one flag.
 package struct GetFlagRequest: Hashable, Sendable {
-    /// Where the flag lives.
+    /// The environment.
     package var environment: EnvironmentID
-    /// Which flag.
+    /// The key of the flag.
     package var key: FlagKey
-    /// Wait until the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
-    /// As of a moment after the call began, whichever node answers.
+    /// Include every write that completed before this call.
+    ///
+    /// This needs contact with the leader.
     package var isLinearizable: Bool
-    /// As it was at this revision.
+    /// Get the flag as it was at this revision.
     ///
     /// 0 = now.
     package var asOf: Revision
@@ -1348,9 +1365,9 @@ extension GetFlagRequest: WireMessage {
 
 /// A flag, as of a revision.
 package struct GetFlagResponse: Hashable, Sendable {
-    /// As it is at `revision`.
+    /// The flag.
     package var flag: Flag
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
 
     package init(flag: Flag, revision: Revision) {
@@ -1390,19 +1407,23 @@ extension GetFlagResponse: WireMessage {
     }
 }
 
-/// Asks for all flags of an environment.
+/// Requests all flags of an environment.
 package struct ListFlagsRequest: Hashable, Sendable {
-    /// Where the flags live.
+    /// The environment.
     package var environment: EnvironmentID
     /// Whether archived flags are listed too.
     package var includeArchived: Bool
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// As of a moment after the call began, whichever node answers.
-    package var isLinearizable: Bool
-    /// Flags after this one.
+    /// Wait until the node has applied this revision, such as that of your last write.
     ///
-    /// Empty = from the first on.
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Include every write that completed before this call.
+    ///
+    /// This needs contact with the leader.
+    package var isLinearizable: Bool
+    /// Only flags after this key.
+    ///
+    /// Empty = the first page.
     package var after: String
     /// The maximum number of flags in the response.
     ///
@@ -1517,13 +1538,13 @@ extension ListFlagsRequest: WireMessage {
     }
 }
 
-/// The flags of an environment, sorted by key, as many as one answer holds.
+/// A page of the flags of an environment, sorted by key.
 package struct ListFlagsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Sorted by key.
     package var flags: [Flag]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, flags: [Flag], hasMore: Bool = false) {
@@ -1570,23 +1591,27 @@ extension ListFlagsResponse: WireMessage {
     }
 }
 
-/// Asks what was done to a flag.
+/// Requests the changes of a flag.
 package struct HistoryRequest: Hashable, Sendable {
-    /// Where the flag lives.
+    /// The environment.
     package var environment: EnvironmentID
-    /// Which flag.
+    /// The key of the flag.
     package var key: FlagKey
-    /// At most so many rows.
+    /// The maximum number of rows, up to 1,000.
     ///
-    /// 0 = the node's limit.
+    /// 0 = 1,000.
     package var limit: UInt32
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// As of a moment after the call began, whichever node answers.
-    package var isLinearizable: Bool
-    /// Rows before this revision.
+    /// Wait until the node has applied this revision, such as that of your last write.
     ///
-    /// 0 = from the newest on.
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Include every write that completed before this call.
+    ///
+    /// This needs contact with the leader.
+    package var isLinearizable: Bool
+    /// Only rows before this revision.
+    ///
+    /// For the next page, send the `revision` of the last row. 0 = start with the newest.
     package var before: Revision
 
     package init(
@@ -1648,15 +1673,17 @@ extension HistoryRequest: WireMessage {
     }
 }
 
-/// What was done to a flag, newest first.
+/// A page of the changes of a flag, newest first.
 package struct HistoryResponse: Hashable, Sendable {
     /// Newest first.
     package var rows: [HistoryRow]
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
-    /// There are older ones before the last.
+    /// Whether older rows follow.
+    ///
+    /// Request them with `before`.
     package var hasMore: Bool
-    /// The rows before the last were pruned.
+    /// Whether older rows were pruned.
     package var isPruned: Bool
 
     package init(
@@ -1711,34 +1738,39 @@ extension HistoryResponse: WireMessage {
     }
 }
 
-/// Asks a node to evaluate a flag.
+/// Requests the evaluation of one flag.
 package struct EvaluateRequest: Hashable, Sendable {
-    /// Where the flag lives.
+    /// The environment.
     package var environment: EnvironmentID
-    /// Which flag.
+    /// The key of the flag.
     package var key: FlagKey
-    /// Who it is evaluated for.
+    /// The user or other subject to evaluate for.
     package var context: EvaluationContext
-    /// Where to evaluate.
+    /// The region whose node evaluates.
     ///
-    /// Empty = on the node that is asked.
+    /// Empty = the node that receives the request.
     package var region: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
-    /// As of a moment after the call began, whichever node answers.
+    /// Include every write that completed before this call.
+    ///
+    /// This needs contact with the leader.
     package var isLinearizable: Bool
-    /// Say how it came about.
+    /// Return the steps of the evaluation.
     package var wantsExplanation: Bool
-    /// With flags and segments as they were at this revision.
+    /// Use flags and segments as of this revision.
     ///
     /// 0 = now.
     package var asOf: Revision
-    /// As at this moment.
+    /// The time to evaluate at.
     ///
     /// Absent = now.
     package var time: Timestamp?
-    /// Who the context is about, signed by the application's server: see
-    /// `AccessToken.context_key`.
+    /// The signature of the context, from the application's server.
+    ///
+    /// Required if the token has a `context_key`.
     package var signature: String
 
     package init(
@@ -1829,23 +1861,25 @@ extension EvaluateRequest: WireMessage {
     }
 }
 
-/// What a flag evaluated to, who said so, where, and at which revision.
+/// The result of an evaluation, with the node and the revision that produced it.
 package struct EvaluateResponse: Hashable, Sendable {
-    /// What came out.
+    /// The value, variation and reason.
     package var evaluation: Evaluation
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
-    /// Who evaluated.
+    /// The ID of the node that evaluated.
     package var node: UInt64
     /// The region of that node.
     package var region: String
-    /// Another node than the one that was asked.
+    /// Whether the request was forwarded to another node.
     package var routed: Bool
-    /// When it was asked for.
+    /// The steps of the evaluation.
+    ///
+    /// Absent unless the request has `explain`.
     package var explanation: Explanation?
-    /// The node that evaluated is cut off or behind: there may be a newer answer.
+    /// Whether the node is cut off or behind, so that the result may be outdated.
     package var isStale: Bool
-    /// See `FlagValue`.
+    /// Whether the flag's numbers are floats, for languages that distinguish `2.0` from `2`.
     package var isFractional: Bool
 
     package init(
@@ -1923,18 +1957,23 @@ extension EvaluateResponse: WireMessage {
     }
 }
 
-/// Asks a node to evaluate all flags of an environment.
+/// Requests the evaluation of all flags of an environment.
 package struct EvaluateAllRequest: Hashable, Sendable {
-    /// Where the flags live.
+    /// The environment.
     package var environment: EnvironmentID
-    /// Who they are evaluated for.
+    /// The user or other subject to evaluate for.
     package var context: EvaluationContext
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
-    /// As of a moment after the call began, whichever node answers.
+    /// Include every write that completed before this call.
+    ///
+    /// This needs contact with the leader.
     package var isLinearizable: Bool
-    /// Who the context is about, signed by the application's server: see
-    /// `AccessToken.context_key`.
+    /// The signature of the context, from the application's server.
+    ///
+    /// Required if the token has a `context_key`.
     package var signature: String
 
     package init(
@@ -1999,13 +2038,13 @@ extension EvaluateAllRequest: WireMessage {
     }
 }
 
-/// What all flags evaluated to.
+/// The results of all flags for one context.
 package struct EvaluateAllResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
-    /// Sorted by flag.
+    /// The results, sorted by flag key.
     package var values: [WatchEvent.Values.FlagValue]
-    /// The node is cut off or behind: there may be newer answers.
+    /// Whether the node is cut off or behind, so that the results may be outdated.
     package var isStale: Bool
 
     package init(revision: Revision, values: [WatchEvent.Values.FlagValue], isStale: Bool = false) {
@@ -2054,32 +2093,35 @@ extension EvaluateAllResponse: WireMessage {
 
 /// Opens a watch: a subscription to an environment's changes.
 package struct WatchRequest: Hashable, Sendable {
-    /// What to watch.
+    /// The environment to watch.
     package var environment: EnvironmentID
-    /// The last revision that the client has, when it has a basis.
+    /// To resume: the last revision that the client has processed.
+    ///
+    /// It needs `has_basis`.
     package var from: Revision
-    /// The client holds the environment as of `from`.
+    /// Whether the client has the state as of `from`.
     ///
-    /// Otherwise it is sent a snapshot first.
+    /// If false, the watch starts with a snapshot.
     package var hasBasis: Bool
-    /// Whose values are wanted.
+    /// The context whose evaluated values to send.
     ///
-    /// Absent = the rules are wanted.
+    /// Absent = send flags and segments with their rules.
     package var context: EvaluationContext?
-    /// The epoch of `from`, as the last event named it.
+    /// To resume: the `epoch` of the event that had the revision `from`.
     ///
-    /// 0 = not known.
+    /// 0 = unknown.
     package var epoch: UInt64
-    /// Refuse a `from` that the cluster has not reached.
+    /// Fail if the cluster has not reached `from`.
     ///
-    /// Otherwise the watch starts anew.
+    /// If false, such a watch starts with a snapshot.
     package var isStrict: Bool
-    /// Who the context is about, signed by the application's server: see
-    /// `AccessToken.context_key`.
-    package var signature: String
-    /// The newest evaluation level that the client understands.
+    /// The signature of the context, from the application's server.
     ///
-    /// 0 = not said, which is level 1.
+    /// Required if the token has a `context_key`.
+    package var signature: String
+    /// The newest evaluation level that the client supports.
+    ///
+    /// 0 = level 1.
     package var level: UInt32
 
     package init(
@@ -2247,13 +2289,14 @@ extension WatchEvent {
     }
 }
 
-/// An event of a watch as it travels.
+/// An event of a watch.
+///
+/// To resume later, keep its `epoch` and the revision of the last complete event.
 package struct WatchMessage: Hashable, Sendable {
     package var event: WatchEvent
-    /// The epoch of the event's revision: the same revision in another epoch is another state,
-    /// as after a cluster was restored.
+    /// Identifies the history that the revision belongs to.
     ///
-    /// 0 = none.
+    /// It changes, for example, when a cluster is restored from a backup. 0 = none.
     package var epoch: UInt64
 
     package init(event: WatchEvent, epoch: UInt64 = 0) {
@@ -2294,18 +2337,21 @@ extension WatchMessage: WireMessage {
 }
 
 extension WatchEvent {
-    /// A part of the whole environment, which replaces what the client has once the last part
-    /// is here.
+    /// A part of a snapshot of the environment.
+    ///
+    /// Collect the parts, and replace the local state after the last.
     package struct Snapshot: Hashable, Sendable {
-        /// What the flags are as of.
+        /// The revision of the snapshot.
         package var revision: Revision
-        /// Of this part.
+        /// The flags of this part.
         package var flags: [Flag]
-        /// Of this part.
+        /// The segments of this part.
         package var segments: [Segment]
-        /// Parts of an earlier snapshot that was cut off are to be forgotten.
+        /// Whether this is the first part.
+        ///
+        /// Discard the parts of any incomplete earlier snapshot.
         package var isFirst: Bool
-        /// Only now does the snapshot replace what the client has.
+        /// Whether this is the last part.
         package var isLast: Bool
 
         package init(
@@ -2357,14 +2403,15 @@ extension WatchEvent.Snapshot: WireStruct {
 }
 
 extension WatchEvent {
+    /// Changes of flags and segments, to apply in order.
     package struct Changes: Hashable, Sendable {
-        /// Of the last change.
+        /// The revision of the last change.
         package var revision: Revision
-        /// In order, at least one.
+        /// The changes, in order; at least one.
         package var changes: [Change]
-        /// The client was slow: only the newest change of each flag is told.
+        /// Whether the client was slow, and gets only the newest change of each flag.
         package var coalesced: Bool
-        /// More changes follow that must be published together with these.
+        /// Whether more changes follow that must take effect together with these.
         package var isPartial: Bool
 
         package init(
@@ -2407,19 +2454,21 @@ extension WatchEvent.Changes: WireStruct {
 }
 
 extension WatchEvent {
-    /// What flags are for the watch's context.
+    /// The evaluated values for the context of the watch.
     package struct Values: Hashable, Sendable {
-        /// What the values are as of.
+        /// The revision at which the flags were evaluated.
         package var revision: Revision
-        /// Sorted by flag.
+        /// The results, sorted by flag key.
         ///
-        /// An archived flag's is the error FLAG_NOT_FOUND.
+        /// An archived flag has the error FLAG_NOT_FOUND.
         package var values: [WatchEvent.Values.FlagValue]
-        /// These are all there are: others are to be forgotten.
+        /// Whether these values replace all earlier ones.
         ///
-        /// Said by the first part.
+        /// Only the first part has it.
         package var isSnapshot: Bool
-        /// Another part follows: what came is worth nothing without it.
+        /// Whether another part follows.
+        ///
+        /// Apply the parts together, after the last.
         package var isPartial: Bool
 
         package init(
@@ -2461,10 +2510,12 @@ extension WatchEvent.Values: WireStruct {
 }
 
 extension WatchEvent.Values {
+    /// The result of one flag.
     package struct FlagValue: Hashable, Sendable {
+        /// The key of the flag.
         package var flag: FlagKey
         package var evaluation: Evaluation
-        /// The flag's numbers are floats, for languages that tell `2.0` from `2`.
+        /// Whether the flag's numbers are floats, for languages that distinguish `2.0` from `2`.
         package var isFractional: Bool
 
         package init(flag: FlagKey, evaluation: Evaluation, isFractional: Bool = false) {
@@ -2496,7 +2547,7 @@ extension WatchEvent.Values.FlagValue: WireStruct {
     }
 }
 
-/// Asks how the cluster is.
+/// Requests the status of the cluster.
 package struct StatusRequest: Hashable, Sendable {
 
     package init() {
@@ -2531,37 +2582,37 @@ extension StatusRequest: WireMessage {
     }
 }
 
-/// One node, as operators see it.
+/// The status of one node.
 package struct NodeStatus: Hashable, Sendable {
-    /// Never 0.
+    /// The ID of the node, which is never 0.
     package var id: UInt64
     /// The configured name.
     package var name: String
-    /// Where the node is.
+    /// The region of the node.
     package var region: String
-    /// Where in the region.
+    /// The zone within the region.
     package var zone: String
-    /// Its part in consensus.
+    /// The node's role in Raft.
     package var role: NodeRole
-    /// Its current term.
+    /// The node's current Raft term.
     package var term: UInt64
-    /// The last index that it knows to be committed.
+    /// The node's commit index.
     package var commit: UInt64
-    /// The last index that it applied.
+    /// The last log index that the node has applied.
     package var applied: UInt64
-    /// Whether it can be used.
+    /// The health of the node.
     package var health: NodeHealth
-    /// Where it takes clients, as `host:port`.
+    /// The address of the client port, as `host:port`.
     package var clientAddress: String
-    /// Where it takes nodes, as `host:port`.
+    /// The address of the peer port, as `host:port`.
     package var peerAddress: String
-    /// Since the answering node last heard of it.
+    /// The milliseconds since the answering node last heard from this node.
     ///
     /// 0 for itself.
     package var lastHeardMilliseconds: UInt64
-    /// Why it is lagging, when that is known.
+    /// The cause of lagging, if it is known.
     package var condition: NodeCondition
-    /// By how much its clock is ahead of the cluster's, negative when it is behind.
+    /// The milliseconds by which its clock is ahead of the cluster's; negative if it is behind.
     package var clockAheadMilliseconds: Int64
     /// The size of the snapshot that it receives.
     ///
@@ -2569,12 +2620,17 @@ package struct NodeStatus: Hashable, Sendable {
     package var snapshotBytes: UInt64
     /// How much of that snapshot has arrived.
     package var snapshotReceivedBytes: UInt64
-    /// Not said of a node that is unreachable or runs an earlier release.
+    /// The Raft timing.
+    ///
+    /// Absent if the node is unreachable or runs an earlier release.
     package var timing: NodeTiming?
-    /// Only for operators, and not said of a node that runs an earlier release.
+    /// The scheduled backups.
+    ///
+    /// Only for operators, and absent if the node runs an earlier release.
     package var backups: NodeBackups?
-    /// Only for operators, and not said of a node that is unreachable or runs an earlier
-    /// release.
+    /// The subscribers.
+    ///
+    /// Only for operators, and absent if the node is unreachable or runs an earlier release.
     package var load: NodeLoad?
 
     package init(
@@ -2736,7 +2792,7 @@ extension NodeTiming: WireStruct {
 
 /// The link between two nodes, as their latest reports describe it.
 package struct NodeLink: Hashable, Sendable {
-    /// The lower id.
+    /// The lower of the two node IDs.
     package var first: UInt64
     package var second: UInt64
     /// Whether messages pass in both directions.
@@ -2790,7 +2846,9 @@ extension NodeLink: WireStruct {
 
 /// The scheduled backups of a node, as it last reported them.
 package struct NodeBackups: Hashable, Sendable {
-    /// 0 = it has no schedule.
+    /// The milliseconds between backups.
+    ///
+    /// 0 = the node has no schedule.
     package var intervalMilliseconds: Int64
     /// The start of the newest backup that it has seen.
     package var newestAt: Timestamp?
@@ -2829,27 +2887,31 @@ extension NodeBackups: WireStruct {
     }
 }
 
-/// How the cluster is.
+/// The status of the cluster.
 package struct StatusResponse: Hashable, Sendable {
     /// Sorted by id.
     package var nodes: [NodeStatus]
+    /// The ID of the leader.
+    ///
     /// 0 = unknown.
     package var leader: UInt64?
     /// The name of the cluster.
     package var cluster: String
-    /// The node that answers.
+    /// The ID of the node that answers.
     package var answeredBy: UInt64
-    /// What that node has written to its log since it started: appends, each one write and one
-    /// fdatasync, and the entries in them.
-    package var logAppends: UInt64
-    package var logEntries: UInt64
-    /// The format level that the cluster writes by.
+    /// The appends to that node's log since it started.
     ///
-    /// 0 = 1.
+    /// Each is one write and one fdatasync.
+    package var logAppends: UInt64
+    /// The entries in those appends.
+    package var logEntries: UInt64
+    /// The format level of the cluster.
+    ///
+    /// 0 = level 1.
     package var format: UInt32
-    /// The replicated time: the latest of any command.
+    /// The latest time of any command in the log, in milliseconds since 1970.
     package var replicatedTime: Int64
-    /// The cluster's clock, by a majority of its nodes.
+    /// The cluster's clock, from a majority of its nodes, in milliseconds since 1970.
     package var time: Int64
     /// Sorted by their ends.
     ///
@@ -2857,8 +2919,8 @@ package struct StatusResponse: Hashable, Sendable {
     package var links: [NodeLink]
     /// The id of the drill that is running; only for operators.
     package var drill: String
-    /// What differs between the cluster and the group that the answering node is configured
-    /// with; only for operators.
+    /// The nodes of the answering node's configured group that are not members; only for
+    /// operators.
     package var absentNodes: [AbsentNode]
 
     package init(
@@ -3055,7 +3117,7 @@ extension ClusterAction {
     }
 }
 
-/// Asks for a change of the cluster itself.
+/// Requests a change of the cluster's members or leader.
 package struct AdministerRequest: Hashable, Sendable {
     package var command: ClusterAction
 
@@ -3094,21 +3156,23 @@ extension AdministerRequest: WireMessage {
     }
 }
 
-/// A node as it is added to a cluster.
+/// A node to add to the cluster.
 package struct ClusterMember: Hashable, Sendable {
-    /// Never 0, and never one that was used before.
+    /// The ID of the node.
+    ///
+    /// It must not be 0, or one that was used before.
     package var id: UInt64
-    /// For people.
+    /// The display name.
     package var name: String
-    /// Where the node is.
+    /// The region of the node.
     package var region: String
-    /// Where in the region.
+    /// The zone within the region.
     package var zone: String
-    /// Where it takes nodes, as `host:port`.
+    /// The address of the peer port, as `host:port`.
     package var peerAddress: String
-    /// Where it takes clients, as `host:port`.
+    /// The address of the client port, as `host:port`.
     package var clientAddress: String
-    /// Who should rather lead: higher is tried first.
+    /// The preference for this node as leader; higher is tried first.
     ///
     /// 0 = no preference.
     package var priority: UInt32
@@ -3168,11 +3232,11 @@ extension ClusterMember: WireStruct {
     }
 }
 
-/// A change of the cluster that is committed.
+/// A committed change of the cluster.
 package struct AdministerResponse: Hashable, Sendable {
-    /// From which on it is so.
+    /// The revision from which the change is in effect.
     package var revision: Revision
-    /// Who leads now.
+    /// The ID of the leader.
     ///
     /// 0 = unknown.
     package var leader: UInt64?
@@ -3214,13 +3278,15 @@ extension AdministerResponse: WireMessage {
     }
 }
 
-/// How far a node has recorded, or the digest of it.
+/// The recorded revision of a node, and its digest.
 package struct StateHashResponse: Hashable, Sendable {
-    /// What is recorded, or what was digested.
+    /// The revision that is recorded, or that of the digest.
     package var revision: Revision
-    /// 0 when nothing was digested.
+    /// The digest.
+    ///
+    /// 0 if none was computed.
     package var hash: UInt64
-    /// The node that answers.
+    /// The ID of the node that answers.
     package var node: UInt64
 
     package init(revision: Revision, hash: UInt64, node: UInt64) {
@@ -3381,9 +3447,9 @@ extension NodeFault {
     }
 }
 
-/// Asks a node to fail in one way for a while.
+/// Requests a temporary fault of one node.
 ///
-/// What it was asked before goes on.
+/// Earlier faults continue.
 package struct InjectRequest: Hashable, Sendable {
     /// How long the fault lasts.
     package var milliseconds: UInt32
@@ -3426,17 +3492,18 @@ extension InjectRequest: WireMessage {
     }
 }
 
-/// How a node that allows drills is.
+/// The state of a node that allows drills.
 package struct InjectResponse: Hashable, Sendable {
-    /// The node that answers.
+    /// The ID of the node that answers.
     package var node: UInt64
-    /// Its process, on its own machine.
+    /// The node's process ID.
     package var process: UInt64
     /// Snapshots that it has installed since its start.
     package var snapshots: UInt32
-    /// What it found out about the last fault that it had at its start; empty = nothing.
+    /// The problem that the node detected at its start after the last fault; empty if there was
+    /// none.
     package var finding: String
-    /// Its log no longer has the entries up to this one.
+    /// The last index that compaction removed from the log.
     package var compacted: Revision
 
     package init(
@@ -3500,9 +3567,11 @@ extension InjectResponse: WireMessage {
     }
 }
 
-/// Asks which certificates were revoked.
+/// Requests the revoked certificates.
 package struct RevocationsRequest: Hashable, Sendable {
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(atLeast: Revision = .zero) {
@@ -3540,19 +3609,26 @@ extension RevocationsRequest: WireMessage {
     }
 }
 
-/// One certificate that was revoked, or those of a holder.
+/// The revocation of one certificate, or of all certificates of a holder.
 package struct RevokedCertificates: Hashable, Sendable {
-    /// Empty = those of the holder.
+    /// The serial number, in hexadecimal.
+    ///
+    /// Empty = all certificates of `holder`.
     package var serial: String
-    /// Empty = the one with the serial number.
+    /// The holder, such as `operator/ana`.
+    ///
+    /// Empty = only the certificate `serial`.
     package var holder: String
-    /// Those of a holder that were issued before it are revoked.
+    /// The time of the revocation.
+    ///
+    /// A holder's later certificates are valid.
     package var revokedAt: Timestamp
-    /// As in the history.
+    /// The actor who revoked them.
     package var revokedBy: String
-    /// The cluster may forget the revocation then: the certificates have expired.
+    /// The time at which the certificates have expired, and the cluster can drop the
+    /// revocation.
     package var expiresAt: Timestamp
-    /// Of the revocation.
+    /// The revision of the revocation.
     package var revision: Revision
 
     package init(
@@ -3608,7 +3684,7 @@ extension RevokedCertificates: WireStruct {
 
 /// The certificates that were revoked.
 package struct RevocationsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Oldest revocation first.
     package var revocations: [RevokedCertificates]
@@ -3659,7 +3735,7 @@ extension RevocationsResponse: WireMessage {
     }
 }
 
-/// Asks for what a client needs in order to choose a node.
+/// Requests the nodes and the round-trip times between them.
 package struct TopologyRequest: Hashable, Sendable {
 
     package init() {
@@ -3696,21 +3772,21 @@ extension TopologyRequest: WireMessage {
 
 /// One node, as clients see it.
 package struct TopologyNode: Hashable, Sendable {
-    /// Never 0.
+    /// The ID of the node, which is never 0.
     package var id: UInt64
     /// The configured name.
     package var name: String
-    /// Where the node is.
+    /// The region of the node.
     package var region: String
-    /// Where in the region.
+    /// The zone within the region.
     package var zone: String
-    /// Whether it can be used.
+    /// The health of the node.
     package var health: NodeHealth
-    /// Where it takes clients, as `host:port`.
+    /// The address of the client port, as `host:port`.
     package var clientAddress: String
-    /// Where it takes HTTP clients, such as `https://flags-1.example.com`.
+    /// The URL of the web port, such as `https://flags-1.example.com`.
     ///
-    /// Empty = nowhere, or not known.
+    /// Empty = none, or unknown.
     package var webURL: String
 
     package init(
@@ -3770,7 +3846,7 @@ extension TopologyNode: WireStruct {
 
 /// The operator's choice of nodes for the clients of a region.
 package struct RegionMapping: Hashable, Sendable {
-    /// Where the clients are.
+    /// The region of the clients.
     package var region: String
     /// The region whose nodes they use.
     package var servedBy: String
@@ -3838,17 +3914,17 @@ extension RoundTrip: WireStruct {
     }
 }
 
-/// Where the nodes are and how far from each other.
+/// The nodes, and the round-trip times between them.
 package struct TopologyResponse: Hashable, Sendable {
     /// Sorted by id.
     package var nodes: [TopologyNode]
     /// Sorted by from and to.
     package var roundTrips: [RoundTrip]
-    /// The node that answers.
+    /// The ID of the node that answers.
     package var answeredBy: UInt64
     /// The cluster's clock, in milliseconds since 1970.
     ///
-    /// 0 = not said.
+    /// 0 = unknown.
     package var time: Int64
     /// Regions whose clients use the nodes of another region.
     package var regionMap: [RegionMapping]
@@ -3921,19 +3997,23 @@ extension TopologyResponse: WireMessage {
     }
 }
 
-/// Asks for the tenants and what belongs to them.
+/// Requests organizations and their objects.
 package struct TenancyRequest: Hashable, Sendable {
+    /// The ID of the organization.
+    ///
     /// Empty = all that the caller may see.
     package var organization: String
-    /// Companies after this one, and nothing else.
+    /// Return only companies, after this ID.
     ///
-    /// Empty = everything.
+    /// Empty = the first page, with all other lists.
     package var companiesAfter: String
-    /// There may be very many.
+    /// Omit the companies, which can be many.
     package var wantsCompanies: Bool
-    /// It is about members and tokens: refused to who may not see them, instead of left out.
+    /// Fail if the caller may not see members and tokens.
+    ///
+    /// By default they are omitted.
     package var wantsAccess: Bool
-    /// Only this company, and nothing else.
+    /// Return only the company with this ID.
     ///
     /// Empty = everything.
     package var company: String
@@ -4018,23 +4098,25 @@ extension TenancyRequest: WireMessage {
     }
 }
 
-/// The tenants, each list sorted by id.
+/// Organizations and their objects, each list sorted by ID.
 package struct TenancyResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
-    /// All that were asked for.
+    /// The requested organizations.
     package var organizations: [Organization]
-    /// Those of the organizations.
+    /// Their environments.
     package var environments: [Environment]
-    /// Those of the organizations.
+    /// Their plans.
     package var plans: [Plan]
-    /// Those of the organizations.
+    /// A page of their companies.
     package var companies: [Company]
-    /// For who may manage them.
+    /// Their members, if the caller may see them.
     package var members: [TeamMember]
-    /// Those of the organizations, for who may manage them.
+    /// Their tokens, if the caller may see them.
     package var tokens: [AccessToken]
-    /// There are more companies after the last.
+    /// Whether more companies follow.
+    ///
+    /// Request them with `companies_after`.
     package var hasMoreCompanies: Bool
     /// The last use of those tokens that were used.
     package var tokenUses: [TokenUse]
@@ -4148,7 +4230,9 @@ package struct TokenUse: Hashable, Sendable {
     package var organization: String
     /// The ID of the token.
     package var token: String
-    /// Up to 10 minutes before its latest call.
+    /// The time of the last use.
+    ///
+    /// It can be up to 10 minutes earlier than the latest call.
     package var usedAt: Timestamp
 
     package init(organization: String = "", token: String, usedAt: Timestamp) {
@@ -4185,7 +4269,7 @@ extension TokenUse: WireStruct {
     }
 }
 
-/// Asks who the caller is, as the node sees it.
+/// Requests the identity of the caller.
 package struct WhoAmIRequest: Hashable, Sendable {
 
     package init() {
@@ -4220,11 +4304,11 @@ extension WhoAmIRequest: WireMessage {
     }
 }
 
-/// Who the caller is.
+/// The identity and permissions of the caller.
 package struct WhoAmIResponse: Hashable, Sendable {
-    /// As in the history.
+    /// The caller's name in the history, such as `member/acme/luis`.
     package var actor: String
-    /// What it may do, and where.
+    /// The caller's role, and where it applies.
     package var authority: Authority
     /// When the caller's token expires.
     ///
@@ -4296,7 +4380,7 @@ extension WhoAmIResponse: WireMessage {
     }
 }
 
-/// Asks for a one-time link to the panel.
+/// Requests a one-time link to the panel.
 package struct SignInLinkRequest: Hashable, Sendable {
 
     package init() {
@@ -4333,7 +4417,7 @@ extension SignInLinkRequest: WireMessage {
 
 /// A link that signs the caller in once.
 package struct SignInLinkResponse: Hashable, Sendable {
-    /// Where browsers reach the node, such as `https://flags.example.com`.
+    /// The URL of the node for browsers, such as `https://flags.example.com`.
     ///
     /// Empty = it serves no HTTP.
     package var origin: String
@@ -4341,7 +4425,7 @@ package struct SignInLinkResponse: Hashable, Sendable {
     ///
     /// Every node accepts it.
     package var path: String
-    /// Who the link signs in, as in the history.
+    /// The actor that the link signs in.
     package var actor: String
     /// When the link expires.
     package var expiresAt: Timestamp
@@ -4398,17 +4482,19 @@ extension SignInLinkResponse: WireMessage {
     }
 }
 
-/// Asks for the segments of an environment.
+/// Requests the segments of an environment.
 package struct SegmentsRequest: Hashable, Sendable {
-    /// Where they live.
+    /// The environment.
     package var environment: EnvironmentID
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// Segments after this one.
+    /// Wait until the node has applied this revision, such as that of your last write.
     ///
-    /// Empty = from the first on.
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Only segments after this key.
+    ///
+    /// Empty = the first page.
     package var after: String
-    /// Only this one.
+    /// Only the segment with this key.
     ///
     /// Empty = all.
     package var key: String
@@ -4487,13 +4573,13 @@ extension SegmentsRequest: WireMessage {
     }
 }
 
-/// The segments of an environment, sorted by key, as many as one answer holds.
+/// A page of the segments of an environment, sorted by key.
 package struct SegmentsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Sorted by key.
     package var segments: [Segment]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, segments: [Segment], hasMore: Bool = false) {
@@ -4545,13 +4631,15 @@ extension SegmentsResponse: WireMessage {
     }
 }
 
-/// Asks for all that evaluations in an environment depend on.
+/// Requests all flags and segments of an environment.
 package struct RulesRequest: Hashable, Sendable {
-    /// Where it lives.
+    /// The environment.
     package var environment: EnvironmentID
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
-    /// As it was at this revision.
+    /// Get them as they were at this revision.
     ///
     /// 0 = now.
     package var asOf: Revision
@@ -4599,9 +4687,9 @@ extension RulesRequest: WireMessage {
     }
 }
 
-/// What evaluations depend on, without archived flags.
+/// The flags and segments of an environment, without archived flags.
 package struct RulesResponse: Hashable, Sendable {
-    /// What it is as of.
+    /// The revision of the flags and segments.
     package var revision: Revision
     /// Sorted by key.
     package var flags: [Flag]
@@ -4658,17 +4746,19 @@ extension RulesResponse: WireMessage {
     }
 }
 
-/// Asks which flags of an environment have probably done their work.
+/// Requests the flags of an environment that are probably no longer needed.
 package struct StaleFlagsRequest: Hashable, Sendable {
-    /// Where they live.
+    /// The environment.
     package var environment: EnvironmentID
-    /// For how many days a flag must have given everybody the same.
+    /// The number of days that all users must have had the same variation.
     package var days: UInt32
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// Flags after this one.
+    /// Wait until the node has applied this revision, such as that of your last write.
     ///
-    /// Empty = from the first on.
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Only flags after this key.
+    ///
+    /// Empty = the first page.
     package var after: String
     /// The maximum number of flags in the response.
     ///
@@ -4743,13 +4833,13 @@ extension StaleFlagsRequest: WireMessage {
     }
 }
 
-/// Such flags, as many as one answer holds.
+/// A page of the stale flags.
 package struct StaleFlagsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Sorted by key.
     package var flags: [StaleFlag]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, flags: [StaleFlag], hasMore: Bool = false) {
@@ -4800,11 +4890,13 @@ extension StaleFlagsResponse: WireMessage {
 package struct ScanKeysRequest: Hashable, Sendable {
     /// The environment of the flags.
     package var environment: EnvironmentID
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// Flags after this one.
+    /// Wait until the node has applied this revision, such as that of your last write.
     ///
-    /// Empty = from the first on.
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Only flags after this key.
+    ///
+    /// Empty = the first page.
     package var after: String
     /// The maximum number of keys in the response.
     ///
@@ -4870,11 +4962,11 @@ extension ScanKeysRequest: WireMessage {
 
 /// The keys that a code scan searches for.
 package struct ScanKeysResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Sorted.
     package var keys: [String]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, keys: [String], hasMore: Bool = false) {
@@ -4930,7 +5022,9 @@ extension ScanKeysResponse: WireMessage {
 package struct CodeScansRequest: Hashable, Sendable {
     /// The environment of the flags.
     package var environment: EnvironmentID
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(environment: EnvironmentID, atLeast: Revision = .zero) {
@@ -4975,7 +5069,7 @@ extension CodeScansRequest: WireMessage {
 
 /// The latest scan of each repository.
 package struct CodeScansResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Sorted by repository, without their `flags`.
     package var scans: [CodeScan]
@@ -5025,11 +5119,13 @@ extension CodeScansResponse: WireMessage {
 package struct CodeReferencesRequest: Hashable, Sendable {
     /// The environment of the flags.
     package var environment: EnvironmentID
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// Flags after this one.
+    /// Wait until the node has applied this revision, such as that of your last write.
     ///
-    /// Empty = from the first on.
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Only flags after this key.
+    ///
+    /// Empty = the first page.
     package var after: String
     /// Only this flag.
     ///
@@ -5105,11 +5201,11 @@ extension CodeReferencesRequest: WireMessage {
 
 /// The code references of flags.
 package struct CodeReferencesResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Sorted by key.
     package var flags: [FlagReferences]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, flags: [FlagReferences], hasMore: Bool = false) {
@@ -5161,11 +5257,13 @@ extension CodeReferencesResponse: WireMessage {
 package struct RemovalListRequest: Hashable, Sendable {
     /// The environment of the flags.
     package var environment: EnvironmentID
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// Flags after this one.
+    /// Wait until the node has applied this revision, such as that of your last write.
     ///
-    /// Empty = from the first on.
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Only flags after this key.
+    ///
+    /// Empty = the first page.
     package var after: String
     /// The number of days that all users must have had the same variation.
     package var days: UInt32
@@ -5244,11 +5342,11 @@ extension RemovalListRequest: WireMessage {
 
 /// The flags to remove from the code.
 package struct RemovalListResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Sorted by key.
     package var flags: [FlagRemoval]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, flags: [FlagRemoval], hasMore: Bool = false) {
@@ -5438,19 +5536,23 @@ extension ReleaseWaitResponse: WireMessage {
     }
 }
 
-/// Asks for the releases of an environment, or of one flag.
+/// Requests the releases of an environment, or of one flag.
 package struct ReleasesRequest: Hashable, Sendable {
-    /// Where they run.
+    /// The environment.
     package var environment: EnvironmentID
-    /// Empty = of all flags.
-    package var flag: String
-    /// Those that ended too.
-    package var includeFinished: Bool
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// Releases older than this one.
+    /// Only the flag with this key.
     ///
-    /// 0 = from the newest on.
+    /// Empty = all.
+    package var flag: String
+    /// Include releases that have ended.
+    package var includeFinished: Bool
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Only releases older than this ID.
+    ///
+    /// 0 = the first page.
     package var after: Revision
     /// The maximum number of releases in the response.
     ///
@@ -5523,13 +5625,13 @@ extension ReleasesRequest: WireMessage {
     }
 }
 
-/// Releases, newest first, as many as one answer holds.
+/// A page of releases, newest first.
 package struct ReleasesResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Newest first.
     package var releases: [Release]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, releases: [Release], hasMore: Bool = false) {
@@ -5581,19 +5683,23 @@ extension ReleasesResponse: WireMessage {
     }
 }
 
-/// Asks for the experiments of an environment.
+/// Requests the experiments of an environment.
 package struct ExperimentsRequest: Hashable, Sendable {
-    /// Where they run.
+    /// The environment.
     package var environment: EnvironmentID
-    /// Empty = of all flags.
-    package var flag: String
-    /// Includes those that have stopped.
-    package var includeFinished: Bool
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// Experiments older than this one.
+    /// Only the flag with this key.
     ///
-    /// 0 = from the newest on.
+    /// Empty = all.
+    package var flag: String
+    /// Include experiments that have stopped.
+    package var includeFinished: Bool
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Only experiments older than this ID.
+    ///
+    /// 0 = the first page.
     package var after: Revision
     /// The maximum number of experiments in the response.
     ///
@@ -5666,13 +5772,13 @@ extension ExperimentsRequest: WireMessage {
     }
 }
 
-/// Experiments, newest first, as many as one answer holds.
+/// A page of experiments, newest first.
 package struct ExperimentsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Newest first.
     package var experiments: [Experiment]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, experiments: [Experiment], hasMore: Bool = false) {
@@ -5724,17 +5830,19 @@ extension ExperimentsResponse: WireMessage {
     }
 }
 
-/// Asks for the proposals of an environment.
+/// Requests the proposals of an environment.
 package struct ProposalsRequest: Hashable, Sendable {
-    /// Where they are made.
+    /// The environment.
     package var environment: EnvironmentID
-    /// Those that were made or rejected too.
+    /// Include applied and rejected proposals.
     package var includeFinished: Bool
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// Proposals older than this one.
+    /// Wait until the node has applied this revision, such as that of your last write.
     ///
-    /// 0 = from the newest on.
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Only proposals older than this ID.
+    ///
+    /// 0 = the first page.
     package var after: Revision
     /// The ID of an open proposal whose effects on users the answer contains.
     ///
@@ -5804,13 +5912,13 @@ extension ProposalsRequest: WireMessage {
     }
 }
 
-/// Proposals, newest first, as many as one answer holds.
+/// A page of proposals, newest first.
 package struct ProposalsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Newest first.
     package var proposals: [Proposal]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
     /// The users who gain or lose a feature if the proposal `effects_of` is approved.
     package var effects: [UserEffect]
@@ -5878,21 +5986,25 @@ extension ProposalsResponse: WireMessage {
     }
 }
 
-/// Asks for the alerts of an organization.
+/// Requests the alerts of an organization.
 package struct AlertsRequest: Hashable, Sendable {
-    /// Empty = of all that the caller may see.
+    /// The ID of the organization.
+    ///
+    /// Empty = all that the caller may see.
     package var organization: String
     /// Only this environment of the organization.
     ///
     /// Empty = all of it that the caller may see.
     package var environment: String
-    /// Those that somebody has acknowledged too.
+    /// Include acknowledged alerts.
     package var includeAcknowledged: Bool
-    /// Answer once the node has applied this.
-    package var atLeast: Revision
-    /// Alerts older than this one.
+    /// Wait until the node has applied this revision, such as that of your last write.
     ///
-    /// 0 = from the newest on.
+    /// 0 = do not wait.
+    package var atLeast: Revision
+    /// Only alerts older than this ID.
+    ///
+    /// 0 = the first page.
     package var after: Revision
     /// The maximum number of alerts in the response.
     ///
@@ -5971,13 +6083,13 @@ extension AlertsRequest: WireMessage {
     }
 }
 
-/// Alerts, newest first, as many as one answer holds.
+/// A page of alerts, newest first.
 package struct AlertsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Newest first.
     package var alerts: [Alert]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, alerts: [Alert], hasMore: Bool = false) {
@@ -6024,42 +6136,54 @@ extension AlertsResponse: WireMessage {
     }
 }
 
-/// Asks for rows of history as they are recorded, oldest first: everything of an
-/// organization, an environment or one thing.
+/// Requests rows of the audit log of an organization, an environment or one object, oldest
+/// first.
 package struct AuditRequest: Hashable, Sendable {
+    /// The ID of the organization.
+    ///
     /// Empty = the platform's own rows.
     package var organization: String
-    /// Empty = all, and what belongs to none.
+    /// Only this environment, without the organization.
+    ///
+    /// Empty = all rows.
     package var environment: String
+    /// Only this kind of object, such as `flag`, `segment` or `token`.
+    ///
     /// Empty = all.
     package var kind: String
-    /// The key or id of one thing; empty means all.
-    package var subject: String
-    /// Rows after this one.
-    package var after: UInt64
-    /// At most so many rows.
+    /// Only the object with this key or ID.
     ///
-    /// 0 = the node's limit.
+    /// Empty = all.
+    package var subject: String
+    /// Only rows after this ID.
+    ///
+    /// 0 = start with the oldest.
+    package var after: UInt64
+    /// The maximum number of rows, up to 1,000.
+    ///
+    /// 0 = 1,000.
     package var limit: UInt32
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
-    /// Only what this actor did: see `RecordedActor.matches`.
+    /// Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token.
     ///
     /// Empty = all.
     package var actor: String
-    /// Inclusive.
+    /// The earliest time, inclusive.
     ///
-    /// 0 = from the first on.
+    /// 0 = no limit.
     package var since: Timestamp
-    /// Exclusive.
+    /// The latest time, exclusive.
     ///
-    /// 0 = to the last.
+    /// 0 = no limit.
     package var until: Timestamp?
     /// Start with the newest row.
     ///
     /// To continue, set `before` to the id of the last row of the answer.
     package var newestFirst: Bool
-    /// Rows before this one.
+    /// Only rows before this ID.
     ///
     /// 0 = up to the newest.
     package var before: UInt64
@@ -6166,31 +6290,36 @@ extension AuditRequest: WireMessage {
     }
 }
 
-/// A row of history exactly as it is recorded.
+/// A row of the audit log, exactly as it is recorded.
 package struct AuditRow: Hashable, Sendable {
     /// Orders all rows of the cluster: `revision << 3 | n` for the n-th row of a revision.
     package var id: UInt64
     package var revision: Revision
     package var organization: String
-    /// Empty for what belongs to no environment.
+    /// The environment, without the organization; empty if the object has none.
     package var environment: String
-    /// `flag` or an `ObjectHistoryRow.Kind`.
+    /// The kind of object, such as `flag`, `segment` or `token`.
     package var kind: String
+    /// The key or ID of the object.
     package var subject: String
     package var time: Timestamp
     package var actor: String
-    /// A `HistoryAction`.
+    /// The action, such as `create` or `rollout_update`.
+    ///
+    /// See `HistoryAction`.
     package var action: String
     package var reason: String
-    /// JSON.
+    /// The object before the change, as JSON text.
     package var before: String
-    /// JSON of what changed, as it is; empty when there is nothing after.
+    /// The object after the change, as JSON text; empty if it was removed.
     package var after: String
-    /// In hexadecimal.
+    /// The `hash` of the previous row of the chain.
     package var previousHash: String
-    /// SHA-256 over `previousHash` and every field above, in hexadecimal.
+    /// The SHA-256 of `previous_hash` and all fields above, in hexadecimal.
     package var hash: String
-    /// A name was taken out of the texts: the hash is of what they were.
+    /// Whether a name was erased from the row.
+    ///
+    /// The hash is that of the original row.
     package var isErased: Bool
     /// The ID of the change set that the row is a part of; 0 = none.
     ///
@@ -6294,13 +6423,13 @@ extension AuditRow: WireStruct {
     }
 }
 
-/// Rows of history, oldest first.
+/// A page of the audit log.
 package struct AuditResponse: Hashable, Sendable {
     /// The revision that the rows are complete up to, unless there are more.
     package var revision: Revision
     /// Oldest first, unless the request has `newest_first`.
     package var rows: [AuditRow]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
     /// The rows up to this revision were pruned.
     ///
@@ -6359,23 +6488,32 @@ extension AuditResponse: WireMessage {
     }
 }
 
-/// Asks which calls of an organization's objects were counted in a time.
+/// Requests the counted calls of an organization in a period.
 package struct CallCountsRequest: Hashable, Sendable {
-    /// Empty = calls that were about no organization.
+    /// The ID of the organization.
+    ///
+    /// Empty = calls that named no organization.
     package var organization: String
-    /// Inclusive: without counts whose last call was earlier.
+    /// The start of the period, inclusive.
+    ///
+    /// Counts whose last call was earlier are omitted.
     package var since: Timestamp
-    /// Exclusive: without hours that began later.
+    /// The end of the period, exclusive.
+    ///
+    /// Hours that began later are omitted.
     package var until: Timestamp
-    /// Only calls of this actor: see `RecordedActor.matches`.
+    /// Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token.
     ///
     /// Empty = all.
     package var actor: String
-    /// Counts after this one, see `HourlyCalls.place`.
+    /// Only counts after this position.
     ///
-    /// Empty = from the first on.
+    /// Join these values of the last count with spaces: its start in milliseconds since 1970, 1
+    /// if it is denied or else 0, its method and its actor. Empty = the first page.
     package var after: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
     /// The maximum number of counts in the response.
     ///
@@ -6453,21 +6591,23 @@ extension CallCountsRequest: WireMessage {
     }
 }
 
-/// How often somebody called a method in an hour.
+/// The number of calls of one actor to one method in an hour.
 package struct HourlyCalls: Hashable, Sendable {
-    /// When the hour began.
+    /// The start of the hour.
     package var start: Timestamp
-    /// When the last of the calls was counted.
+    /// The time at which the last call was counted.
     package var last: Timestamp
-    /// As in the history, with the token of a member.
-    package var actor: String
-    /// What was called.
-    package var method: String
-    /// How often.
-    package var count: UInt64
-    /// The calls were refused for lack of rights.
+    /// The caller.
     ///
-    /// Otherwise somebody read something.
+    /// For a member, `#` and the ID of the token follow.
+    package var actor: String
+    /// The method that was called.
+    package var method: String
+    /// The number of calls.
+    package var count: UInt64
+    /// Whether the calls were denied for lack of permission.
+    ///
+    /// Otherwise they were reads.
     package var isDenied: Bool
 
     package init(
@@ -6521,13 +6661,13 @@ extension HourlyCalls: WireStruct {
     }
 }
 
-/// Counted calls, as many as one answer holds.
+/// A page of counted calls.
 package struct CallCountsResponse: Hashable, Sendable {
-    /// The revision that the counts are of.
+    /// The revision of the counts.
     package var revision: Revision
     /// Sorted by hour, reads first, then by method and actor.
     package var calls: [HourlyCalls]
-    /// There are more after the last.
+    /// Whether another page follows.
     package var hasMore: Bool
 
     package init(revision: Revision, calls: [HourlyCalls], hasMore: Bool = false) {
@@ -6574,11 +6714,15 @@ extension CallCountsResponse: WireMessage {
     }
 }
 
-/// Asks a node to check the hash chain of an organization's history in its own records.
+/// Requests a check of the hash chain of an organization's audit log.
 package struct VerifyHistoryRequest: Hashable, Sendable {
-    /// Empty = the platform's own.
+    /// The ID of the organization.
+    ///
+    /// Empty = the platform's own rows.
     package var organization: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
     /// All rows are checked; `rows` and `head` of the answer are as of this revision.
     ///
@@ -6634,21 +6778,23 @@ extension VerifyHistoryRequest: WireMessage {
     }
 }
 
-/// What came of checking a chain.
+/// The result of checking a hash chain.
 package struct VerifyHistoryResponse: Hashable, Sendable {
     /// The revision up to which rows are counted.
     package var revision: Revision
     /// The length of the chain.
     package var rows: UInt64
-    /// The first row that does not fit.
+    /// The ID of the first row whose hash does not match.
     ///
-    /// 0 = all do.
+    /// 0 = the chain is intact.
     package var firstBad: UInt64
     /// The last row's hash, in hexadecimal.
     package var head: String
     /// The node that checked.
     package var node: UInt64
-    /// Rows that a name was taken out of: their hashes are not checked against their texts.
+    /// The number of rows from which a name was erased.
+    ///
+    /// Their content cannot be verified.
     package var erased: UInt64
     /// How many of `rows` were pruned.
     package var pruned: UInt64
@@ -6724,11 +6870,11 @@ extension VerifyHistoryResponse: WireMessage {
     }
 }
 
-/// What happened in one context.
+/// The events of one context.
 ///
-/// The node finds its unit and arm in each experiment.
+/// The node determines its unit and arm in each experiment.
 package struct UnitActivity: Hashable, Sendable {
-    /// Who it happened to.
+    /// The user or other subject of the events.
     package var context: EvaluationContext
     /// As in `EvaluateRequest`.
     package var signature: String
@@ -6793,10 +6939,12 @@ extension UnitActivity: WireStruct {
 
 /// Events of one kind in one context.
 package struct UnitEvent: Hashable, Sendable {
-    /// As in `FlagMetric`.
+    /// The name of the event, as in `FlagMetric.event`.
     ///
     /// `evaluation` is an exposure.
     package var name: String
+    /// The key of the flag.
+    ///
     /// Empty = all flags that measure the event.
     package var flag: String
     /// The variation that the application had.
@@ -6805,7 +6953,7 @@ package struct UnitEvent: Hashable, Sendable {
     package var variant: String
     /// The number of events.
     package var count: UInt64
-    /// The sum of their values.
+    /// The sum of their values, multiplied by 1,000.
     package var thousandths: Int64
     /// When it happened.
     ///
@@ -6870,7 +7018,7 @@ extension UnitEvent: WireStruct {
     }
 }
 
-/// The node has counted a report.
+/// The result of a usage report.
 package struct UsageReceipt: Hashable, Sendable {
     /// Events that the node has rejected, for usage or for an experiment.
     package var dropped: UInt64
@@ -6938,20 +7086,27 @@ extension UsageReceipt: WireMessage {
     }
 }
 
-/// Asks for what was used when.
+/// Requests the usage of flags in a period.
 package struct UsageQuery: Hashable, Sendable {
     package var environment: EnvironmentID
+    /// Only the flag with this key.
+    ///
     /// Empty = all.
     package var flag: String
-    /// Inclusive.
+    /// The start of the period, inclusive.
     package var from: Timestamp
-    /// Exclusive.
+    /// The end of the period, exclusive.
     package var to: Timestamp
     package var resolution: UsageResolution
+    /// The context field to group by; by default none.
     package var dimension: UsageDimension
+    /// Only this value of the dimension, such as a company's ID.
+    ///
     /// Empty = all.
     package var value: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(
@@ -7029,14 +7184,20 @@ extension UsageQuery: WireMessage {
     }
 }
 
-/// Asks how flags do.
+/// Requests the metrics of flags.
 package struct MetricsRequest: Hashable, Sendable {
     package var environment: EnvironmentID
-    /// Empty = all that were ever used.
+    /// Only the flag with this key.
+    ///
+    /// Empty = all flags that were ever used.
     package var flag: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
-    /// Flags after this one.
+    /// Only flags after this key.
+    ///
+    /// Empty = the first page.
     package var after: String
     /// The start of a period for which metrics are given too.
     package var from: Timestamp?
@@ -7125,12 +7286,14 @@ extension MetricsRequest: WireMessage {
     }
 }
 
-/// How flags do, sorted by key.
+/// A page of flag metrics, sorted by key.
 package struct MetricsResponse: Hashable, Sendable {
     package var revision: Revision
     /// Sorted by flag.
     package var metrics: [FeatureMetrics]
-    /// There are more: ask for those after the last.
+    /// Whether another page follows.
+    ///
+    /// Request it with `after`.
     package var hasMore: Bool
     /// The events of the whole environment that were ever dropped, late or repeated, by cause.
     package var uncounted: [EventCount]
@@ -7198,11 +7361,15 @@ extension MetricsResponse: WireMessage {
     }
 }
 
-/// Asks how everything is.
+/// Requests the totals of an organization, or of all.
 package struct OverviewRequest: Hashable, Sendable {
+    /// The ID of the organization.
+    ///
     /// Empty = all that the caller may see.
     package var organization: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
     /// The start of the period of `uptime`, rounded down to a day in UTC; without it, 30 days
     /// ago.
@@ -7275,26 +7442,30 @@ extension OverviewRequest: WireMessage {
     }
 }
 
-/// How everything is.
+/// The totals of an organization, or of all.
 package struct OverviewResponse: Hashable, Sendable {
     package var revision: Revision
-    /// Active and enabled.
+    /// The number of flags that are active and enabled.
     package var activeFeatures: UInt64
-    /// Running or paused.
+    /// The number of running or paused releases.
     package var pendingReleases: UInt64
-    /// Not acknowledged.
+    /// The number of alerts that are not acknowledged.
     package var rollbackAlerts: UInt64
-    /// Nodes that are healthy, and nodes in all.
+    /// The number of healthy nodes.
     package var healthyNodes: UInt64
+    /// The number of nodes.
     package var nodes: UInt64
+    /// The number of companies.
     package var companies: UInt64
-    /// Estimated.
+    /// The estimated number of distinct users.
     package var users: UInt64
-    /// Of the node that answers.
+    /// The milliseconds since the answering node started.
     package var uptimeMilliseconds: UInt64
-    /// What nobody had room to count.
+    /// The number of events that were discarded because a buffer was full.
     package var droppedUsage: UInt64
-    /// Not said if nothing was measured in the period.
+    /// The uptime of the cluster.
+    ///
+    /// Absent if nothing was measured in the period.
     package var uptime: Uptime?
 
     package init(

@@ -4,7 +4,7 @@ package import BanderaWire
 internal import CBanderaMessages
 package import Flags
 
-/// Asks a node for a copy of its record store.
+/// Requests from a node a copy of its record store.
 ///
 /// The read is always linearizable.
 package struct StartBackupRequest: Hashable, Sendable {
@@ -104,9 +104,9 @@ extension StartBackupResponse: WireMessage {
     }
 }
 
-/// Asks for a part of a copy.
+/// Requests a part of a copy.
 package struct ReadBackupRequest: Hashable, Sendable {
-    /// The copy.
+    /// The `id` of the `StartBackupResponse`.
     package var id: UInt64
     /// The first byte.
     ///

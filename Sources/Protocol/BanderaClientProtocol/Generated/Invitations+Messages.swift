@@ -4,13 +4,13 @@ package import BanderaWire
 internal import CBanderaMessages
 package import Flags
 
-/// Asks for an invitation.
+/// Requests an invitation.
 package struct InviteRequest: Hashable, Sendable {
     /// The organization.
     package var organization: String
     /// The name of the member.
     package var name: String
-    /// Why, for the audit log.
+    /// The reason, for the audit log.
     package var reason: String
     /// Only check the request.
     package var isDryRun: Bool
@@ -73,9 +73,9 @@ extension InviteRequest: WireMessage {
 package struct InviteResponse: Hashable, Sendable {
     /// The revision of the change.
     ///
-    /// Of a dry run: at which it was judged.
+    /// For a dry run, the revision at which it was validated.
     package var revision: Revision
-    /// Where browsers reach the node, such as `https://flags.example.com`.
+    /// The URL of the node for browsers, such as `https://flags.example.com`.
     ///
     /// Empty = it serves no HTTP.
     package var origin: String
@@ -152,13 +152,13 @@ extension InviteResponse: WireMessage {
     }
 }
 
-/// Asks to withdraw an invitation.
+/// Withdraws an invitation.
 package struct WithdrawInvitationRequest: Hashable, Sendable {
     /// The organization.
     package var organization: String
     /// The name of the member.
     package var name: String
-    /// Why, for the audit log.
+    /// The reason, for the audit log.
     package var reason: String
     /// Only check the request.
     package var isDryRun: Bool
@@ -221,7 +221,7 @@ extension WithdrawInvitationRequest: WireMessage {
 package struct WithdrawInvitationResponse: Hashable, Sendable {
     /// The revision of the change.
     ///
-    /// Of a dry run: at which it was judged.
+    /// For a dry run, the revision at which it was validated.
     package var revision: Revision
 
     package init(revision: Revision) {
@@ -262,11 +262,13 @@ extension WithdrawInvitationResponse: WireMessage {
     }
 }
 
-/// Asks how the members of an organization sign in.
+/// Requests the sign-in methods of an organization's members.
 package struct AccountsRequest: Hashable, Sendable {
     /// The organization.
     package var organization: String
-    /// Wait until the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(organization: String, atLeast: Revision = .zero) {
@@ -316,7 +318,7 @@ extension AccountsRequest: WireMessage {
 
 /// How the members of an organization sign in.
 package struct AccountsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// One for each member, sorted by name.
     package var accounts: [AccountSummary]

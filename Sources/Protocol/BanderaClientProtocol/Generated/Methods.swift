@@ -5,34 +5,38 @@ package import Flags
 
 /// The methods of the client port.
 package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
-    /// Lists the organizations, starting with those that need attention most.
+    /// List the organizations, starting with those that need attention most.
+    ///
+    /// For operators.
     ///
     /// ``RankOrganizationsRequest`` → ``RankOrganizationsResponse``.
     case rankOrganizations = "bandera.v1.Platform/RankOrganizations"
-    /// Changes something.
+    /// Make one change, such as creating or updating a flag.
     ///
-    /// Any node takes it. OK means that a majority has it on disk.
+    /// Any node accepts it. Success means that a majority of the nodes has stored the change on
+    /// disk.
     ///
     /// ``WriteRequest`` → ``WriteResponse``.
     case write = "bandera.v1.Flags/Write"
-    /// One flag, as it is or was.
+    /// Get one flag, as it is now or at an earlier revision.
     ///
     /// ``GetFlagRequest`` → ``GetFlagResponse``.
     case getFlag = "bandera.v1.Flags/Get"
-    /// The flags of an environment, sorted by key.
+    /// List the flags of an environment, sorted by key.
     ///
     /// ``ListFlagsRequest`` → ``ListFlagsResponse``.
     case listFlags = "bandera.v1.Flags/List"
-    /// The last changes of a flag, newest first.
+    /// List the changes of a flag, newest first.
     ///
     /// ``HistoryRequest`` → ``HistoryResponse``.
     case history = "bandera.v1.Flags/History"
-    /// Evaluates one flag, in the region that is asked for when it can be reached.
+    /// Evaluate one flag for a context.
+    ///
+    /// If the request names a region, a node of that region evaluates it when one is reachable.
     ///
     /// ``EvaluateRequest`` → ``EvaluateResponse``.
     case evaluate = "bandera.v1.Flags/Evaluate"
-    /// Evaluates all flags of an environment for one context, for applications that have no
-    /// rules.
+    /// Evaluate all flags of an environment for one context.
     ///
     /// ``EvaluateAllRequest`` → ``EvaluateAllResponse``.
     case evaluateAll = "bandera.v1.Flags/EvaluateAll"
@@ -42,16 +46,15 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``WatchRequest`` → ``WatchMessage``.
     case watch = "bandera.v1.Flags/Watch"
-    /// The segments of an environment, sorted by key.
+    /// List the segments of an environment, sorted by key.
     ///
     /// ``SegmentsRequest`` → ``SegmentsResponse``.
     case segments = "bandera.v1.Flags/Segments"
-    /// All flags and segments of an environment at one revision, for whoever evaluates by
-    /// itself.
+    /// Get all flags and segments of an environment at one revision, for local evaluation.
     ///
     /// ``RulesRequest`` → ``RulesResponse``.
     case rules = "bandera.v1.Flags/Rules"
-    /// Flags that have probably done their work, sorted by key.
+    /// List the flags that are probably no longer needed, sorted by key.
     ///
     /// ``StaleFlagsRequest`` → ``StaleFlagsResponse``.
     case staleFlags = "bandera.v1.Flags/Stale"
@@ -72,27 +75,31 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``RemovalListRequest`` → ``RemovalListResponse``.
     case removalList = "bandera.v1.Flags/RemovalList"
-    /// Rows of history exactly as they are recorded and chained.
+    /// List the rows of the audit log, with their hashes.
     ///
     /// ``AuditRequest`` → ``AuditResponse``.
     case audit = "bandera.v1.Flags/Audit"
-    /// Calls that were refused, and people's reads, counted by the hour.
+    /// List denied calls, and reads by people, counted by the hour.
     ///
     /// ``CallCountsRequest`` → ``CallCountsResponse``.
     case callCounts = "bandera.v1.Flags/CallCounts"
-    /// Checks the chain in this node's own records.
+    /// Verify the hash chain of the audit log on the node that answers.
     ///
     /// ``VerifyHistoryRequest`` → ``VerifyHistoryResponse``.
     case verifyHistory = "bandera.v1.Flags/VerifyHistory"
-    /// Counts the rows of history and usage that pruning would delete.
+    /// Count the rows of history and usage that pruning would delete.
+    ///
+    /// For operators.
     ///
     /// ``OldRowsRequest`` → ``OldRowsResponse``.
     case oldRows = "bandera.v1.Flags/OldRows"
-    /// The rows of usage that the next step of pruning deletes.
+    /// Get the rows of usage that the next step of pruning deletes.
+    ///
+    /// For operators.
     ///
     /// ``OldUsageRequest`` → ``OldUsageResponse``.
     case oldUsage = "bandera.v1.Flags/OldUsage"
-    /// How the nodes are.
+    /// Get the role and health of each node.
     ///
     /// ``StatusRequest`` → ``StatusResponse``.
     case status = "bandera.v1.Cluster/Status"
@@ -103,139 +110,153 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``ClusterHealthRequest`` → ``ClusterHealthResponse``.
     case clusterHealth = "bandera.v1.Cluster/Health"
-    /// The disk use of the node that answers.
+    /// Get the disk use of the node that answers.
+    ///
+    /// For operators.
     ///
     /// ``DiskUseRequest`` → ``DiskUseResponse``.
     case diskUse = "bandera.v1.Cluster/DiskUse"
-    /// What a client needs in order to choose a node.
+    /// List the nodes with their addresses and round-trip times, so that a client can choose
+    /// one.
     ///
     /// ``TopologyRequest`` → ``TopologyResponse``.
     case topology = "bandera.v1.Cluster/Topology"
-    /// Changes who belongs to the cluster, or who leads it.
+    /// Add, promote, replace or remove a node, or transfer leadership.
     ///
-    /// Any node takes it. Repeating it does no harm: what is already so is answered as done.
+    /// For operators. Any node accepts the request, and it is idempotent.
     ///
     /// ``AdministerRequest`` → ``AdministerResponse``.
     case administer = "bandera.v1.Cluster/Administer"
-    /// The digest of what this node has recorded, for comparing nodes.
+    /// Get a digest of the state of the node that answers, to compare nodes.
+    ///
+    /// For operators.
     ///
     /// ``StateHashRequest`` → ``StateHashResponse``.
     case stateHash = "bandera.v1.Cluster/StateHash"
-    /// The certificates that the cluster no longer accepts, oldest revocation first.
+    /// List the revoked certificates, oldest revocation first.
+    ///
+    /// For operators.
     ///
     /// ``RevocationsRequest`` → ``RevocationsResponse``.
     case revocations = "bandera.v1.Cluster/Revocations"
-    /// Injects a fault into the node that is asked, to rehearse a failure.
+    /// Inject a temporary fault into the node that answers.
     ///
-    /// The fault ends by itself. A node refuses unless its configuration allows drills.
+    /// For operators. The node refuses unless its configuration allows drills.
     ///
     /// ``InjectRequest`` → ``InjectResponse``.
     case inject = "bandera.v1.Drills/Inject"
-    /// Organizations with what belongs to them.
+    /// List organizations with their environments, plans, companies, members and tokens.
     ///
     /// ``TenancyRequest`` → ``TenancyResponse``.
     case tenancy = "bandera.v1.Tenancy/List"
-    /// Who the caller is, as the node sees it.
+    /// Get the identity and permissions of the caller.
     ///
     /// ``WhoAmIRequest`` → ``WhoAmIResponse``.
     case whoAmI = "bandera.v1.Tenancy/WhoAmI"
-    /// Creates a one-time link that signs the caller in to the panel.
+    /// Create a one-time link that signs the caller in to the panel.
     ///
     /// ``SignInLinkRequest`` → ``SignInLinkResponse``.
     case signInLink = "bandera.v1.Tenancy/SignInLink"
-    /// Releases, newest first.
+    /// List the gradual releases of an environment, newest first.
     ///
     /// ``ReleasesRequest`` → ``ReleasesResponse``.
     case releases = "bandera.v1.Releases/List"
-    /// Waits until a release reaches a state.
+    /// Wait until a release reaches a state.
     ///
-    /// Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the
-    /// timeout.
+    /// Over the JSON API, the status is 200 if it did, 409 if it no longer can, and 408 after
+    /// the timeout.
     ///
     /// ``ReleaseWaitRequest`` → ``ReleaseWaitResponse``.
     case waitForRelease = "bandera.v1.Releases/Wait"
-    /// Experiments and guarded releases with their current results, newest first.
+    /// List experiments and guarded releases with their current results, newest first.
     ///
     /// ``ExperimentsRequest`` → ``ExperimentsResponse``.
     case experiments = "bandera.v1.Releases/Experiments"
-    /// Changes that wait for approvals, and earlier ones, newest first.
+    /// List the changes that wait for approval, newest first.
     ///
     /// ``ProposalsRequest`` → ``ProposalsResponse``.
     case proposals = "bandera.v1.Releases/Proposals"
-    /// Alerts, newest first.
+    /// List alerts, such as emergency rollbacks, newest first.
     ///
     /// ``AlertsRequest`` → ``AlertsResponse``.
     case alerts = "bandera.v1.Releases/Alerts"
-    /// What an SDK counted.
-    ///
-    /// Answered when the node has counted it too.
+    /// Report the evaluations and events that an SDK counted.
     ///
     /// ``UsageReport`` → ``UsageReceipt``.
     case reportUsage = "bandera.v1.Usage/Report"
-    /// What was used when.
+    /// Get the usage of flags by minute, hour or day.
     ///
     /// ``UsageQuery`` → ``UsageQueryResponse``.
     case queryUsage = "bandera.v1.Usage/Query"
-    /// How flags do.
+    /// Get flag metrics: usage, errors, latency, adoption and feedback.
     ///
     /// ``MetricsRequest`` → ``MetricsResponse``.
     case metrics = "bandera.v1.Usage/Metrics"
-    /// How everything is.
+    /// Get the totals of flags, releases, alerts and nodes, and the uptime.
     ///
     /// ``OverviewRequest`` → ``OverviewResponse``.
     case overview = "bandera.v1.Usage/Overview"
-    /// Makes a list of changes, entirely or not at all.
+    /// Make a list of changes, all or none.
     ///
     /// ``ChangeRequest`` → ``ChangeResponse``.
     case change = "bandera.v1.Changes/Change"
-    /// Brings flags from one environment to another, with the segments and prerequisites that
-    /// they need.
+    /// Copy flags to another environment, with the segments and prerequisites that they need.
     ///
     /// ``PromoteRequest`` → ``ChangeResponse``.
     case promote = "bandera.v1.Changes/Promote"
-    /// Creates a draft with the definition of another flag.
+    /// Create a draft with the definition of another flag.
     ///
     /// ``CloneFlagRequest`` → ``ChangeResponse``.
     case cloneFlag = "bandera.v1.Changes/CloneFlag"
-    /// Takes back a change set or a single change, and keeps later changes of other fields.
+    /// Undo a change set or a single change.
+    ///
+    /// Later changes of other fields stay.
     ///
     /// ``UndoRequest`` → ``ChangeResponse``.
     case undo = "bandera.v1.Changes/Undo"
-    /// Makes the cluster match YAML or JSON files.
+    /// Apply YAML or JSON files.
+    ///
+    /// Objects that already match are not changed.
     ///
     /// ``ApplyRequest`` → ``ChangeResponse``.
     case apply = "bandera.v1.Changes/Apply"
-    /// The flags and segments of an environment, or a whole organization, as a file for
+    /// Export the flags and segments of an environment, or a whole organization, as a file for
     /// `Apply`.
     ///
     /// ``ExportRequest`` → ``ExportResponse``.
     case exportFile = "bandera.v1.Changes/Export"
-    /// The flags and segments that differ between two environments, sorted by kind and key.
+    /// List the flags and segments that differ between two environments, sorted by kind and
+    /// key.
     ///
     /// ``CompareRequest`` → ``CompareResponse``.
     case compareEnvironments = "bandera.v1.Changes/Compare"
-    /// Change sets that are proposed or scheduled, and earlier ones, newest first.
+    /// List the proposed and scheduled change sets, newest first.
     ///
     /// ``ChangeSetsRequest`` → ``ChangeSetsResponse``.
     case changeSets = "bandera.v1.Changes/List"
-    /// The proposals of all environments that the caller can approve, oldest first.
+    /// List the proposals of all environments that the caller can approve, oldest first.
     ///
     /// ``InboxRequest`` → ``InboxResponse``.
     case inbox = "bandera.v1.Changes/Inbox"
-    /// Makes a call whose request or answer is too large for one frame, piece by piece, on one
-    /// node.
+    /// Make a call in pieces, if its request or response is too large for one message.
+    ///
+    /// All pieces must go to the same node.
     ///
     /// ``TransferRequest`` → ``TransferResponse``.
     case transfer = "bandera.v1.Changes/Transfer"
-    /// The notification channels, the open incidents and the delivery log.
+    /// List the notification channels, the open incidents and the delivery log.
+    ///
+    /// For operators.
     ///
     /// ``NotificationsRequest`` → ``NotificationsResponse``.
     case notifications = "bandera.v1.Notifications/List"
-    /// Send a test message from the node that answers, once.
+    /// Send one test message from the node that answers.
+    ///
+    /// For operators.
     ///
     /// ``TestNotificationRequest`` → ``TestNotificationResponse``.
     case testNotification = "bandera.v1.Notifications/Test"
-    /// The notification channels of an organization with their latest deliveries, without
+    /// List the notification channels of an organization with their latest deliveries, without
     /// secrets.
     ///
     /// ``ChannelsRequest`` → ``ChannelsResponse``.
@@ -254,37 +275,38 @@ package enum ClientMethod: String, Hashable, Sendable, CaseIterable {
     ///
     /// ``TestChannelRequest`` → ``TestNotificationResponse``.
     case testChannel = "bandera.v1.Channels/Test"
-    /// Starts a copy of the record store that contains every write acknowledged before this
-    /// call.
+    /// Start a backup that contains every write acknowledged before this call.
+    ///
+    /// For operators.
     ///
     /// ``StartBackupRequest`` → ``StartBackupResponse``.
     case startBackup = "bandera.v1.Backups/Start"
-    /// Reads a part of a copy from the node that made it.
+    /// Read a part of a backup from the node that made it.
     ///
-    /// Other nodes answer UNAVAILABLE.
+    /// For operators. Other nodes answer UNAVAILABLE.
     ///
     /// ``ReadBackupRequest`` → ``ReadBackupResponse``.
     case readBackup = "bandera.v1.Backups/Read"
-    /// Creates a one-time link with which a member makes a passkey or a password.
+    /// Create a one-time link with which a member sets up a passkey or a password.
     ///
     /// It replaces the member's earlier link. Using it replaces the member's passkeys and
     /// password.
     ///
     /// ``InviteRequest`` → ``InviteResponse``.
     case invite = "bandera.v1.Invitations/Invite"
-    /// Makes a member's unused invitation invalid.
+    /// Withdraw a member's unused invitation.
     ///
     /// ``WithdrawInvitationRequest`` → ``WithdrawInvitationResponse``.
     case withdrawInvitation = "bandera.v1.Invitations/Withdraw"
-    /// The invitation and the kinds of credentials of each member.
+    /// List the invitation and the kinds of credentials of each member.
     ///
     /// ``AccountsRequest`` → ``AccountsResponse``.
     case accounts = "bandera.v1.Invitations/Accounts"
-    /// The built-in release plans, and then the saved ones by name.
+    /// List the built-in release plans, and then the saved ones by name.
     ///
     /// ``ReleasePlansRequest`` → ``ReleasePlansResponse``.
     case releasePlans = "bandera.v1.ReleasePlans/List"
-    /// The steps that a release plan has for one flag.
+    /// Get the steps that a release plan has for one flag.
     ///
     /// Send `plan` to start the release.
     ///

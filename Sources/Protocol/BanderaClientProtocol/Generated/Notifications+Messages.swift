@@ -4,9 +4,11 @@ package import BanderaWire
 internal import CBanderaMessages
 package import Flags
 
-/// Asks for the state of notifications.
+/// Requests the state of notifications.
 package struct NotificationsRequest: Hashable, Sendable {
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(atLeast: Revision = .zero) {
@@ -46,7 +48,7 @@ extension NotificationsRequest: WireMessage {
 
 /// The state of notifications.
 package struct NotificationsResponse: Hashable, Sendable {
-    /// The revision that the node had applied.
+    /// The revision of the node's state when it answered.
     package var revision: Revision
     /// Sorted by name.
     package var channels: [NotificationChannel]
@@ -151,7 +153,7 @@ extension NotificationsResponse: WireMessage {
     }
 }
 
-/// Asks for a test message.
+/// Requests a test message.
 package struct TestNotificationRequest: Hashable, Sendable {
     /// The name of the channel.
     package var channel: String

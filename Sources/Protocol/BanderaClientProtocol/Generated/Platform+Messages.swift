@@ -4,13 +4,13 @@ package import BanderaWire
 internal import CBanderaMessages
 package import Flags
 
-/// Asks for a page of the ranking of organizations.
+/// Requests a page of the ranking of organizations.
 package struct RankOrganizationsRequest: Hashable, Sendable {
     /// Words that the id, the name or the host must contain.
     package var search: String
     /// The number of organizations to skip.
     package var offset: UInt32
-    /// At most 1,000.
+    /// The size of the page, at most 1,000.
     ///
     /// 0 = 50.
     package var limit: UInt32
@@ -206,9 +206,13 @@ package struct RankedOrganization: Hashable, Sendable {
     package var environment: String
     /// Flags of all environments, without archived ones.
     package var flags: UInt64
+    /// The maximum number of flags.
+    ///
     /// 0 = no quota.
     package var flagQuota: UInt64
     package var companies: UInt64
+    /// The maximum number of companies.
+    ///
     /// 0 = no quota.
     package var companyQuota: UInt64
 
@@ -337,6 +341,7 @@ extension Uptime: WireStruct {
 package struct UptimeShare: Hashable, Sendable {
     package var since: Timestamp
     package var until: Timestamp
+    /// The downtime, in milliseconds.
     package var downMilliseconds: Int64
     /// Rounded down to three decimals, so that 100 means no downtime at all.
     package var percent: Double
@@ -411,7 +416,7 @@ extension RegionUptime: WireStruct {
 package struct Leadership: Hashable, Sendable {
     package var node: UInt64
     package var since: Timestamp
-    /// The time without a leader before it.
+    /// The milliseconds without a leader before it.
     package var outageMilliseconds: Int64
 
     package init(node: UInt64, since: Timestamp, outageMilliseconds: Int64) {
@@ -479,7 +484,7 @@ extension NodeLoad: WireStruct {
 /// The slowest push of a minute.
 package struct PushMinute: Hashable, Sendable {
     package var start: Timestamp
-    /// From the commit to the acknowledgement.
+    /// The microseconds from the commit to the acknowledgement.
     package var slowestMicroseconds: UInt64
 
     package init(start: Timestamp, slowestMicroseconds: UInt64) {
@@ -504,7 +509,7 @@ extension PushMinute: WireStruct {
     }
 }
 
-/// Asks for the health checks of the cluster.
+/// Requests the health checks of the cluster.
 package struct ClusterHealthRequest: Hashable, Sendable {
 
     package init() {

@@ -46,11 +46,13 @@ extension NamedReleasePlan: WireStruct {
     }
 }
 
-/// Asks for the release plans of an organization.
+/// Requests the release plans of an organization.
 package struct ReleasePlansRequest: Hashable, Sendable {
     /// The organization.
     package var organization: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(organization: String, atLeast: Revision = .zero) {
@@ -146,7 +148,7 @@ extension ReleasePlansResponse: WireMessage {
     }
 }
 
-/// Asks for the steps that a release plan has for a flag.
+/// Requests the steps that a release plan has for a flag.
 package struct FitReleasePlanRequest: Hashable, Sendable {
     /// The environment of the flag.
     package var environment: EnvironmentID
@@ -154,7 +156,9 @@ package struct FitReleasePlanRequest: Hashable, Sendable {
     package var key: FlagKey
     /// The name of the release plan.
     package var name: String
-    /// Answer once the node has applied this.
+    /// Wait until the node has applied this revision, such as that of your last write.
+    ///
+    /// 0 = do not wait.
     package var atLeast: Revision
 
     package init(environment: EnvironmentID, key: FlagKey, name: String, atLeast: Revision = .zero)
@@ -259,7 +263,7 @@ extension FitReleasePlanResponse: WireMessage {
     }
 }
 
-/// Asks for the preview of a release.
+/// Requests the preview of a release.
 package struct PreviewReleaseRequest: Hashable, Sendable {
     /// The environment of the flag.
     package var environment: EnvironmentID

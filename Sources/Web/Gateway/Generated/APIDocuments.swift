@@ -24,8 +24,8 @@ enum APIDocuments {
         "/alerts": {
         "get": {
         "operationId": "alertsPlatform",
-        "summary": "Alerts, newest first",
-        "description": "Alerts, newest first.",
+        "summary": "List alerts, such as emergency rollbacks, newest first",
+        "description": "List alerts, such as emergency rollbacks, newest first.",
         "parameters": [
         {
         "name": "organization",
@@ -34,7 +34,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = of all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         },
         {
         "name": "environment",
@@ -52,7 +52,7 @@ enum APIDocuments {
         "schema": {
         "type": "boolean"
         },
-        "description": "Those that somebody has acknowledged too."
+        "description": "Include acknowledged alerts."
         },
         {
         "name": "at_least",
@@ -62,7 +62,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -72,7 +72,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Alerts older than this one. 0 = from the newest on."
+        "description": "Only alerts older than this ID. 0 = the first page."
         },
         {
         "name": "limit",
@@ -147,8 +147,8 @@ enum APIDocuments {
         "/calls": {
         "get": {
         "operationId": "callCountsPlatform",
-        "summary": "Calls that were refused, and people's reads, counted by the hour",
-        "description": "Calls that were refused, and people's reads, counted by the hour.",
+        "summary": "List denied calls, and reads by people, counted by the hour",
+        "description": "List denied calls, and reads by people, counted by the hour.",
         "parameters": [
         {
         "name": "organization",
@@ -157,7 +157,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = calls that were about no organization."
+        "description": "The ID of the organization. Empty = calls that named no organization."
         },
         {
         "name": "since",
@@ -167,7 +167,7 @@ enum APIDocuments {
         "type": "string",
         "format": "date-time"
         },
-        "description": "Inclusive: without counts whose last call was earlier."
+        "description": "The start of the period, inclusive. Counts whose last call was earlier are omitted."
         },
         {
         "name": "until",
@@ -177,7 +177,7 @@ enum APIDocuments {
         "type": "string",
         "format": "date-time"
         },
-        "description": "Exclusive: without hours that began later."
+        "description": "The end of the period, exclusive. Hours that began later are omitted."
         },
         {
         "name": "actor",
@@ -186,7 +186,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Only calls of this actor: see `RecordedActor.matches`. Empty = all."
+        "description": "Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all."
         },
         {
         "name": "after",
@@ -195,7 +195,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Counts after this one, see `HourlyCalls.place`. Empty = from the first on."
+        "description": "Only counts after this position. Join these values of the last count with spaces: its start in milliseconds since 1970, 1 if it is denied or else 0, its method and its actor. Empty = the first page."
         },
         {
         "name": "at_least",
@@ -205,7 +205,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "limit",
@@ -271,8 +271,8 @@ enum APIDocuments {
         "/cluster": {
         "get": {
         "operationId": "status",
-        "summary": "How the nodes are",
-        "description": "How the nodes are.",
+        "summary": "Get the role and health of each node",
+        "description": "Get the role and health of each node.",
         "parameters": [],
         "responses": {
         "200": {
@@ -383,8 +383,8 @@ enum APIDocuments {
         "/cluster/nodes": {
         "post": {
         "operationId": "addNode",
-        "summary": "Adds a learner: it gets everything and votes on nothing",
-        "description": "Adds a learner: it gets everything and votes on nothing.",
+        "summary": "Add a node as a learner (a non-voting replica)",
+        "description": "Add a node as a learner (a non-voting replica).",
         "parameters": [],
         "responses": {
         "200": {
@@ -441,32 +441,32 @@ enum APIDocuments {
         "id": {
         "type": "integer",
         "minimum": 0,
-        "description": "Never 0, and never one that was used before."
+        "description": "The ID of the node. It must not be 0, or one that was used before."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "region": {
         "type": "string",
-        "description": "Where the node is."
+        "description": "The region of the node."
         },
         "zone": {
         "type": "string",
-        "description": "Where in the region."
+        "description": "The zone within the region."
         },
         "peer_address": {
         "type": "string",
-        "description": "Where it takes nodes, as `host:port`."
+        "description": "The address of the peer port, as `host:port`."
         },
         "client_address": {
         "type": "string",
-        "description": "Where it takes clients, as `host:port`."
+        "description": "The address of the client port, as `host:port`."
         },
         "priority": {
         "type": "integer",
         "minimum": 0,
-        "description": "Who should rather lead: higher is tried first. 0 = no preference."
+        "description": "The preference for this node as leader; higher is tried first. 0 = no preference."
         }
         },
         "required": [
@@ -487,8 +487,8 @@ enum APIDocuments {
         "/cluster/nodes/{from}/replace": {
         "post": {
         "operationId": "replaceNode",
-        "summary": "Promotes the learner `to` and removes `from` in one change",
-        "description": "Promotes the learner `to` and removes `from` in one change.",
+        "summary": "Promote the learner `to` and remove the node `from`, in one change",
+        "description": "Promote the learner `to` and remove the node `from`, in one change.",
         "parameters": [
         {
         "name": "from",
@@ -497,7 +497,8 @@ enum APIDocuments {
         "schema": {
         "type": "integer",
         "minimum": 0
-        }
+        },
+        "description": "The ID of the node to remove."
         }
         ],
         "responses": {
@@ -554,7 +555,8 @@ enum APIDocuments {
         "properties": {
         "to": {
         "type": "integer",
-        "minimum": 0
+        "minimum": 0,
+        "description": "The ID of the learner to promote."
         }
         },
         "required": [
@@ -570,8 +572,8 @@ enum APIDocuments {
         "/cluster/nodes/{id}": {
         "delete": {
         "operationId": "removeNode",
-        "summary": "Takes a node out for good: its id is never accepted again",
-        "description": "Takes a node out for good: its id is never accepted again.",
+        "summary": "Remove a node permanently",
+        "description": "Remove a node permanently. Its ID cannot be used again.",
         "parameters": [
         {
         "name": "id",
@@ -633,8 +635,8 @@ enum APIDocuments {
         "/cluster/nodes/{id}/promote": {
         "post": {
         "operationId": "promoteNode",
-        "summary": "Makes a learner that has caught up a voter",
-        "description": "Makes a learner that has caught up a voter.",
+        "summary": "Promote a learner that has caught up to a voter",
+        "description": "Promote a learner that has caught up to a voter.",
         "parameters": [
         {
         "name": "id",
@@ -696,8 +698,8 @@ enum APIDocuments {
         "/cluster/notifications": {
         "get": {
         "operationId": "notifications",
-        "summary": "The notification channels, the open incidents and the delivery log",
-        "description": "The notification channels, the open incidents and the delivery log.",
+        "summary": "List the notification channels, the open incidents and the delivery log",
+        "description": "List the notification channels, the open incidents and the delivery log. For operators.",
         "parameters": [
         {
         "name": "at_least",
@@ -707,7 +709,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         }
         ],
         "responses": {
@@ -763,8 +765,8 @@ enum APIDocuments {
         "/cluster/revocations": {
         "get": {
         "operationId": "revocations",
-        "summary": "The certificates that the cluster no longer accepts, oldest revocation first",
-        "description": "The certificates that the cluster no longer accepts, oldest revocation first.",
+        "summary": "List the revoked certificates, oldest revocation first",
+        "description": "List the revoked certificates, oldest revocation first. For operators.",
         "parameters": [
         {
         "name": "at_least",
@@ -774,7 +776,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         }
         ],
         "responses": {
@@ -1027,8 +1029,8 @@ enum APIDocuments {
         "/cluster/topology": {
         "get": {
         "operationId": "topology",
-        "summary": "What a client needs in order to choose a node",
-        "description": "What a client needs in order to choose a node.",
+        "summary": "List the nodes with their addresses and round-trip times, so that a client can choose one",
+        "description": "List the nodes with their addresses and round-trip times, so that a client can choose one.",
         "parameters": [],
         "responses": {
         "200": {
@@ -1083,8 +1085,8 @@ enum APIDocuments {
         "/cluster/transfer": {
         "post": {
         "operationId": "transferNode",
-        "summary": "Hands leadership over",
-        "description": "Hands leadership over.",
+        "summary": "Transfer leadership to another node",
+        "description": "Transfer leadership to another node.",
         "parameters": [],
         "responses": {
         "200": {
@@ -1141,7 +1143,7 @@ enum APIDocuments {
         "to": {
         "type": "integer",
         "minimum": 0,
-        "description": "0 = the leader chooses."
+        "description": "The ID of the new leader. 0 = the current leader chooses."
         }
         },
         "additionalProperties": false
@@ -1270,7 +1272,7 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "A place of an organization that flags live in, such as production.",
+        "description": "A separate set of flags and segments of an organization, such as production.",
         "properties": {
         "id": {
         "type": "string",
@@ -1278,22 +1280,25 @@ enum APIDocuments {
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now; the state machine sets it."
+        "description": "The revision of the last change. The cluster sets it."
         },
         "approvals": {
         "type": "integer",
-        "minimum": 0
+        "minimum": 0,
+        "description": "The number of approvals that a change of what users get requires. Absent = none; in a write, unchanged."
         },
         "web_origins": {
-        "type": "string"
+        "type": "string",
+        "description": "The origins that may call the HTTP API from a browser, such as `https://shop.example`, or `*`. Absent = none; in a write, unchanged."
         },
         "hide_new_flags": {
-        "type": "boolean"
+        "type": "boolean",
+        "description": "Whether new flags are hidden from browsers and apps by default. Absent = no; in a write, unchanged."
         }
         },
         "additionalProperties": false
@@ -1304,8 +1309,8 @@ enum APIDocuments {
         },
         "delete": {
         "operationId": "removeEnvironment",
-        "summary": "An environment with everything in it",
-        "description": "An environment with everything in it. Its history stays.",
+        "summary": "Remove an environment with everything in it",
+        "description": "Remove an environment with everything in it. Its history stays.",
         "parameters": [
         {
         "name": "organization",
@@ -1698,7 +1703,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -1707,7 +1712,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Flags after this one. Empty = from the first on."
+        "description": "Only flags after this key. Empty = the first page."
         },
         {
         "name": "flag",
@@ -1809,7 +1814,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         }
         ],
         "responses": {
@@ -2012,7 +2017,8 @@ enum APIDocuments {
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The time of the upload; the cluster sets it."
         },
         "revision": {
         "type": "integer",
@@ -2252,8 +2258,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/evaluation": {
         "post": {
         "operationId": "evaluateAll",
-        "summary": "Evaluates all flags of an environment for one context, for applications that have no rules",
-        "description": "Evaluates all flags of an environment for one context, for applications that have no rules.",
+        "summary": "Evaluate all flags of an environment for one context",
+        "description": "Evaluate all flags of an environment for one context.",
         "parameters": [
         {
         "name": "organization",
@@ -2330,15 +2336,15 @@ enum APIDocuments {
         "at_least": {
         "type": "integer",
         "minimum": 0,
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         "linearizable": {
         "type": "boolean",
-        "description": "As of a moment after the call began, whichever node answers."
+        "description": "Include every write that completed before this call. This needs contact with the leader."
         },
         "signature": {
         "type": "string",
-        "description": "Who the context is about, signed by the application's server: see `AccessToken.context_key`."
+        "description": "The signature of the context, from the application's server. Required if the token has a `context_key`."
         }
         },
         "additionalProperties": false
@@ -2556,8 +2562,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/experiments": {
         "get": {
         "operationId": "experiments",
-        "summary": "Experiments and guarded releases with their current results, newest first",
-        "description": "Experiments and guarded releases with their current results, newest first.",
+        "summary": "List experiments and guarded releases with their current results, newest first",
+        "description": "List experiments and guarded releases with their current results, newest first.",
         "parameters": [
         {
         "name": "organization",
@@ -2582,7 +2588,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = of all flags."
+        "description": "Only the flag with this key. Empty = all."
         },
         {
         "name": "include_finished",
@@ -2591,7 +2597,7 @@ enum APIDocuments {
         "schema": {
         "type": "boolean"
         },
-        "description": "Includes those that have stopped."
+        "description": "Include experiments that have stopped."
         },
         {
         "name": "at_least",
@@ -2601,7 +2607,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -2611,7 +2617,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Experiments older than this one. 0 = from the newest on."
+        "description": "Only experiments older than this ID. 0 = the first page."
         },
         {
         "name": "limit",
@@ -2802,8 +2808,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/flags": {
         "get": {
         "operationId": "listFlags",
-        "summary": "The flags of an environment, sorted by key",
-        "description": "The flags of an environment, sorted by key.",
+        "summary": "List the flags of an environment, sorted by key",
+        "description": "List the flags of an environment, sorted by key.",
         "parameters": [
         {
         "name": "organization",
@@ -2838,7 +2844,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "linearizable",
@@ -2847,7 +2853,7 @@ enum APIDocuments {
         "schema": {
         "type": "boolean"
         },
-        "description": "As of a moment after the call began, whichever node answers."
+        "description": "Include every write that completed before this call. This needs contact with the leader."
         },
         {
         "name": "after",
@@ -2856,7 +2862,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Flags after this one. Empty = from the first on."
+        "description": "Only flags after this key. Empty = the first page."
         },
         {
         "name": "limit",
@@ -3137,7 +3143,7 @@ enum APIDocuments {
         "type": "number",
         "minimum": 0,
         "maximum": 100,
-        "description": "The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000."
+        "description": "The share of the audience that gets the on variation."
         },
         "target_plans": {
         "type": "array",
@@ -3172,14 +3178,16 @@ enum APIDocuments {
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The start of the schedule, inclusive; absent if there is none."
         },
         "end_date": {
         "type": [
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The end of the schedule, exclusive; absent if there is none."
         },
         "variations": {
         "type": "array",
@@ -3223,7 +3231,8 @@ enum APIDocuments {
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The time by which a temporary flag should be removed; absent for a permanent flag."
         },
         "prerequisites": {
         "type": "array",
@@ -3258,7 +3267,7 @@ enum APIDocuments {
         "items": {
         "$ref": "#/components/schemas/WeightedVariation"
         },
-        "description": "The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context's variation does not depend on the rollout percentage."
+        "description": "The split of the rollout among variations; if empty, the whole rollout gets the on variation. The weights add up to 100 %. A context's variation does not depend on the rollout percentage."
         },
         "hashing": {
         "$ref": "#/components/schemas/Hashing"
@@ -3268,7 +3277,7 @@ enum APIDocuments {
         },
         "client_side": {
         "type": "boolean",
-        "description": "Whether browsers and mobile apps can see the flag."
+        "description": "The visibility of the flag to browsers and apps."
         },
         "number_type": {
         "type": "string",
@@ -3410,11 +3419,11 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "What an experiment compares, for whom and for how long.",
+        "description": "The variations, audience, metrics and duration of an experiment.",
         "properties": {
         "hypothesis": {
         "type": "string",
-        "description": "What the team expects, for people."
+        "description": "The expected result, in words."
         },
         "variations": {
         "type": "array",
@@ -3430,7 +3439,8 @@ enum APIDocuments {
         "share": {
         "type": "number",
         "minimum": 0,
-        "maximum": 100
+        "maximum": 100,
+        "description": "The share of the audience that takes part; the others get the off variation. Absent = all."
         },
         "goal": {
         "$ref": "#/components/schemas/FlagMetric"
@@ -3461,7 +3471,8 @@ enum APIDocuments {
         "description": "No decision is recommended before so many days have passed."
         },
         "alpha": {
-        "type": "number"
+        "type": "number",
+        "description": "The accepted probability of a false alarm. Absent = 0.05."
         },
         "false_discovery_rate": {
         "type": "boolean",
@@ -3834,7 +3845,8 @@ enum APIDocuments {
         "required": true,
         "schema": {
         "type": "string"
-        }
+        },
+        "description": "The ID of the plan or company, or the user's targeting key."
         },
         {
         "name": "reason",
@@ -4054,14 +4066,14 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "What shall happen to a flag, step by step.",
+        "description": "The steps and guardrails of a gradual release.",
         "properties": {
         "steps": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/ReleaseStep"
         },
-        "description": "In order, at least one."
+        "description": "The steps, in order; at least one."
         },
         "guardrails": {
         "type": "array",
@@ -4217,7 +4229,7 @@ enum APIDocuments {
         "step": {
         "type": "integer",
         "minimum": 0,
-        "description": "The step that was seen, as `step` of the release says it: from 0."
+        "description": "The `step` of the release that you read, from 0."
         }
         },
         "required": [
@@ -4233,8 +4245,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/flags/{key}": {
         "get": {
         "operationId": "getFlag",
-        "summary": "One flag, as it is or was",
-        "description": "One flag, as it is or was.",
+        "summary": "Get one flag, as it is now or at an earlier revision",
+        "description": "Get one flag, as it is now or at an earlier revision.",
         "parameters": [
         {
         "name": "organization",
@@ -4259,7 +4271,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Which flag."
+        "description": "The key of the flag."
         },
         {
         "name": "at_least",
@@ -4269,7 +4281,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Wait until the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "linearizable",
@@ -4278,7 +4290,7 @@ enum APIDocuments {
         "schema": {
         "type": "boolean"
         },
-        "description": "As of a moment after the call began, whichever node answers."
+        "description": "Include every write that completed before this call. This needs contact with the leader."
         },
         {
         "name": "as_of",
@@ -4288,7 +4300,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "As it was at this revision. 0 = now."
+        "description": "Get the flag as it was at this revision. 0 = now."
         }
         ],
         "responses": {
@@ -4499,7 +4511,7 @@ enum APIDocuments {
         "type": "number",
         "minimum": 0,
         "maximum": 100,
-        "description": "The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000."
+        "description": "The share of the audience that gets the on variation."
         },
         "target_plans": {
         "type": "array",
@@ -4534,14 +4546,16 @@ enum APIDocuments {
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The start of the schedule, inclusive; absent if there is none."
         },
         "end_date": {
         "type": [
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The end of the schedule, exclusive; absent if there is none."
         },
         "variations": {
         "type": "array",
@@ -4585,7 +4599,8 @@ enum APIDocuments {
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The time by which a temporary flag should be removed; absent for a permanent flag."
         },
         "prerequisites": {
         "type": "array",
@@ -4620,7 +4635,7 @@ enum APIDocuments {
         "items": {
         "$ref": "#/components/schemas/WeightedVariation"
         },
-        "description": "The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context's variation does not depend on the rollout percentage."
+        "description": "The split of the rollout among variations; if empty, the whole rollout gets the on variation. The weights add up to 100 %. A context's variation does not depend on the rollout percentage."
         },
         "hashing": {
         "$ref": "#/components/schemas/Hashing"
@@ -4630,7 +4645,7 @@ enum APIDocuments {
         },
         "client_side": {
         "type": "boolean",
-        "description": "Whether browsers and mobile apps can see the flag."
+        "description": "The visibility of the flag to browsers and apps."
         },
         "number_type": {
         "type": "string",
@@ -4645,8 +4660,8 @@ enum APIDocuments {
         },
         "delete": {
         "operationId": "deleteFlag",
-        "summary": "An archived flag, for good",
-        "description": "An archived flag, for good. Its history stays, and its key can be used again.",
+        "summary": "Delete an archived flag permanently",
+        "description": "Delete an archived flag permanently. Its history stays, and its key can be used again.",
         "parameters": [
         {
         "name": "organization",
@@ -5065,8 +5080,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/flags/{key}/emergency-rollback": {
         "post": {
         "operationId": "emergencyRollback",
-        "summary": "Switch a flag off at once, whatever it is doing",
-        "description": "Switch a flag off at once, whatever it is doing.",
+        "summary": "Turn a flag off immediately, and raise an alert",
+        "description": "Turn a flag off immediately, and raise an alert.",
         "parameters": [
         {
         "name": "organization",
@@ -5179,8 +5194,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/flags/{key}/evaluation": {
         "post": {
         "operationId": "evaluate",
-        "summary": "Evaluates one flag, in the region that is asked for when it can be reached",
-        "description": "Evaluates one flag, in the region that is asked for when it can be reached.",
+        "summary": "Evaluate one flag for a context",
+        "description": "Evaluate one flag for a context. If the request names a region, a node of that region evaluates it when one is reachable.",
         "parameters": [
         {
         "name": "organization",
@@ -5205,7 +5220,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Which flag."
+        "description": "The key of the flag."
         }
         ],
         "responses": {
@@ -5265,36 +5280,37 @@ enum APIDocuments {
         },
         "region": {
         "type": "string",
-        "description": "Where to evaluate. Empty = on the node that is asked."
+        "description": "The region whose node evaluates. Empty = the node that receives the request."
         },
         "at_least": {
         "type": "integer",
         "minimum": 0,
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         "linearizable": {
         "type": "boolean",
-        "description": "As of a moment after the call began, whichever node answers."
+        "description": "Include every write that completed before this call. This needs contact with the leader."
         },
         "explain": {
         "type": "boolean",
-        "description": "Say how it came about."
+        "description": "Return the steps of the evaluation."
         },
         "as_of": {
         "type": "integer",
         "minimum": 0,
-        "description": "With flags and segments as they were at this revision. 0 = now."
+        "description": "Use flags and segments as of this revision. 0 = now."
         },
         "time": {
         "type": [
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The time to evaluate at. Absent = now."
         },
         "signature": {
         "type": "string",
-        "description": "Who the context is about, signed by the application's server: see `AccessToken.context_key`."
+        "description": "The signature of the context, from the application's server. Required if the token has a `context_key`."
         }
         },
         "additionalProperties": false
@@ -5307,8 +5323,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/flags/{key}/history": {
         "get": {
         "operationId": "history",
-        "summary": "The last changes of a flag, newest first",
-        "description": "The last changes of a flag, newest first.",
+        "summary": "List the changes of a flag, newest first",
+        "description": "List the changes of a flag, newest first.",
         "parameters": [
         {
         "name": "organization",
@@ -5333,7 +5349,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Which flag."
+        "description": "The key of the flag."
         },
         {
         "name": "limit",
@@ -5343,7 +5359,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "At most so many rows. 0 = the node's limit."
+        "description": "The maximum number of rows, up to 1,000. 0 = 1,000."
         },
         {
         "name": "at_least",
@@ -5353,7 +5369,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "linearizable",
@@ -5362,7 +5378,7 @@ enum APIDocuments {
         "schema": {
         "type": "boolean"
         },
-        "description": "As of a moment after the call began, whichever node answers."
+        "description": "Include every write that completed before this call. This needs contact with the leader."
         },
         {
         "name": "before",
@@ -5372,7 +5388,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Rows before this revision. 0 = from the newest on."
+        "description": "Only rows before this revision. For the next page, send the `revision` of the last row. 0 = start with the newest."
         }
         ],
         "responses": {
@@ -5428,8 +5444,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/flags/{key}/release-plans/{name}": {
         "get": {
         "operationId": "fitReleasePlan",
-        "summary": "The steps that a release plan has for one flag",
-        "description": "The steps that a release plan has for one flag. Send `plan` to start the release.",
+        "summary": "Get the steps that a release plan has for one flag",
+        "description": "Get the steps that a release plan has for one flag. Send `plan` to start the release.",
         "parameters": [
         {
         "name": "organization",
@@ -5473,7 +5489,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         }
         ],
         "responses": {
@@ -5609,14 +5625,14 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "What shall happen to a flag, step by step.",
+        "description": "The steps and guardrails of a gradual release.",
         "properties": {
         "steps": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/ReleaseStep"
         },
-        "description": "In order, at least one."
+        "description": "The steps, in order; at least one."
         },
         "guardrails": {
         "type": "array",
@@ -5640,8 +5656,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/flags/{key}/release/wait": {
         "get": {
         "operationId": "waitForRelease",
-        "summary": "Waits until a release reaches a state",
-        "description": "Waits until a release reaches a state. Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.",
+        "summary": "Wait until a release reaches a state",
+        "description": "Wait until a release reaches a state. Over the JSON API, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.",
         "parameters": [
         {
         "name": "organization",
@@ -5901,8 +5917,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/metrics": {
         "get": {
         "operationId": "metrics",
-        "summary": "How flags do",
-        "description": "How flags do.",
+        "summary": "Get flag metrics: usage, errors, latency, adoption and feedback",
+        "description": "Get flag metrics: usage, errors, latency, adoption and feedback.",
         "parameters": [
         {
         "name": "organization",
@@ -5927,7 +5943,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that were ever used."
+        "description": "Only the flag with this key. Empty = all flags that were ever used."
         },
         {
         "name": "at_least",
@@ -5937,7 +5953,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -5946,7 +5962,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Flags after this one."
+        "description": "Only flags after this key. Empty = the first page."
         },
         {
         "name": "from",
@@ -5958,7 +5974,8 @@ enum APIDocuments {
         "null"
         ],
         "format": "date-time"
-        }
+        },
+        "description": "The start of a period for which metrics are given too."
         },
         {
         "name": "to",
@@ -5970,7 +5987,8 @@ enum APIDocuments {
         "null"
         ],
         "format": "date-time"
-        }
+        },
+        "description": "The end of that period, exclusive; by default now."
         },
         {
         "name": "limit",
@@ -6205,8 +6223,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/proposals": {
         "get": {
         "operationId": "proposals",
-        "summary": "Changes that wait for approvals, and earlier ones, newest first",
-        "description": "Changes that wait for approvals, and earlier ones, newest first.",
+        "summary": "List the changes that wait for approval, newest first",
+        "description": "List the changes that wait for approval, newest first.",
         "parameters": [
         {
         "name": "organization",
@@ -6231,7 +6249,7 @@ enum APIDocuments {
         "schema": {
         "type": "boolean"
         },
-        "description": "Those that were made or rejected too."
+        "description": "Include applied and rejected proposals."
         },
         {
         "name": "at_least",
@@ -6241,7 +6259,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -6251,7 +6269,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Proposals older than this one. 0 = from the newest on."
+        "description": "Only proposals older than this ID. 0 = the first page."
         },
         {
         "name": "effects_of",
@@ -6353,7 +6371,8 @@ enum APIDocuments {
         "schema": {
         "type": "integer",
         "minimum": 0
-        }
+        },
+        "description": "The ID of the proposal."
         },
         {
         "name": "reason",
@@ -6462,8 +6481,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/proposals/{id}/decision": {
         "post": {
         "operationId": "decideProposal",
-        "summary": "",
-        "description": "",
+        "summary": "Approve or reject a proposal",
+        "description": "Approve or reject a proposal.",
         "parameters": [
         {
         "name": "organization",
@@ -6488,7 +6507,8 @@ enum APIDocuments {
         "schema": {
         "type": "integer",
         "minimum": 0
-        }
+        },
+        "description": "The ID of the proposal."
         },
         {
         "name": "reason",
@@ -6581,7 +6601,7 @@ enum APIDocuments {
         "properties": {
         "approve": {
         "type": "boolean",
-        "description": "Whether it is approved or rejected."
+        "description": "True approves the proposal, and false rejects it."
         }
         },
         "required": [
@@ -6667,8 +6687,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/releases": {
         "get": {
         "operationId": "releases",
-        "summary": "Releases, newest first",
-        "description": "Releases, newest first.",
+        "summary": "List the gradual releases of an environment, newest first",
+        "description": "List the gradual releases of an environment, newest first.",
         "parameters": [
         {
         "name": "organization",
@@ -6693,7 +6713,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = of all flags."
+        "description": "Only the flag with this key. Empty = all."
         },
         {
         "name": "include_finished",
@@ -6702,7 +6722,7 @@ enum APIDocuments {
         "schema": {
         "type": "boolean"
         },
-        "description": "Those that ended too."
+        "description": "Include releases that have ended."
         },
         {
         "name": "at_least",
@@ -6712,7 +6732,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -6722,7 +6742,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Releases older than this one. 0 = from the newest on."
+        "description": "Only releases older than this ID. 0 = the first page."
         },
         {
         "name": "limit",
@@ -6815,7 +6835,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -6824,7 +6844,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Flags after this one. Empty = from the first on."
+        "description": "Only flags after this key. Empty = the first page."
         },
         {
         "name": "days",
@@ -7021,8 +7041,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/rules": {
         "get": {
         "operationId": "rules",
-        "summary": "All flags and segments of an environment at one revision, for whoever evaluates by itself",
-        "description": "All flags and segments of an environment at one revision, for whoever evaluates by itself.",
+        "summary": "Get all flags and segments of an environment at one revision, for local evaluation",
+        "description": "Get all flags and segments of an environment at one revision, for local evaluation.",
         "parameters": [
         {
         "name": "organization",
@@ -7048,7 +7068,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "as_of",
@@ -7058,7 +7078,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "As it was at this revision. 0 = now."
+        "description": "Get them as they were at this revision. 0 = now."
         }
         ],
         "responses": {
@@ -7141,7 +7161,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -7150,7 +7170,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Flags after this one. Empty = from the first on."
+        "description": "Only flags after this key. Empty = the first page."
         },
         {
         "name": "limit",
@@ -7216,8 +7236,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/segments": {
         "get": {
         "operationId": "segments",
-        "summary": "The segments of an environment, sorted by key",
-        "description": "The segments of an environment, sorted by key.",
+        "summary": "List the segments of an environment, sorted by key",
+        "description": "List the segments of an environment, sorted by key.",
         "parameters": [
         {
         "name": "organization",
@@ -7243,7 +7263,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -7252,7 +7272,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Segments after this one. Empty = from the first on."
+        "description": "Only segments after this key. Empty = the first page."
         },
         {
         "name": "key",
@@ -7261,7 +7281,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Only this one. Empty = all."
+        "description": "Only the segment with this key. Empty = all."
         },
         {
         "name": "limit",
@@ -7336,8 +7356,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/segments/{key}": {
         "get": {
         "operationId": "getSegment",
-        "summary": "The segments of an environment, sorted by key",
-        "description": "The segments of an environment, sorted by key.",
+        "summary": "List the segments of an environment, sorted by key",
+        "description": "List the segments of an environment, sorted by key.",
         "parameters": [
         {
         "name": "organization",
@@ -7362,7 +7382,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Only this one. Empty = all."
+        "description": "Only the segment with this key. Empty = all."
         }
         ],
         "responses": {
@@ -7712,8 +7732,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/stale-flags": {
         "get": {
         "operationId": "staleFlags",
-        "summary": "Flags that have probably done their work, sorted by key",
-        "description": "Flags that have probably done their work, sorted by key.",
+        "summary": "List the flags that are probably no longer needed, sorted by key",
+        "description": "List the flags that are probably no longer needed, sorted by key.",
         "parameters": [
         {
         "name": "organization",
@@ -7739,7 +7759,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "For how many days a flag must have given everybody the same."
+        "description": "The number of days that all users must have had the same variation."
         },
         {
         "name": "at_least",
@@ -7749,7 +7769,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -7758,7 +7778,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Flags after this one. Empty = from the first on."
+        "description": "Only flags after this key. Empty = the first page."
         },
         {
         "name": "limit",
@@ -7833,8 +7853,8 @@ enum APIDocuments {
         "/environments/{organization}/{environment}/usage": {
         "get": {
         "operationId": "queryUsage",
-        "summary": "What was used when",
-        "description": "What was used when.",
+        "summary": "Get the usage of flags by minute, hour or day",
+        "description": "Get the usage of flags by minute, hour or day.",
         "parameters": [
         {
         "name": "organization",
@@ -7859,7 +7879,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all."
+        "description": "Only the flag with this key. Empty = all."
         },
         {
         "name": "from",
@@ -7869,7 +7889,7 @@ enum APIDocuments {
         "type": "string",
         "format": "date-time"
         },
-        "description": "Inclusive."
+        "description": "The start of the period, inclusive."
         },
         {
         "name": "to",
@@ -7879,7 +7899,7 @@ enum APIDocuments {
         "type": "string",
         "format": "date-time"
         },
-        "description": "Exclusive."
+        "description": "The end of the period, exclusive."
         },
         {
         "name": "resolution",
@@ -7907,7 +7927,8 @@ enum APIDocuments {
         "role",
         "region"
         ]
-        }
+        },
+        "description": "The context field to group by; by default none."
         },
         {
         "name": "value",
@@ -7916,7 +7937,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all."
+        "description": "Only this value of the dimension, such as a company's ID. Empty = all."
         },
         {
         "name": "at_least",
@@ -7926,7 +7947,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         }
         ],
         "responses": {
@@ -8149,8 +8170,8 @@ enum APIDocuments {
         "/history": {
         "get": {
         "operationId": "auditPlatform",
-        "summary": "Rows of history exactly as they are recorded and chained",
-        "description": "Rows of history exactly as they are recorded and chained.",
+        "summary": "List the rows of the audit log, with their hashes",
+        "description": "List the rows of the audit log, with their hashes.",
         "parameters": [
         {
         "name": "organization",
@@ -8159,7 +8180,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = the platform's own rows."
+        "description": "The ID of the organization. Empty = the platform's own rows."
         },
         {
         "name": "environment",
@@ -8168,7 +8189,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all, and what belongs to none."
+        "description": "Only this environment, without the organization. Empty = all rows."
         },
         {
         "name": "kind",
@@ -8177,7 +8198,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all."
+        "description": "Only this kind of object, such as `flag`, `segment` or `token`. Empty = all."
         },
         {
         "name": "subject",
@@ -8186,7 +8207,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "The key or id of one thing; empty means all."
+        "description": "Only the object with this key or ID. Empty = all."
         },
         {
         "name": "after",
@@ -8196,7 +8217,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Rows after this one."
+        "description": "Only rows after this ID. 0 = start with the oldest."
         },
         {
         "name": "limit",
@@ -8206,7 +8227,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "At most so many rows. 0 = the node's limit."
+        "description": "The maximum number of rows, up to 1,000. 0 = 1,000."
         },
         {
         "name": "at_least",
@@ -8216,7 +8237,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "actor",
@@ -8225,7 +8246,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Only what this actor did: see `RecordedActor.matches`. Empty = all."
+        "description": "Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all."
         },
         {
         "name": "since",
@@ -8235,7 +8256,7 @@ enum APIDocuments {
         "type": "string",
         "format": "date-time"
         },
-        "description": "Inclusive. 0 = from the first on."
+        "description": "The earliest time, inclusive. 0 = no limit."
         },
         {
         "name": "until",
@@ -8248,7 +8269,7 @@ enum APIDocuments {
         ],
         "format": "date-time"
         },
-        "description": "Exclusive. 0 = to the last."
+        "description": "The latest time, exclusive. 0 = no limit."
         },
         {
         "name": "newest_first",
@@ -8267,7 +8288,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Rows before this one. 0 = up to the newest."
+        "description": "Only rows before this ID. 0 = up to the newest."
         },
         {
         "name": "search",
@@ -8332,8 +8353,8 @@ enum APIDocuments {
         "/history/verification": {
         "get": {
         "operationId": "verifyHistoryPlatform",
-        "summary": "Checks the chain in this node's own records",
-        "description": "Checks the chain in this node's own records.",
+        "summary": "Verify the hash chain of the audit log on the node that answers",
+        "description": "Verify the hash chain of the audit log on the node that answers.",
         "parameters": [
         {
         "name": "organization",
@@ -8342,7 +8363,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = the platform's own."
+        "description": "The ID of the organization. Empty = the platform's own rows."
         },
         {
         "name": "at_least",
@@ -8352,7 +8373,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "through",
@@ -8418,8 +8439,8 @@ enum APIDocuments {
         "/identity": {
         "get": {
         "operationId": "whoAmI",
-        "summary": "Who the caller is, as the node sees it",
-        "description": "Who the caller is, as the node sees it.",
+        "summary": "Get the identity and permissions of the caller",
+        "description": "Get the identity and permissions of the caller.",
         "parameters": [],
         "responses": {
         "200": {
@@ -8474,8 +8495,8 @@ enum APIDocuments {
         "/organizations": {
         "get": {
         "operationId": "listOrganizations",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [],
         "responses": {
         "200": {
@@ -8540,7 +8561,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "1–64 of `a–z 0–9 -`."
+        "description": "The ID: 1-64 of `a-z 0-9 -`."
         },
         {
         "name": "reason",
@@ -8639,15 +8660,15 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "`revision` is that of the change that made a thing what it is. Who writes it leaves it out.",
+        "description": "A tenant of the cluster, which owns environments, plans, companies and members.",
         "properties": {
         "id": {
         "type": "string",
-        "description": "1–64 of `a–z 0–9 -`."
+        "description": "The ID: 1-64 of `a-z 0-9 -`."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "branding": {
         "$ref": "#/components/schemas/Branding"
@@ -8658,11 +8679,11 @@ enum APIDocuments {
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now; the state machine sets it."
+        "description": "The revision of the last change. The cluster sets it."
         },
         "time_zone": {
         "type": "string",
-        "description": "Where dates without an offset are midnight, such as `America/Mexico_City`; empty means UTC."
+        "description": "The time zone of dates without an offset, such as `America/Mexico_City`; empty means UTC."
         }
         },
         "additionalProperties": false
@@ -8675,8 +8696,8 @@ enum APIDocuments {
         "/organizations/{organization}": {
         "get": {
         "operationId": "getOrganization",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -8685,7 +8706,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         }
         ],
         "responses": {
@@ -8739,8 +8760,8 @@ enum APIDocuments {
         },
         "delete": {
         "operationId": "removeOrganization",
-        "summary": "An organization with everything that it has, its history too",
-        "description": "An organization with everything that it has, its history too.",
+        "summary": "Remove an organization with everything in it, including its history",
+        "description": "Remove an organization with everything in it, including its history. For operators.",
         "parameters": [
         {
         "name": "organization",
@@ -8846,8 +8867,8 @@ enum APIDocuments {
         "/organizations/{organization}/accounts": {
         "get": {
         "operationId": "accounts",
-        "summary": "The invitation and the kinds of credentials of each member",
-        "description": "The invitation and the kinds of credentials of each member.",
+        "summary": "List the invitation and the kinds of credentials of each member",
+        "description": "List the invitation and the kinds of credentials of each member.",
         "parameters": [
         {
         "name": "organization",
@@ -8866,7 +8887,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Wait until the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         }
         ],
         "responses": {
@@ -8922,8 +8943,8 @@ enum APIDocuments {
         "/organizations/{organization}/alerts": {
         "get": {
         "operationId": "alerts",
-        "summary": "Alerts, newest first",
-        "description": "Alerts, newest first.",
+        "summary": "List alerts, such as emergency rollbacks, newest first",
+        "description": "List alerts, such as emergency rollbacks, newest first.",
         "parameters": [
         {
         "name": "organization",
@@ -8932,7 +8953,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = of all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         },
         {
         "name": "environment",
@@ -8950,7 +8971,7 @@ enum APIDocuments {
         "schema": {
         "type": "boolean"
         },
-        "description": "Those that somebody has acknowledged too."
+        "description": "Include acknowledged alerts."
         },
         {
         "name": "at_least",
@@ -8960,7 +8981,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "after",
@@ -8970,7 +8991,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Alerts older than this one. 0 = from the newest on."
+        "description": "Only alerts older than this ID. 0 = the first page."
         },
         {
         "name": "limit",
@@ -9063,7 +9084,8 @@ enum APIDocuments {
         "schema": {
         "type": "integer",
         "minimum": 0
-        }
+        },
+        "description": "The ID of the alert."
         },
         {
         "name": "reason",
@@ -9152,8 +9174,8 @@ enum APIDocuments {
         "/organizations/{organization}/calls": {
         "get": {
         "operationId": "callCounts",
-        "summary": "Calls that were refused, and people's reads, counted by the hour",
-        "description": "Calls that were refused, and people's reads, counted by the hour.",
+        "summary": "List denied calls, and reads by people, counted by the hour",
+        "description": "List denied calls, and reads by people, counted by the hour.",
         "parameters": [
         {
         "name": "organization",
@@ -9162,7 +9184,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = calls that were about no organization."
+        "description": "The ID of the organization. Empty = calls that named no organization."
         },
         {
         "name": "since",
@@ -9172,7 +9194,7 @@ enum APIDocuments {
         "type": "string",
         "format": "date-time"
         },
-        "description": "Inclusive: without counts whose last call was earlier."
+        "description": "The start of the period, inclusive. Counts whose last call was earlier are omitted."
         },
         {
         "name": "until",
@@ -9182,7 +9204,7 @@ enum APIDocuments {
         "type": "string",
         "format": "date-time"
         },
-        "description": "Exclusive: without hours that began later."
+        "description": "The end of the period, exclusive. Hours that began later are omitted."
         },
         {
         "name": "actor",
@@ -9191,7 +9213,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Only calls of this actor: see `RecordedActor.matches`. Empty = all."
+        "description": "Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all."
         },
         {
         "name": "after",
@@ -9200,7 +9222,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Counts after this one, see `HourlyCalls.place`. Empty = from the first on."
+        "description": "Only counts after this position. Join these values of the last count with spaces: its start in milliseconds since 1970, 1 if it is denied or else 0, its method and its actor. Empty = the first page."
         },
         {
         "name": "at_least",
@@ -9210,7 +9232,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "limit",
@@ -9276,8 +9298,8 @@ enum APIDocuments {
         "/organizations/{organization}/change-sets": {
         "get": {
         "operationId": "changeSets",
-        "summary": "Change sets that are proposed or scheduled, and earlier ones, newest first",
-        "description": "Change sets that are proposed or scheduled, and earlier ones, newest first.",
+        "summary": "List the proposed and scheduled change sets, newest first",
+        "description": "List the proposed and scheduled change sets, newest first.",
         "parameters": [
         {
         "name": "organization",
@@ -9313,7 +9335,7 @@ enum APIDocuments {
         "schema": {
         "type": "boolean"
         },
-        "description": "Those that were applied, were cancelled or failed too."
+        "description": "Include applied, cancelled and failed sets."
         },
         {
         "name": "id",
@@ -9333,7 +9355,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Sets older than this one. 0 = from the newest on."
+        "description": "Only sets older than this ID. 0 = the first page."
         },
         {
         "name": "at_least",
@@ -9343,7 +9365,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "listed",
@@ -9353,7 +9375,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "As in `ChangeTerms`."
+        "description": "The number of changed objects that a plan lists with their differences. 0 = 100."
         },
         {
         "name": "limit",
@@ -9923,8 +9945,8 @@ enum APIDocuments {
         "/organizations/{organization}/channels": {
         "get": {
         "operationId": "channels",
-        "summary": "The notification channels of an organization with their latest deliveries, without secrets",
-        "description": "The notification channels of an organization with their latest deliveries, without secrets.",
+        "summary": "List the notification channels of an organization with their latest deliveries, without secrets",
+        "description": "List the notification channels of an organization with their latest deliveries, without secrets.",
         "parameters": [
         {
         "name": "organization",
@@ -9943,7 +9965,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         }
         ],
         "responses": {
@@ -10116,7 +10138,7 @@ enum APIDocuments {
         },
         "reason": {
         "type": "string",
-        "description": "Why, for the history."
+        "description": "The reason, for the history."
         },
         "dry_run": {
         "type": "boolean",
@@ -10124,7 +10146,8 @@ enum APIDocuments {
         },
         "based_on": {
         "type": "integer",
-        "minimum": 0
+        "minimum": 0,
+        "description": "The revision that the channel must have; 0 if it must not exist."
         }
         },
         "required": [
@@ -10166,7 +10189,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Why, for the history."
+        "description": "The reason, for the history."
         },
         {
         "name": "dry_run",
@@ -10184,7 +10207,8 @@ enum APIDocuments {
         "schema": {
         "type": "integer",
         "minimum": 0
-        }
+        },
+        "description": "The revision that the channel must have."
         }
         ],
         "responses": {
@@ -10309,8 +10333,8 @@ enum APIDocuments {
         "/organizations/{organization}/companies": {
         "get": {
         "operationId": "listCompanys",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -10319,7 +10343,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         },
         {
         "name": "companies_after",
@@ -10328,7 +10352,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Companies after this one, and nothing else. Empty = everything."
+        "description": "Return only companies, after this ID. Empty = the first page, with all other lists."
         }
         ],
         "responses": {
@@ -10384,8 +10408,8 @@ enum APIDocuments {
         "/organizations/{organization}/companies/{id}": {
         "get": {
         "operationId": "getCompany",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -10394,7 +10418,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         },
         {
         "name": "id",
@@ -10403,7 +10427,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Only this company, and nothing else. Empty = everything."
+        "description": "Return only the company with this ID. Empty = everything."
         },
         {
         "name": "companies_after",
@@ -10412,7 +10436,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Companies after this one, and nothing else. Empty = everything."
+        "description": "Return only companies, after this ID. Empty = the first page, with all other lists."
         }
         ],
         "responses": {
@@ -10485,7 +10509,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "1-128 of `a-z A-Z 0-9 . _ -`."
+        "description": "The ID: 1-128 of `a-z A-Z 0-9 . _ -`."
         },
         {
         "name": "reason",
@@ -10592,11 +10616,11 @@ enum APIDocuments {
         },
         "id": {
         "type": "string",
-        "description": "1-128 of `a-z A-Z 0-9 . _ -`."
+        "description": "The ID: 1-128 of `a-z A-Z 0-9 . _ -`."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "plan": {
         "type": "string",
@@ -10604,16 +10628,16 @@ enum APIDocuments {
         },
         "region": {
         "type": "string",
-        "description": "The region that it is in; empty when unknown."
+        "description": "The company's region; empty if it is unknown."
         },
         "attributes": {
         "type": "object",
-        "description": "Whatever else is known of it, sorted by name."
+        "description": "Custom attributes, sorted by name."
         },
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now; the state machine sets it."
+        "description": "The revision of the last change. The cluster sets it."
         }
         },
         "additionalProperties": false
@@ -10739,8 +10763,8 @@ enum APIDocuments {
         "/organizations/{organization}/environments": {
         "get": {
         "operationId": "listEnvironments",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -10749,7 +10773,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         }
         ],
         "responses": {
@@ -10805,8 +10829,8 @@ enum APIDocuments {
         "/organizations/{organization}/erasures": {
         "post": {
         "operationId": "erasePerson",
-        "summary": "The name of a former member, in all that is recorded",
-        "description": "The name of a former member, in all that is recorded.",
+        "summary": "Erase the name of a former member from all records",
+        "description": "Erase the name of a former member from all records.",
         "parameters": [
         {
         "name": "organization",
@@ -10922,8 +10946,8 @@ enum APIDocuments {
         "/organizations/{organization}/history": {
         "get": {
         "operationId": "audit",
-        "summary": "Rows of history exactly as they are recorded and chained",
-        "description": "Rows of history exactly as they are recorded and chained.",
+        "summary": "List the rows of the audit log, with their hashes",
+        "description": "List the rows of the audit log, with their hashes.",
         "parameters": [
         {
         "name": "organization",
@@ -10932,7 +10956,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = the platform's own rows."
+        "description": "The ID of the organization. Empty = the platform's own rows."
         },
         {
         "name": "environment",
@@ -10941,7 +10965,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all, and what belongs to none."
+        "description": "Only this environment, without the organization. Empty = all rows."
         },
         {
         "name": "kind",
@@ -10950,7 +10974,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all."
+        "description": "Only this kind of object, such as `flag`, `segment` or `token`. Empty = all."
         },
         {
         "name": "subject",
@@ -10959,7 +10983,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "The key or id of one thing; empty means all."
+        "description": "Only the object with this key or ID. Empty = all."
         },
         {
         "name": "after",
@@ -10969,7 +10993,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Rows after this one."
+        "description": "Only rows after this ID. 0 = start with the oldest."
         },
         {
         "name": "limit",
@@ -10979,7 +11003,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "At most so many rows. 0 = the node's limit."
+        "description": "The maximum number of rows, up to 1,000. 0 = 1,000."
         },
         {
         "name": "at_least",
@@ -10989,7 +11013,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "actor",
@@ -10998,7 +11022,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Only what this actor did: see `RecordedActor.matches`. Empty = all."
+        "description": "Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all."
         },
         {
         "name": "since",
@@ -11008,7 +11032,7 @@ enum APIDocuments {
         "type": "string",
         "format": "date-time"
         },
-        "description": "Inclusive. 0 = from the first on."
+        "description": "The earliest time, inclusive. 0 = no limit."
         },
         {
         "name": "until",
@@ -11021,7 +11045,7 @@ enum APIDocuments {
         ],
         "format": "date-time"
         },
-        "description": "Exclusive. 0 = to the last."
+        "description": "The latest time, exclusive. 0 = no limit."
         },
         {
         "name": "newest_first",
@@ -11040,7 +11064,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Rows before this one. 0 = up to the newest."
+        "description": "Only rows before this ID. 0 = up to the newest."
         },
         {
         "name": "search",
@@ -11105,8 +11129,8 @@ enum APIDocuments {
         "/organizations/{organization}/history/verification": {
         "get": {
         "operationId": "verifyHistory",
-        "summary": "Checks the chain in this node's own records",
-        "description": "Checks the chain in this node's own records.",
+        "summary": "Verify the hash chain of the audit log on the node that answers",
+        "description": "Verify the hash chain of the audit log on the node that answers.",
         "parameters": [
         {
         "name": "organization",
@@ -11115,7 +11139,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = the platform's own."
+        "description": "The ID of the organization. Empty = the platform's own rows."
         },
         {
         "name": "at_least",
@@ -11125,7 +11149,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "through",
@@ -11191,8 +11215,8 @@ enum APIDocuments {
         "/organizations/{organization}/inbox": {
         "get": {
         "operationId": "inbox",
-        "summary": "The proposals of all environments that the caller can approve, oldest first",
-        "description": "The proposals of all environments that the caller can approve, oldest first.",
+        "summary": "List the proposals of all environments that the caller can approve, oldest first",
+        "description": "List the proposals of all environments that the caller can approve, oldest first.",
         "parameters": [
         {
         "name": "organization",
@@ -11211,7 +11235,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Proposals newer than this one. 0 = from the oldest on."
+        "description": "Only proposals newer than this ID. 0 = the first page."
         },
         {
         "name": "at_least",
@@ -11221,7 +11245,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "limit",
@@ -11287,8 +11311,8 @@ enum APIDocuments {
         "/organizations/{organization}/members": {
         "get": {
         "operationId": "listMembers",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -11297,7 +11321,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         }
         ],
         "responses": {
@@ -11353,8 +11377,8 @@ enum APIDocuments {
         "/organizations/{organization}/members/{name}": {
         "get": {
         "operationId": "getMember",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -11363,7 +11387,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         },
         {
         "name": "name",
@@ -11435,7 +11459,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Where it belongs."
+        "description": "The ID of the organization."
         },
         {
         "name": "name",
@@ -11534,11 +11558,11 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "Somebody who belongs to an organization.",
+        "description": "A person who belongs to an organization.",
         "properties": {
         "organization": {
         "type": "string",
-        "description": "Where it belongs."
+        "description": "The ID of the organization."
         },
         "name": {
         "type": "string",
@@ -11555,19 +11579,19 @@ enum APIDocuments {
         "server_sdk",
         "client_sdk"
         ],
-        "description": "What it may do; not `superAdmin`, nor an SDK's."
+        "description": "The role. It cannot be `super_admin` or the role of an SDK."
         },
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now."
+        "description": "The revision of the last change."
         },
         "environment_roles": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/EnvironmentRole"
         },
-        "description": "Environments in which it has another role, sorted."
+        "description": "The environments in which the member has another role, sorted."
         }
         },
         "additionalProperties": false,
@@ -11687,8 +11711,8 @@ enum APIDocuments {
         "/organizations/{organization}/members/{name}/invitation": {
         "post": {
         "operationId": "invite",
-        "summary": "Creates a one-time link with which a member makes a passkey or a password",
-        "description": "Creates a one-time link with which a member makes a passkey or a password. It replaces the member's earlier link. Using it replaces the member's passkeys and password.",
+        "summary": "Create a one-time link with which a member sets up a passkey or a password",
+        "description": "Create a one-time link with which a member sets up a passkey or a password. It replaces the member's earlier link. Using it replaces the member's passkeys and password.",
         "parameters": [
         {
         "name": "organization",
@@ -11763,7 +11787,7 @@ enum APIDocuments {
         "properties": {
         "reason": {
         "type": "string",
-        "description": "Why, for the audit log."
+        "description": "The reason, for the audit log."
         },
         "dry_run": {
         "type": "boolean",
@@ -11778,8 +11802,8 @@ enum APIDocuments {
         },
         "delete": {
         "operationId": "withdrawInvitation",
-        "summary": "Makes a member's unused invitation invalid",
-        "description": "Makes a member's unused invitation invalid.",
+        "summary": "Withdraw a member's unused invitation",
+        "description": "Withdraw a member's unused invitation.",
         "parameters": [
         {
         "name": "organization",
@@ -11806,7 +11830,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Why, for the audit log."
+        "description": "The reason, for the audit log."
         },
         {
         "name": "dry_run",
@@ -11868,8 +11892,8 @@ enum APIDocuments {
         "/organizations/{organization}/overview": {
         "get": {
         "operationId": "overview",
-        "summary": "How everything is",
-        "description": "How everything is.",
+        "summary": "Get the totals of flags, releases, alerts and nodes, and the uptime",
+        "description": "Get the totals of flags, releases, alerts and nodes, and the uptime.",
         "parameters": [
         {
         "name": "organization",
@@ -11878,7 +11902,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         },
         {
         "name": "at_least",
@@ -11888,7 +11912,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "from",
@@ -11900,7 +11924,8 @@ enum APIDocuments {
         "null"
         ],
         "format": "date-time"
-        }
+        },
+        "description": "The start of the period of `uptime`, rounded down to a day in UTC; without it, 30 days ago."
         },
         {
         "name": "to",
@@ -11912,7 +11937,8 @@ enum APIDocuments {
         "null"
         ],
         "format": "date-time"
-        }
+        },
+        "description": "The end of that period, rounded up to a day in UTC; without it, now."
         }
         ],
         "responses": {
@@ -11968,8 +11994,8 @@ enum APIDocuments {
         "/organizations/{organization}/plans": {
         "get": {
         "operationId": "listPlans",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -11978,7 +12004,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         }
         ],
         "responses": {
@@ -12034,8 +12060,8 @@ enum APIDocuments {
         "/organizations/{organization}/plans/{id}": {
         "get": {
         "operationId": "getPlan",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -12044,7 +12070,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         },
         {
         "name": "id",
@@ -12053,7 +12079,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Only this company, and nothing else. Empty = everything."
+        "description": "Return only the company with this ID. Empty = everything."
         }
         ],
         "responses": {
@@ -12126,7 +12152,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "For example `ENTERPRISE`."
+        "description": "The ID, such as `ENTERPRISE`."
         },
         {
         "name": "reason",
@@ -12225,7 +12251,7 @@ enum APIDocuments {
         "application/json": {
         "schema": {
         "type": "object",
-        "description": "What an organization's customers can buy. What a plan grants are the overrides of flags at its level.",
+        "description": "A subscription plan that an organization sells. Overrides at the level of the plan grant its features.",
         "properties": {
         "organization": {
         "type": "string",
@@ -12233,20 +12259,20 @@ enum APIDocuments {
         },
         "id": {
         "type": "string",
-        "description": "For example `ENTERPRISE`."
+        "description": "The ID, such as `ENTERPRISE`."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "description": {
         "type": "string",
-        "description": "For people; may have several lines."
+        "description": "The description, which can have several lines."
         },
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now; the state machine sets it."
+        "description": "The revision of the last change. The cluster sets it."
         }
         },
         "additionalProperties": false
@@ -12556,8 +12582,8 @@ enum APIDocuments {
         "/organizations/{organization}/release-plans": {
         "get": {
         "operationId": "releasePlans",
-        "summary": "The built-in release plans, and then the saved ones by name",
-        "description": "The built-in release plans, and then the saved ones by name.",
+        "summary": "List the built-in release plans, and then the saved ones by name",
+        "description": "List the built-in release plans, and then the saved ones by name.",
         "parameters": [
         {
         "name": "organization",
@@ -12576,7 +12602,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         }
         ],
         "responses": {
@@ -12819,8 +12845,8 @@ enum APIDocuments {
         "/organizations/{organization}/tokens": {
         "get": {
         "operationId": "listTokens",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -12829,7 +12855,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         }
         ],
         "responses": {
@@ -13024,8 +13050,8 @@ enum APIDocuments {
         "/organizations/{organization}/tokens/{id}": {
         "get": {
         "operationId": "getToken",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [
         {
         "name": "organization",
@@ -13034,7 +13060,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         },
         {
         "name": "id",
@@ -13043,7 +13069,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Only this company, and nothing else. Empty = everything."
+        "description": "Return only the company with this ID. Empty = everything."
         }
         ],
         "responses": {
@@ -13114,7 +13140,8 @@ enum APIDocuments {
         "required": true,
         "schema": {
         "type": "string"
-        }
+        },
+        "description": "The ID of the token, not its secret."
         },
         {
         "name": "reason",
@@ -13203,8 +13230,8 @@ enum APIDocuments {
         "/overview": {
         "get": {
         "operationId": "overviewPlatform",
-        "summary": "How everything is",
-        "description": "How everything is.",
+        "summary": "Get the totals of flags, releases, alerts and nodes, and the uptime",
+        "description": "Get the totals of flags, releases, alerts and nodes, and the uptime.",
         "parameters": [
         {
         "name": "organization",
@@ -13213,7 +13240,7 @@ enum APIDocuments {
         "schema": {
         "type": "string"
         },
-        "description": "Empty = all that the caller may see."
+        "description": "The ID of the organization. Empty = all that the caller may see."
         },
         {
         "name": "at_least",
@@ -13223,7 +13250,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "Answer once the node has applied this."
+        "description": "Wait until the node has applied this revision, such as that of your last write. 0 = do not wait."
         },
         {
         "name": "from",
@@ -13235,7 +13262,8 @@ enum APIDocuments {
         "null"
         ],
         "format": "date-time"
-        }
+        },
+        "description": "The start of the period of `uptime`, rounded down to a day in UTC; without it, 30 days ago."
         },
         {
         "name": "to",
@@ -13247,7 +13275,8 @@ enum APIDocuments {
         "null"
         ],
         "format": "date-time"
-        }
+        },
+        "description": "The end of that period, rounded up to a day in UTC; without it, now."
         }
         ],
         "responses": {
@@ -13303,8 +13332,8 @@ enum APIDocuments {
         "/overview/organizations": {
         "get": {
         "operationId": "rankOrganizations",
-        "summary": "Lists the organizations, starting with those that need attention most",
-        "description": "Lists the organizations, starting with those that need attention most.",
+        "summary": "List the organizations, starting with those that need attention most",
+        "description": "List the organizations, starting with those that need attention most. For operators.",
         "parameters": [
         {
         "name": "search",
@@ -13333,7 +13362,7 @@ enum APIDocuments {
         "type": "integer",
         "minimum": 0
         },
-        "description": "At most 1,000. 0 = 50."
+        "description": "The size of the page, at most 1,000. 0 = 50."
         }
         ],
         "responses": {
@@ -13389,8 +13418,8 @@ enum APIDocuments {
         "/tokens": {
         "get": {
         "operationId": "listTokensPlatform",
-        "summary": "Organizations with what belongs to them",
-        "description": "Organizations with what belongs to them.",
+        "summary": "List organizations with their environments, plans, companies, members and tokens",
+        "description": "List organizations with their environments, plans, companies, members and tokens.",
         "parameters": [],
         "responses": {
         "200": {
@@ -13849,7 +13878,7 @@ enum APIDocuments {
         },
         "Branding": {
         "type": "object",
-        "description": "How an organization presents itself; every part may be empty.",
+        "description": "The look of an organization's panel. Every field can be empty.",
         "properties": {
         "logo": {
         "type": "string",
@@ -13857,11 +13886,11 @@ enum APIDocuments {
         },
         "primary_color": {
         "type": "string",
-        "description": "`#rrggbb`."
+        "description": "The main color, as `#rrggbb`."
         },
         "accent_color": {
         "type": "string",
-        "description": "`#rrggbb`."
+        "description": "The accent color, as `#rrggbb`."
         },
         "locale": {
         "type": "string",
@@ -13869,14 +13898,14 @@ enum APIDocuments {
         },
         "host": {
         "type": "string",
-        "description": "The name of the host that its panel is served at."
+        "description": "The host name of the organization's panel."
         }
         },
         "additionalProperties": false
         },
         "Clause": {
         "type": "object",
-        "description": "",
+        "description": "A condition of a rule, which compares a context attribute with a list of values. It matches if the comparison is true for any value. If the attribute is missing or has the wrong type, the clause is false, even when negated.",
         "properties": {
         "attribute": {
         "type": "string"
@@ -13956,7 +13985,8 @@ enum APIDocuments {
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The time of the upload; the cluster sets it."
         },
         "revision": {
         "type": "integer",
@@ -13981,11 +14011,11 @@ enum APIDocuments {
         },
         "id": {
         "type": "string",
-        "description": "1-128 of `a-z A-Z 0-9 . _ -`."
+        "description": "The ID: 1-128 of `a-z A-Z 0-9 . _ -`."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "plan": {
         "type": "string",
@@ -13993,16 +14023,16 @@ enum APIDocuments {
         },
         "region": {
         "type": "string",
-        "description": "The region that it is in; empty when unknown."
+        "description": "The company's region; empty if it is unknown."
         },
         "attributes": {
         "type": "object",
-        "description": "Whatever else is known of it, sorted by name."
+        "description": "Custom attributes, sorted by name."
         },
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now; the state machine sets it."
+        "description": "The revision of the last change. The cluster sets it."
         }
         },
         "required": [
@@ -14012,7 +14042,7 @@ enum APIDocuments {
         },
         "Environment": {
         "type": "object",
-        "description": "A place of an organization that flags live in, such as production.",
+        "description": "A separate set of flags and segments of an organization, such as production.",
         "properties": {
         "id": {
         "type": "string",
@@ -14020,22 +14050,25 @@ enum APIDocuments {
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now; the state machine sets it."
+        "description": "The revision of the last change. The cluster sets it."
         },
         "approvals": {
         "type": "integer",
-        "minimum": 0
+        "minimum": 0,
+        "description": "The number of approvals that a change of what users get requires. Absent = none; in a write, unchanged."
         },
         "web_origins": {
-        "type": "string"
+        "type": "string",
+        "description": "The origins that may call the HTTP API from a browser, such as `https://shop.example`, or `*`. Absent = none; in a write, unchanged."
         },
         "hide_new_flags": {
-        "type": "boolean"
+        "type": "boolean",
+        "description": "Whether new flags are hidden from browsers and apps by default. Absent = no; in a write, unchanged."
         }
         },
         "required": [
@@ -14045,11 +14078,11 @@ enum APIDocuments {
         },
         "EnvironmentRole": {
         "type": "object",
-        "description": "What somebody may do in one environment, whatever their role is elsewhere.",
+        "description": "A role in one environment, which replaces the member's general role there.",
         "properties": {
         "environment": {
         "type": "string",
-        "description": "The environment's own id, without its organization's."
+        "description": "The environment, without the organization."
         },
         "role": {
         "type": "string",
@@ -14062,7 +14095,7 @@ enum APIDocuments {
         "server_sdk",
         "client_sdk"
         ],
-        "description": "What they may do there."
+        "description": "The role in that environment."
         }
         },
         "required": [
@@ -14073,7 +14106,7 @@ enum APIDocuments {
         },
         "EvaluationContext": {
         "type": "object",
-        "description": "Who an evaluation is for, as in OpenFeature.",
+        "description": "The user or other subject of an evaluation, as in OpenFeature. Every field is optional.",
         "properties": {
         "targetingKey": {
         "type": "string",
@@ -14096,11 +14129,11 @@ enum APIDocuments {
         },
         "ExperimentPlan": {
         "type": "object",
-        "description": "What an experiment compares, for whom and for how long.",
+        "description": "The variations, audience, metrics and duration of an experiment.",
         "properties": {
         "hypothesis": {
         "type": "string",
-        "description": "What the team expects, for people."
+        "description": "The expected result, in words."
         },
         "variations": {
         "type": "array",
@@ -14116,7 +14149,8 @@ enum APIDocuments {
         "share": {
         "type": "number",
         "minimum": 0,
-        "maximum": 100
+        "maximum": 100,
+        "description": "The share of the audience that takes part; the others get the off variation. Absent = all."
         },
         "goal": {
         "$ref": "#/components/schemas/FlagMetric"
@@ -14147,7 +14181,8 @@ enum APIDocuments {
         "description": "No decision is recommended before so many days have passed."
         },
         "alpha": {
-        "type": "number"
+        "type": "number",
+        "description": "The accepted probability of a false alarm. Absent = 0.05."
         },
         "false_discovery_rate": {
         "type": "boolean",
@@ -14203,7 +14238,7 @@ enum APIDocuments {
         "type": "number",
         "minimum": 0,
         "maximum": 100,
-        "description": "The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000."
+        "description": "The share of the audience that gets the on variation."
         },
         "target_plans": {
         "type": "array",
@@ -14238,14 +14273,16 @@ enum APIDocuments {
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The start of the schedule, inclusive; absent if there is none."
         },
         "end_date": {
         "type": [
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The end of the schedule, exclusive; absent if there is none."
         },
         "variations": {
         "type": "array",
@@ -14289,7 +14326,8 @@ enum APIDocuments {
         "string",
         "null"
         ],
-        "format": "date-time"
+        "format": "date-time",
+        "description": "The time by which a temporary flag should be removed; absent for a permanent flag."
         },
         "prerequisites": {
         "type": "array",
@@ -14324,7 +14362,7 @@ enum APIDocuments {
         "items": {
         "$ref": "#/components/schemas/WeightedVariation"
         },
-        "description": "The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context's variation does not depend on the rollout percentage."
+        "description": "The split of the rollout among variations; if empty, the whole rollout gets the on variation. The weights add up to 100 %. A context's variation does not depend on the rollout percentage."
         },
         "hashing": {
         "$ref": "#/components/schemas/Hashing"
@@ -14334,7 +14372,7 @@ enum APIDocuments {
         },
         "client_side": {
         "type": "boolean",
-        "description": "Whether browsers and mobile apps can see the flag."
+        "description": "The visibility of the flag to browsers and apps."
         },
         "number_type": {
         "type": "string",
@@ -14378,13 +14416,16 @@ enum APIDocuments {
         "description": "An event whose value describes the unit before the experiment (CUPED). Not for means, rates and quantiles."
         },
         "cap": {
-        "type": "number"
+        "type": "number",
+        "description": "The largest count or sum of one unit; larger ones are replaced by it."
         },
         "cap_quantile": {
-        "type": "number"
+        "type": "number",
+        "description": "Caps counts or sums at this quantile of all units with events, such as 0.99. Only for goals."
         },
         "quantile": {
-        "type": "number"
+        "type": "number",
+        "description": "Compares this quantile of the units' values, such as 0.95, instead of their mean. Only for goals."
         }
         },
         "required": [
@@ -14404,10 +14445,12 @@ enum APIDocuments {
         "description": "A PromQL expression whose value must not exceed the threshold."
         },
         "threshold": {
-        "type": "number"
+        "type": "number",
+        "description": "The worst acceptable value. Without it, the metric is compared with the control group."
         },
         "margin": {
-        "type": "number"
+        "type": "number",
+        "description": "How much worse than in the control group the metric may be."
         },
         "relative": {
         "type": "boolean",
@@ -14420,7 +14463,7 @@ enum APIDocuments {
         "pause",
         "warn"
         ],
-        "description": "What a breach does."
+        "description": "The effect of a breach."
         },
         "pause_on_prediction": {
         "type": "boolean",
@@ -14487,15 +14530,15 @@ enum APIDocuments {
         },
         "Organization": {
         "type": "object",
-        "description": "`revision` is that of the change that made a thing what it is. Who writes it leaves it out.",
+        "description": "A tenant of the cluster, which owns environments, plans, companies and members.",
         "properties": {
         "id": {
         "type": "string",
-        "description": "1–64 of `a–z 0–9 -`."
+        "description": "The ID: 1-64 of `a-z 0-9 -`."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "branding": {
         "$ref": "#/components/schemas/Branding"
@@ -14506,11 +14549,11 @@ enum APIDocuments {
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now; the state machine sets it."
+        "description": "The revision of the last change. The cluster sets it."
         },
         "time_zone": {
         "type": "string",
-        "description": "Where dates without an offset are midnight, such as `America/Mexico_City`; empty means UTC."
+        "description": "The time zone of dates without an offset, such as `America/Mexico_City`; empty means UTC."
         }
         },
         "required": [
@@ -14554,7 +14597,7 @@ enum APIDocuments {
         },
         "Plan": {
         "type": "object",
-        "description": "What an organization's customers can buy. What a plan grants are the overrides of flags at its level.",
+        "description": "A subscription plan that an organization sells. Overrides at the level of the plan grant its features.",
         "properties": {
         "organization": {
         "type": "string",
@@ -14562,20 +14605,20 @@ enum APIDocuments {
         },
         "id": {
         "type": "string",
-        "description": "For example `ENTERPRISE`."
+        "description": "The ID, such as `ENTERPRISE`."
         },
         "name": {
         "type": "string",
-        "description": "For people."
+        "description": "The display name."
         },
         "description": {
         "type": "string",
-        "description": "For people; may have several lines."
+        "description": "The description, which can have several lines."
         },
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now; the state machine sets it."
+        "description": "The revision of the last change. The cluster sets it."
         }
         },
         "required": [
@@ -14635,41 +14678,41 @@ enum APIDocuments {
         },
         "Quotas": {
         "type": "object",
-        "description": "How much of everything an organization may have; 0 means what the cluster allows anybody.",
+        "description": "The limits of an organization. 0 means the cluster's general limit.",
         "properties": {
         "flags": {
         "type": "integer",
         "minimum": 0,
-        "description": "Flags of all its environments together, archived ones not counted."
+        "description": "The maximum number of flags in all environments, without archived ones."
         },
         "companies": {
         "type": "integer",
         "minimum": 0,
-        "description": "Companies."
+        "description": "The maximum number of companies."
         },
         "watches": {
         "type": "integer",
         "minimum": 0,
-        "description": "Watches on one node."
+        "description": "The maximum number of watches on one node."
         },
         "writes_per_second": {
         "type": "integer",
         "minimum": 0,
-        "description": "Changes in one second."
+        "description": "The maximum number of changes per second."
         }
         },
         "additionalProperties": false
         },
         "ReleasePlan": {
         "type": "object",
-        "description": "What shall happen to a flag, step by step.",
+        "description": "The steps and guardrails of a gradual release.",
         "properties": {
         "steps": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/ReleaseStep"
         },
-        "description": "In order, at least one."
+        "description": "The steps, in order; at least one."
         },
         "guardrails": {
         "type": "array",
@@ -14687,7 +14730,7 @@ enum APIDocuments {
         },
         "ReleaseStep": {
         "type": "object",
-        "description": "A step of a release: what it sets when it begins, and what must be so before the next begins.",
+        "description": "A step of a release: the changes at its start, and the conditions for the next step.",
         "properties": {
         "rollout_percentage": {
         "type": "number",
@@ -14844,11 +14887,11 @@ enum APIDocuments {
         },
         "TeamMember": {
         "type": "object",
-        "description": "Somebody who belongs to an organization.",
+        "description": "A person who belongs to an organization.",
         "properties": {
         "organization": {
         "type": "string",
-        "description": "Where it belongs."
+        "description": "The ID of the organization."
         },
         "name": {
         "type": "string",
@@ -14865,19 +14908,19 @@ enum APIDocuments {
         "server_sdk",
         "client_sdk"
         ],
-        "description": "What it may do; not `superAdmin`, nor an SDK's."
+        "description": "The role. It cannot be `super_admin` or the role of an SDK."
         },
         "revision": {
         "type": "integer",
         "minimum": 0,
-        "description": "The change that made it what it is now."
+        "description": "The revision of the last change."
         },
         "environment_roles": {
         "type": "array",
         "items": {
         "$ref": "#/components/schemas/EnvironmentRole"
         },
-        "description": "Environments in which it has another role, sorted."
+        "description": "The environments in which the member has another role, sorted."
         }
         },
         "required": [
@@ -14950,131 +14993,131 @@ enum APIDocuments {
             &quot;$BANDERA_WEB/api/v1/environments/acme/production/flags/crm_advanced_features?reason=first+half&quot;
         curl -H &quot;Authorization: Bearer $BANDERA_WEB_TOKEN&quot; -N $BANDERA_WEB/api/v1/environments/acme/production/events</pre>
         <h2>Alerts</h2>
-        <details><summary><b>GET</b> <code>/api/v1/alerts</code></summary><p>Alerts, newest first.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = of all that the caller may see.</td></tr><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Those that somebody has acknowledged too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Alerts older than this one. 0 = from the newest on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of alerts in the response. 0 = as many as fit.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only alerts about this flag.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/alerts</code></summary><p>List alerts, such as emergency rollbacks, newest first.</p><table><tr><td><code>organization</code></td><td>query</td><td>The ID of the organization. Empty = all that the caller may see.</td></tr><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Include acknowledged alerts.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only alerts older than this ID. 0 = the first page.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of alerts in the response. 0 = as many as fit.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only alerts about this flag.</td></tr></table></details>
         <h2>Calls</h2>
-        <details><summary><b>GET</b> <code>/api/v1/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = calls that were about no organization.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of counts in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/calls</code></summary><p>List denied calls, and reads by people, counted by the hour.</p><table><tr><td><code>organization</code></td><td>query</td><td>The ID of the organization. Empty = calls that named no organization.</td></tr><tr><td><code>since</code></td><td>query</td><td>The start of the period, inclusive. Counts whose last call was earlier are omitted.</td></tr><tr><td><code>until</code></td><td>query</td><td>The end of the period, exclusive. Hours that began later are omitted.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only counts after this position. Join these values of the last count with spaces: its start in milliseconds since 1970, 1 if it is denied or else 0, its method and its actor. Empty = the first page.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of counts in the response. 0 = as many as fit.</td></tr></table></details>
         <h2>Cluster</h2>
-        <details><summary><b>GET</b> <code>/api/v1/cluster</code></summary><p>How the nodes are.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/cluster</code></summary><p>Get the role and health of each node.</p></details>
         <details><summary><b>GET</b> <code>/api/v1/cluster/health</code></summary><p>Checks the leader, nodes, links, disks, clocks, certificates and backups, as the node that answers sees them. The call succeeds even if a check fails: read `status`.</p></details>
-        <details><summary><b>POST</b> <code>/api/v1/cluster/nodes</code></summary><p>Adds a learner: it gets everything and votes on nothing.</p><table><tr><td><code>id</code></td><td>body, required</td><td>Never 0, and never one that was used before.</td></tr><tr><td><code>name</code></td><td>body, required</td><td>For people.</td></tr><tr><td><code>region</code></td><td>body, required</td><td>Where the node is.</td></tr><tr><td><code>zone</code></td><td>body, required</td><td>Where in the region.</td></tr><tr><td><code>peer_address</code></td><td>body, required</td><td>Where it takes nodes, as `host:port`.</td></tr><tr><td><code>client_address</code></td><td>body, required</td><td>Where it takes clients, as `host:port`.</td></tr><tr><td><code>priority</code></td><td>body</td><td>Who should rather lead: higher is tried first. 0 = no preference.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/cluster/nodes/{from}/replace</code></summary><p>Promotes the learner `to` and removes `from` in one change.</p><table><tr><td><code>to</code></td><td>body, required</td><td></td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/cluster/nodes/{id}</code></summary><p>Takes a node out for good: its id is never accepted again.</p></details>
-        <details><summary><b>POST</b> <code>/api/v1/cluster/nodes/{id}/promote</code></summary><p>Makes a learner that has caught up a voter.</p></details>
-        <details><summary><b>GET</b> <code>/api/v1/cluster/notifications</code></summary><p>The notification channels, the open incidents and the delivery log.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/cluster/revocations</code></summary><p>The certificates that the cluster no longer accepts, oldest revocation first.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/cluster/nodes</code></summary><p>Add a node as a learner (a non-voting replica).</p><table><tr><td><code>id</code></td><td>body, required</td><td>The ID of the node. It must not be 0, or one that was used before.</td></tr><tr><td><code>name</code></td><td>body, required</td><td>The display name.</td></tr><tr><td><code>region</code></td><td>body, required</td><td>The region of the node.</td></tr><tr><td><code>zone</code></td><td>body, required</td><td>The zone within the region.</td></tr><tr><td><code>peer_address</code></td><td>body, required</td><td>The address of the peer port, as `host:port`.</td></tr><tr><td><code>client_address</code></td><td>body, required</td><td>The address of the client port, as `host:port`.</td></tr><tr><td><code>priority</code></td><td>body</td><td>The preference for this node as leader; higher is tried first. 0 = no preference.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/cluster/nodes/{from}/replace</code></summary><p>Promote the learner `to` and remove the node `from`, in one change.</p><table><tr><td><code>to</code></td><td>body, required</td><td>The ID of the learner to promote.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/cluster/nodes/{id}</code></summary><p>Remove a node permanently. Its ID cannot be used again.</p></details>
+        <details><summary><b>POST</b> <code>/api/v1/cluster/nodes/{id}/promote</code></summary><p>Promote a learner that has caught up to a voter.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/cluster/notifications</code></summary><p>List the notification channels, the open incidents and the delivery log. For operators.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/cluster/revocations</code></summary><p>List the revoked certificates, oldest revocation first. For operators.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/revocations</code></summary><p>Revoke a certificate, or all of a holder that were issued until now.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>serial</code></td><td>body</td><td></td></tr><tr><td><code>holder</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/cluster/time</code></summary><p>Put the replicated time right after a wrong clock moved it ahead.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/cluster/topology</code></summary><p>What a client needs in order to choose a node.</p></details>
-        <details><summary><b>POST</b> <code>/api/v1/cluster/transfer</code></summary><p>Hands leadership over.</p><table><tr><td><code>to</code></td><td>body</td><td>0 = the leader chooses.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/cluster/topology</code></summary><p>List the nodes with their addresses and round-trip times, so that a client can choose one.</p></details>
+        <details><summary><b>POST</b> <code>/api/v1/cluster/transfer</code></summary><p>Transfer leadership to another node.</p><table><tr><td><code>to</code></td><td>body</td><td>The ID of the new leader. 0 = the current leader chooses.</td></tr></table></details>
         <h2>Environments</h2>
-        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Create or change an environment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>approvals</code></td><td>body</td><td></td></tr><tr><td><code>web_origins</code></td><td>body</td><td></td></tr><tr><td><code>hide_new_flags</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>An environment with everything in it. Its history stays.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Create or change an environment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the last change. The cluster sets it.</td></tr><tr><td><code>approvals</code></td><td>body</td><td>The number of approvals that a change of what users get requires. Absent = none; in a write, unchanged.</td></tr><tr><td><code>web_origins</code></td><td>body</td><td>The origins that may call the HTTP API from a browser, such as `https://shop.example`, or `*`. Absent = none; in a write, unchanged.</td></tr><tr><td><code>hide_new_flags</code></td><td>body</td><td>Whether new flags are hidden from browsers and apps by default. Absent = no; in a write, unchanged.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}</code></summary><p>Remove an environment with everything in it. Its history stays.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/acknowledgements</code></summary><p>Tell the node of an SDK&#x27;s stream that evaluations include a revision. See the SDK specification.</p><table><tr><td><code>stream</code></td><td>body, required</td><td></td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr><tr><td><code>delay_ms</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/apply</code></summary><p>Make the cluster match a YAML or JSON file, entirely or not at all.</p><table><tr><td><code>prune</code></td><td>query</td><td>Also archive flags and remove segments that are not in the file.</td></tr><tr><td><code>compare</code></td><td>query</td><td>Only list the differences, which needs no right to make them.</td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-references</code></summary><p>List the files and lines that contain flag keys.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only this flag. Empty = all flags, including archived ones.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-scans</code></summary><p>List the scanned repositories with their latest commit.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Upload the code references of a repository. This replaces its earlier scan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>environment</code></td><td>body</td><td></td></tr><tr><td><code>repository</code></td><td>body</td><td>A name such as `shop` or `acme/shop`.</td></tr><tr><td><code>commit</code></td><td>body, required</td><td>The commit that was scanned.</td></tr><tr><td><code>keys_revision</code></td><td>body</td><td>The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload.</td></tr><tr><td><code>flags</code></td><td>body</td><td>The keys that were found.</td></tr><tr><td><code>uploaded_at</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the upload; the cluster sets it.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-references</code></summary><p>List the files and lines that contain flag keys.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only flags after this key. Empty = the first page.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only this flag. Empty = all flags, including archived ones.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/code-scans</code></summary><p>List the scanned repositories with their latest commit.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Upload the code references of a repository. This replaces its earlier scan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>environment</code></td><td>body</td><td></td></tr><tr><td><code>repository</code></td><td>body</td><td>A name such as `shop` or `acme/shop`.</td></tr><tr><td><code>commit</code></td><td>body, required</td><td>The commit that was scanned.</td></tr><tr><td><code>keys_revision</code></td><td>body</td><td>The revision at which the keys were read. Newer flags count as not scanned. 0 = that of the upload.</td></tr><tr><td><code>flags</code></td><td>body</td><td>The keys that were found.</td></tr><tr><td><code>uploaded_at</code></td><td>body</td><td>The time of the upload; the cluster sets it.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the upload; the cluster sets it.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/code-scans/{repository}</code></summary><p>Remove the code references of a repository.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/differences/{other}</code></summary><p>The flags and segments that differ in another environment of the organization.</p><table><tr><td><code>flags</code></td><td>query</td><td>Only these flags, separated by commas.</td></tr><tr><td><code>after</code></td><td>query</td><td>Objects after this one, such as `flag/new_search`.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/evaluation</code></summary><p>Evaluates all flags of an environment for one context, for applications that have no rules.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/evaluation</code></summary><p>Evaluate all flags of an environment for one context.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>at_least</code></td><td>body</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>Include every write that completed before this call. This needs contact with the leader.</td></tr><tr><td><code>signature</code></td><td>body</td><td>The signature of the context, from the application&#x27;s server. Required if the token has a `context_key`.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>from</code></td><td>query</td><td>The revision or event that the client has everything up to.</td></tr><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>Bandera-Level</code></td><td>header</td><td>The evaluation level of an SDK, which acknowledges changes.</td></tr><tr><td><code>Bandera-SDK</code></td><td>header</td><td>Its name and version, such as `python/0.3.0`.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/events</code></summary><p>Follow the flags of an environment, or with a context its values, as server-sent events.</p><table><tr><td><code>Last-Event-ID</code></td><td>header</td><td>The same, as browsers send it.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>from</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>Experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Includes those that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Experiments older than this one. 0 = from the newest on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of experiments in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/experiments</code></summary><p>List experiments and guarded releases with their current results, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Only the flag with this key. Empty = all.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Include experiments that have stopped.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only experiments older than this ID. 0 = the first page.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of experiments in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/export</code></summary><p>The flags and segments of an environment as a file.</p><table><tr><td><code>format</code></td><td>query</td><td>The default is `json`.</td></tr><tr><td><code>all</code></td><td>query</td><td>The whole organization: all environments, plans and companies.</td></tr><tr><td><code>flags</code></td><td>query</td><td>Only these flags, separated by commas, with all that they need.</td></tr><tr><td><code>compiled</code></td><td>query</td><td>Add the compiled regular expressions.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>The flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only flags with all these words in their key, name, description, owner or tags. Case and accents are ignored.</td></tr><tr><td><code>tag</code></td><td>query</td><td>Only flags with all these tags.</td></tr><tr><td><code>owner</code></td><td>query</td><td>Only flags of this owner.</td></tr><tr><td><code>state</code></td><td>query</td><td>Only flags in this state.</td></tr><tr><td><code>plan</code></td><td>query</td><td>Only flags whose audience includes this plan.</td></tr><tr><td><code>region</code></td><td>query</td><td>Only flags whose audience includes this region.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>What the team expects, for people.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td></td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td></td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr><tr><td><code>window_seconds</code></td><td>body</td><td>The conversion window: the goal counts for so long after a unit&#x27;s first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>List the flags of an environment, sorted by key.</p><table><tr><td><code>include_archived</code></td><td>query</td><td>Whether archived flags are listed too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>Include every write that completed before this call. This needs contact with the leader.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only flags after this key. Empty = the first page.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only flags with all these words in their key, name, description, owner or tags. Case and accents are ignored.</td></tr><tr><td><code>tag</code></td><td>query</td><td>Only flags with all these tags.</td></tr><tr><td><code>owner</code></td><td>query</td><td>Only flags of this owner.</td></tr><tr><td><code>state</code></td><td>query</td><td>Only flags in this state.</td></tr><tr><td><code>plan</code></td><td>query</td><td>Only flags whose audience includes this plan.</td></tr><tr><td><code>region</code></td><td>query</td><td>Only flags whose audience includes this region.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags</code></summary><p>Create a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body, required</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets the on variation.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td>The start of the schedule, inclusive; absent if there is none.</td></tr><tr><td><code>end_date</code></td><td>body</td><td>The end of the schedule, exclusive; absent if there is none.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td>The time by which a temporary flag should be removed; absent for a permanent flag.</td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets the on variation. The weights add up to 100 %. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>The visibility of the flag to browsers and apps.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment</code></summary><p>Start an experiment with the variations of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>hypothesis</code></td><td>body</td><td>The expected result, in words.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The first is the control group. Empty = the off variation, then all others, with equal weights.</td></tr><tr><td><code>unit</code></td><td>body</td><td>The context attribute that is randomized, such as `targetingKey` or `company`. Empty = that of the flag.</td></tr><tr><td><code>share</code></td><td>body</td><td>The share of the audience that takes part; the others get the off variation. Absent = all.</td></tr><tr><td><code>goal</code></td><td>body</td><td></td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Metrics that must not get worse.</td></tr><tr><td><code>group</code></td><td>body</td><td>A flag whose variations are the slots of mutually exclusive experiments.</td></tr><tr><td><code>holdout</code></td><td>body</td><td>A flag whose off variation marks the units that are held out.</td></tr><tr><td><code>planned_units</code></td><td>body</td><td>The planned number of units in all variations together; 0 = no plan.</td></tr><tr><td><code>days_min</code></td><td>body</td><td>No decision is recommended before so many days have passed.</td></tr><tr><td><code>alpha</code></td><td>body</td><td>The accepted probability of a false alarm. Absent = 0.05.</td></tr><tr><td><code>false_discovery_rate</code></td><td>body</td><td>Corrects for several variations by Benjamini-Hochberg instead of Holm.</td></tr><tr><td><code>bandit</code></td><td>body</td><td></td></tr><tr><td><code>window_seconds</code></td><td>body</td><td>The conversion window: the goal counts for so long after a unit&#x27;s first exposure. 0 = 7 days. It stays 0 in experiments that started below format level 3, which count all outcomes.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the goal and from the guardrails.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/experiment/stop</code></summary><p>Stop the experiment of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>winner</code></td><td>body</td><td>The variation that the whole audience gets. Empty = the flag returns to its state before the experiment.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Force a variation at a level: user, company, plan, organization or platform.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>level</code></td><td>body, required</td><td>The level that the override applies to.</td></tr><tr><td><code>subject</code></td><td>body</td><td>The ID of the plan or company, or the user&#x27;s targeting key; empty for the platform and the organization.</td></tr><tr><td><code>variation</code></td><td>body, required</td><td>The name of the forced variation.</td></tr><tr><td><code>locked</code></td><td>body</td><td>Whether the override takes precedence over those of lower levels.</td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Remove an override.</p><table><tr><td><code>level</code></td><td>query</td><td></td></tr><tr><td><code>subject</code></td><td>query</td><td></td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release</code></summary><p>Start a release of a flag, step by step.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the steps&#x27; evaluations and from the guardrails.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release/{action}</code></summary><p>Approve, pause, resume, skip or abort the step of a release.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>step</code></td><td>body, required</td><td>The step that was seen, as `step` of the release says it: from 0.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>One flag, as it is or was.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>As it was at this revision. 0 = now.</td></tr></table></details>
-        <details><summary><b>PATCH</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Change some fields of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets `onVariation`. In 1/100,000 of the population, 0 through 100,000.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td></td></tr><tr><td><code>end_date</code></td><td>body</td><td></td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td></td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets `onVariation`. The weights add up to `WeightedVariation.total`. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>Whether browsers and mobile apps can see the flag.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>An archived flag, for good. Its history stays, and its key can be used again.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/overrides</code></summary><p>Remove an override.</p><table><tr><td><code>level</code></td><td>query</td><td></td></tr><tr><td><code>subject</code></td><td>query</td><td>The ID of the plan or company, or the user&#x27;s targeting key.</td></tr><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release</code></summary><p>Start a release of a flag, step by step.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>steps</code></td><td>body</td><td>The steps, in order; at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the steps&#x27; evaluations and from the guardrails.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{flag}/release/{action}</code></summary><p>Approve, pause, resume, skip or abort the step of a release.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>step</code></td><td>body, required</td><td>The `step` of the release that you read, from 0.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Get one flag, as it is now or at an earlier revision.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>Include every write that completed before this call. This needs contact with the leader.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>Get the flag as it was at this revision. 0 = now.</td></tr></table></details>
+        <details><summary><b>PATCH</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Change some fields of a flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body</td><td>The key, which is unique within the environment.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>enabled</code></td><td>body</td><td>Whether the flag is turned on.</td></tr><tr><td><code>status</code></td><td>body</td><td>The lifecycle status; `draft` or `active` for a new flag.</td></tr><tr><td><code>rollout_percentage</code></td><td>body</td><td>The share of the audience that gets the on variation.</td></tr><tr><td><code>target_plans</code></td><td>body</td><td>Plan IDs.</td></tr><tr><td><code>target_roles</code></td><td>body</td><td>Role names.</td></tr><tr><td><code>target_companies</code></td><td>body</td><td>Company IDs.</td></tr><tr><td><code>target_regions</code></td><td>body</td><td>Region IDs.</td></tr><tr><td><code>start_date</code></td><td>body</td><td>The start of the schedule, inclusive; absent if there is none.</td></tr><tr><td><code>end_date</code></td><td>body</td><td>The end of the schedule, exclusive; absent if there is none.</td></tr><tr><td><code>variations</code></td><td>body</td><td>The values that the flag can serve, with unique names; by default `on` = true and `off` = false.</td></tr><tr><td><code>on_variation</code></td><td>body</td><td>The name of the variation that the rollout serves; by default the first.</td></tr><tr><td><code>off_variation</code></td><td>body</td><td>The name of the variation that all other contexts get; by default the last.</td></tr><tr><td><code>salt</code></td><td>body</td><td>The salt of the rollout&#x27;s hash; by default the key. It cannot be changed, so raising a percentage never removes a user from the rollout.</td></tr><tr><td><code>bucket_by</code></td><td>body</td><td>The context attribute that the rollout hashes; by default `targetingKey`.</td></tr><tr><td><code>tags</code></td><td>body</td><td>The tags, sorted and unique.</td></tr><tr><td><code>owner</code></td><td>body</td><td>The person or team that is responsible for the flag; can be empty.</td></tr><tr><td><code>schema</code></td><td>body</td><td>A JSON schema that object values must conform to; null if there is none.</td></tr><tr><td><code>temporary_until</code></td><td>body</td><td>The time by which a temporary flag should be removed; absent for a permanent flag.</td></tr><tr><td><code>prerequisites</code></td><td>body</td><td>The prerequisites. If one is not met, the flag serves the off variation.</td></tr><tr><td><code>overrides</code></td><td>body</td><td>The overrides, sorted by level and subject. Each subject has at most one.</td></tr><tr><td><code>targets</code></td><td>body</td><td>The individual targets. The first match wins.</td></tr><tr><td><code>rules</code></td><td>body</td><td>The rules. The first match wins.</td></tr><tr><td><code>weights</code></td><td>body</td><td>The split of the rollout among variations; if empty, the whole rollout gets the on variation. The weights add up to 100 %. A context&#x27;s variation does not depend on the rollout percentage.</td></tr><tr><td><code>hashing</code></td><td>body</td><td></td></tr><tr><td><code>weights_hashing</code></td><td>body</td><td></td></tr><tr><td><code>client_side</code></td><td>body</td><td>The visibility of the flag to browsers and apps.</td></tr><tr><td><code>number_type</code></td><td>body</td><td>The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it is empty, the numbers are floats while any of them has a fraction.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}</code></summary><p>Delete an archived flag permanently. Its history stays, and its key can be used again.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/archive</code></summary><p>Archive a flag. Evaluations return FLAG_NOT_FOUND and the caller&#x27;s default.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/clone</code></summary><p>Create a draft with the definition of another flag.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr><tr><td><code>new_key</code></td><td>body, required</td><td></td></tr><tr><td><code>all_environments</code></td><td>body</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td></td></tr><tr><td><code>dry_run</code></td><td>body</td><td></td></tr><tr><td><code>proposal</code></td><td>body</td><td></td></tr><tr><td><code>at</code></td><td>body</td><td></td></tr><tr><td><code>digest</code></td><td>body</td><td></td></tr><tr><td><code>listed</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/emergency-rollback</code></summary><p>Switch a flag off at once, whatever it is doing.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/evaluation</code></summary><p>Evaluates one flag, in the region that is asked for when it can be reached.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>region</code></td><td>body</td><td>Where to evaluate. Empty = on the node that is asked.</td></tr><tr><td><code>at_least</code></td><td>body</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>explain</code></td><td>body</td><td>Say how it came about.</td></tr><tr><td><code>as_of</code></td><td>body</td><td>With flags and segments as they were at this revision. 0 = now.</td></tr><tr><td><code>time</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td>Who the context is about, signed by the application&#x27;s server: see `AccessToken.context_key`.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/history</code></summary><p>The last changes of a flag, newest first.</p><table><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>As of a moment after the call began, whichever node answers.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this revision. 0 = from the newest on.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release-plans/{name}</code></summary><p>The steps that a release plan has for one flag. Send `plan` to start the release.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release-preview</code></summary><p>Shows what each step of a release would do to a flag, and when it would start. It changes nothing.</p><table><tr><td><code>steps</code></td><td>body</td><td>In order, at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the steps&#x27; evaluations and from the guardrails.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release/wait</code></summary><p>Waits until a release reaches a state. Over HTTP, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.</p><table><tr><td><code>for</code></td><td>query</td><td>The state to wait for; `completed` by default.</td></tr><tr><td><code>release</code></td><td>query</td><td>The revision that started or proposed the release. 0 = the latest release of the flag.</td></tr><tr><td><code>timeout</code></td><td>query</td><td>How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/emergency-rollback</code></summary><p>Turn a flag off immediately, and raise an alert.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/evaluation</code></summary><p>Evaluate one flag for a context. If the request names a region, a node of that region evaluates it when one is reachable.</p><table><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>region</code></td><td>body</td><td>The region whose node evaluates. Empty = the node that receives the request.</td></tr><tr><td><code>at_least</code></td><td>body</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>linearizable</code></td><td>body</td><td>Include every write that completed before this call. This needs contact with the leader.</td></tr><tr><td><code>explain</code></td><td>body</td><td>Return the steps of the evaluation.</td></tr><tr><td><code>as_of</code></td><td>body</td><td>Use flags and segments as of this revision. 0 = now.</td></tr><tr><td><code>time</code></td><td>body</td><td>The time to evaluate at. Absent = now.</td></tr><tr><td><code>signature</code></td><td>body</td><td>The signature of the context, from the application&#x27;s server. Required if the token has a `context_key`.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/history</code></summary><p>List the changes of a flag, newest first.</p><table><tr><td><code>limit</code></td><td>query</td><td>The maximum number of rows, up to 1,000. 0 = 1,000.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>linearizable</code></td><td>query</td><td>Include every write that completed before this call. This needs contact with the leader.</td></tr><tr><td><code>before</code></td><td>query</td><td>Only rows before this revision. For the next page, send the `revision` of the last row. 0 = start with the newest.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release-plans/{name}</code></summary><p>Get the steps that a release plan has for one flag. Send `plan` to start the release.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release-preview</code></summary><p>Shows what each step of a release would do to a flag, and when it would start. It changes nothing.</p><table><tr><td><code>steps</code></td><td>body</td><td>The steps, in order; at least one.</td></tr><tr><td><code>guardrails</code></td><td>body</td><td>Checked during every step. A step ends only when all of them pass.</td></tr><tr><td><code>servers_only</code></td><td>body</td><td>Whether reports of `client_sdk` tokens are excluded from the steps&#x27; evaluations and from the guardrails.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/release/wait</code></summary><p>Wait until a release reaches a state. Over the JSON API, the status is 200 if it did, 409 if it no longer can, and 408 after the timeout.</p><table><tr><td><code>for</code></td><td>query</td><td>The state to wait for; `completed` by default.</td></tr><tr><td><code>release</code></td><td>query</td><td>The revision that started or proposed the release. 0 = the latest release of the flag.</td></tr><tr><td><code>timeout</code></td><td>query</td><td>How long to wait, such as `90s` or `2h`; at most a day. Empty = answer immediately.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/flags/{key}/restore</code></summary><p>Restore a flag to what it was at a revision, also an archived one.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>revision</code></td><td>body, required</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>How flags do.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/metrics</code></summary><p>Get flag metrics: usage, errors, latency, adoption and feedback.</p><table><tr><td><code>flag</code></td><td>query</td><td>Only the flag with this key. Empty = all flags that were ever used.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only flags after this key. Empty = the first page.</td></tr><tr><td><code>from</code></td><td>query</td><td>The start of a period for which metrics are given too.</td></tr><tr><td><code>to</code></td><td>query</td><td>The end of that period, exclusive; by default now.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/observations</code></summary><p>Report the events of many units. The cluster counts a batch that is repeated with the same id once.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>units</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/proposals</code></summary><p>Changes that wait for approvals, and earlier ones, newest first.</p><table><tr><td><code>include_finished</code></td><td>query</td><td>Those that were made or rejected too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Proposals older than this one. 0 = from the newest on.</td></tr><tr><td><code>effects_of</code></td><td>query</td><td>The ID of an open proposal whose effects on users the answer contains. 0 = none.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of proposals in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/proposals</code></summary><p>List the changes that wait for approval, newest first.</p><table><tr><td><code>include_finished</code></td><td>query</td><td>Include applied and rejected proposals.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only proposals older than this ID. 0 = the first page.</td></tr><tr><td><code>effects_of</code></td><td>query</td><td>The ID of an open proposal whose effects on users the answer contains. 0 = none.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of proposals in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/comments</code></summary><p>Comment on a proposal.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>body</code></td><td>body, required</td><td>The text of the comment.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/decision</code></summary><p></p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>approve</code></td><td>body, required</td><td>Whether it is approved or rejected.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/proposals/{id}/decision</code></summary><p>Approve or reject a proposal.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>approve</code></td><td>body, required</td><td>True approves the proposal, and false rejects it.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/publications</code></summary><p>Get addresses of the environment&#x27;s rules and values that caches may keep. They need no token, and end with the one that asks for them.</p></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/releases</code></summary><p>Releases, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = of all flags.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that ended too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Releases older than this one. 0 = from the newest on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of releases in the response. 0 = as many as fit.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/removal-list</code></summary><p>List stale flags with the value to keep in the code, or the reasons not to remove them yet.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>days</code></td><td>query</td><td>The number of days that all users must have had the same variation.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr><tr><td><code>owner</code></td><td>query</td><td>Only flags of this owner.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/releases</code></summary><p>List the gradual releases of an environment, newest first.</p><table><tr><td><code>flag</code></td><td>query</td><td>Only the flag with this key. Empty = all.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Include releases that have ended.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only releases older than this ID. 0 = the first page.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of releases in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/removal-list</code></summary><p>List stale flags with the value to keep in the code, or the reasons not to remove them yet.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only flags after this key. Empty = the first page.</td></tr><tr><td><code>days</code></td><td>query</td><td>The number of days that all users must have had the same variation.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr><tr><td><code>owner</code></td><td>query</td><td>Only flags of this owner.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/reports</code></summary><p>Report the usage and the observations that an SDK has added up. See the SDK specification.</p><table><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>dropped</code></td><td>body</td><td></td></tr><tr><td><code>usage</code></td><td>body</td><td></td></tr><tr><td><code>users</code></td><td>body</td><td></td></tr><tr><td><code>observations</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/rules</code></summary><p>All flags and segments of an environment at one revision, for whoever evaluates by itself.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>As it was at this revision. 0 = now.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/scan-keys</code></summary><p>List the flag keys that a code scan searches for, including those of archived flags.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of keys in the response. 0 = as many as fit.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments</code></summary><p>The segments of an environment, sorted by key.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Segments after this one. Empty = from the first on.</td></tr><tr><td><code>key</code></td><td>query</td><td>Only this one. Empty = all.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of segments in the response. 0 = as many as fit.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only segments with all these words in their key or name. Case and accents are ignored.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>The segments of an environment, sorted by key.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/rules</code></summary><p>Get all flags and segments of an environment at one revision, for local evaluation.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>as_of</code></td><td>query</td><td>Get them as they were at this revision. 0 = now.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/scan-keys</code></summary><p>List the flag keys that a code scan searches for, including those of archived flags.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only flags after this key. Empty = the first page.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of keys in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments</code></summary><p>List the segments of an environment, sorted by key.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only segments after this key. Empty = the first page.</td></tr><tr><td><code>key</code></td><td>query</td><td>Only the segment with this key. Empty = all.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of segments in the response. 0 = as many as fit.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only segments with all these words in their key or name. Case and accents are ignored.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>List the segments of an environment, sorted by key.</p></details>
         <details><summary><b>PUT</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Create or change a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>key</code></td><td>body</td><td></td></tr><tr><td><code>name</code></td><td>body</td><td></td></tr><tr><td><code>description</code></td><td>body</td><td></td></tr><tr><td><code>attribute</code></td><td>body</td><td></td></tr><tr><td><code>included</code></td><td>body</td><td></td></tr><tr><td><code>excluded</code></td><td>body</td><td></td></tr><tr><td><code>rules</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/environments/{organization}/{environment}/segments/{key}</code></summary><p>Remove a segment.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/stale-flags</code></summary><p>Flags that have probably done their work, sorted by key.</p><table><tr><td><code>days</code></td><td>query</td><td>For how many days a flag must have given everybody the same.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Flags after this one. Empty = from the first on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr><tr><td><code>owner</code></td><td>query</td><td>Only flags of this owner.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>What was used when.</p><table><tr><td><code>flag</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>from</code></td><td>query</td><td>Inclusive.</td></tr><tr><td><code>to</code></td><td>query</td><td>Exclusive.</td></tr><tr><td><code>resolution</code></td><td>query</td><td></td></tr><tr><td><code>dimension</code></td><td>query</td><td></td></tr><tr><td><code>value</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/stale-flags</code></summary><p>List the flags that are probably no longer needed, sorted by key.</p><table><tr><td><code>days</code></td><td>query</td><td>The number of days that all users must have had the same variation.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only flags after this key. Empty = the first page.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of flags in the response. 0 = as many as fit.</td></tr><tr><td><code>owner</code></td><td>query</td><td>Only flags of this owner.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Get the usage of flags by minute, hour or day.</p><table><tr><td><code>flag</code></td><td>query</td><td>Only the flag with this key. Empty = all.</td></tr><tr><td><code>from</code></td><td>query</td><td>The start of the period, inclusive.</td></tr><tr><td><code>to</code></td><td>query</td><td>The end of the period, exclusive.</td></tr><tr><td><code>resolution</code></td><td>query</td><td></td></tr><tr><td><code>dimension</code></td><td>query</td><td>The context field to group by; by default none.</td></tr><tr><td><code>value</code></td><td>query</td><td>Only this value of the dimension, such as a company&#x27;s ID. Empty = all.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/environments/{organization}/{environment}/usage</code></summary><p>Report the usage of one user. The cluster counts a report that is repeated with the same id once.</p><table><tr><td><code>Bandera-Context-Signature</code></td><td>header</td><td>The same as the member signature.</td></tr><tr><td><code>context</code></td><td>body</td><td></td></tr><tr><td><code>signature</code></td><td>body</td><td></td></tr><tr><td><code>id</code></td><td>body</td><td></td></tr><tr><td><code>start</code></td><td>body</td><td></td></tr><tr><td><code>wait_for_commit</code></td><td>body</td><td></td></tr><tr><td><code>flags</code></td><td>body</td><td></td></tr><tr><td><code>events</code></td><td>body</td><td></td></tr></table></details>
         <h2>History</h2>
-        <details><summary><b>GET</b> <code>/api/v1/history</code></summary><p>Rows of history exactly as they are recorded and chained.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = the platform&#x27;s own rows.</td></tr><tr><td><code>environment</code></td><td>query</td><td>Empty = all, and what belongs to none.</td></tr><tr><td><code>kind</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>subject</code></td><td>query</td><td>The key or id of one thing; empty means all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Rows after this one.</td></tr><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only what this actor did: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive. 0 = from the first on.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive. 0 = to the last.</td></tr><tr><td><code>newest_first</code></td><td>query</td><td>Start with the newest row. To continue, set `before` to the id of the last row of the answer.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this one. 0 = up to the newest.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/history/verification</code></summary><p>Checks the chain in this node&#x27;s own records.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = the platform&#x27;s own.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>through</code></td><td>query</td><td>All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/history</code></summary><p>List the rows of the audit log, with their hashes.</p><table><tr><td><code>organization</code></td><td>query</td><td>The ID of the organization. Empty = the platform&#x27;s own rows.</td></tr><tr><td><code>environment</code></td><td>query</td><td>Only this environment, without the organization. Empty = all rows.</td></tr><tr><td><code>kind</code></td><td>query</td><td>Only this kind of object, such as `flag`, `segment` or `token`. Empty = all.</td></tr><tr><td><code>subject</code></td><td>query</td><td>Only the object with this key or ID. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only rows after this ID. 0 = start with the oldest.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of rows, up to 1,000. 0 = 1,000.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all.</td></tr><tr><td><code>since</code></td><td>query</td><td>The earliest time, inclusive. 0 = no limit.</td></tr><tr><td><code>until</code></td><td>query</td><td>The latest time, exclusive. 0 = no limit.</td></tr><tr><td><code>newest_first</code></td><td>query</td><td>Start with the newest row. To continue, set `before` to the id of the last row of the answer.</td></tr><tr><td><code>before</code></td><td>query</td><td>Only rows before this ID. 0 = up to the newest.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/history/verification</code></summary><p>Verify the hash chain of the audit log on the node that answers.</p><table><tr><td><code>organization</code></td><td>query</td><td>The ID of the organization. Empty = the platform&#x27;s own rows.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>through</code></td><td>query</td><td>All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest.</td></tr></table></details>
         <h2>Identity</h2>
-        <details><summary><b>GET</b> <code>/api/v1/identity</code></summary><p>Who the caller is, as the node sees it.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/identity</code></summary><p>Get the identity and permissions of the caller.</p></details>
         <h2>Organizations</h2>
-        <details><summary><b>GET</b> <code>/api/v1/organizations</code></summary><p>Organizations with what belongs to them.</p></details>
-        <details><summary><b>PUT</b> <code>/api/v1/organizations/{id}</code></summary><p>Create or change an organization.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>id</code></td><td>body</td><td>1–64 of `a–z 0–9 -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>branding</code></td><td>body</td><td></td></tr><tr><td><code>quotas</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr><tr><td><code>time_zone</code></td><td>body</td><td>Where dates without an offset are midnight, such as `America/Mexico_City`; empty means UTC.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}</code></summary><p>Organizations with what belongs to them.</p></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}</code></summary><p>An organization with everything that it has, its history too.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/accounts</code></summary><p>The invitation and the kinds of credentials of each member.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/alerts</code></summary><p>Alerts, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Those that somebody has acknowledged too.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>after</code></td><td>query</td><td>Alerts older than this one. 0 = from the newest on.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of alerts in the response. 0 = as many as fit.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only alerts about this flag.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{id}</code></summary><p>Create or change an organization.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>id</code></td><td>body</td><td>The ID: 1-64 of `a-z 0-9 -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>branding</code></td><td>body</td><td></td></tr><tr><td><code>quotas</code></td><td>body</td><td></td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the last change. The cluster sets it.</td></tr><tr><td><code>time_zone</code></td><td>body</td><td>The time zone of dates without an offset, such as `America/Mexico_City`; empty means UTC.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}</code></summary><p>Remove an organization with everything in it, including its history. For operators.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>confirm</code></td><td>query</td><td>The name of what is removed; needed without `dry_run`.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/accounts</code></summary><p>List the invitation and the kinds of credentials of each member.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/alerts</code></summary><p>List alerts, such as emergency rollbacks, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only this environment of the organization. Empty = all of it that the caller may see.</td></tr><tr><td><code>include_acknowledged</code></td><td>query</td><td>Include acknowledged alerts.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only alerts older than this ID. 0 = the first page.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of alerts in the response. 0 = as many as fit.</td></tr><tr><td><code>flag</code></td><td>query</td><td>Only alerts about this flag.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/alerts/{id}/acknowledge</code></summary><p>Acknowledge an alert.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/calls</code></summary><p>Calls that were refused, and people&#x27;s reads, counted by the hour.</p><table><tr><td><code>since</code></td><td>query</td><td>Inclusive: without counts whose last call was earlier.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive: without hours that began later.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only calls of this actor: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Counts after this one, see `HourlyCalls.place`. Empty = from the first on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of counts in the response. 0 = as many as fit.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/change-sets</code></summary><p>Change sets that are proposed or scheduled, and earlier ones, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only sets that change this environment, without the organization. Empty = all that the caller may see.</td></tr><tr><td><code>scheduled</code></td><td>query</td><td>Only sets that have a time.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Those that were applied, were cancelled or failed too.</td></tr><tr><td><code>id</code></td><td>query</td><td>Only this set, and its plan if it still waits. 0 = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Sets older than this one. 0 = from the newest on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>listed</code></td><td>query</td><td>As in `ChangeTerms`.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of change sets in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/calls</code></summary><p>List denied calls, and reads by people, counted by the hour.</p><table><tr><td><code>since</code></td><td>query</td><td>The start of the period, inclusive. Counts whose last call was earlier are omitted.</td></tr><tr><td><code>until</code></td><td>query</td><td>The end of the period, exclusive. Hours that began later are omitted.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only counts after this position. Join these values of the last count with spaces: its start in milliseconds since 1970, 1 if it is denied or else 0, its method and its actor. Empty = the first page.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of counts in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/change-sets</code></summary><p>List the proposed and scheduled change sets, newest first.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only sets that change this environment, without the organization. Empty = all that the caller may see.</td></tr><tr><td><code>scheduled</code></td><td>query</td><td>Only sets that have a time.</td></tr><tr><td><code>include_finished</code></td><td>query</td><td>Include applied, cancelled and failed sets.</td></tr><tr><td><code>id</code></td><td>query</td><td>Only this set, and its plan if it still waits. 0 = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only sets older than this ID. 0 = the first page.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects that a plan lists with their differences. 0 = 100.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of change sets in the response. 0 = as many as fit.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets</code></summary><p>Make, propose or schedule a list of changes, entirely or not at all.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr><tr><td><code>changes</code></td><td>body, required</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td></td></tr><tr><td><code>dry_run</code></td><td>body</td><td></td></tr><tr><td><code>proposal</code></td><td>body</td><td></td></tr><tr><td><code>at</code></td><td>body</td><td></td></tr><tr><td><code>digest</code></td><td>body</td><td></td></tr><tr><td><code>listed</code></td><td>body</td><td></td></tr></table></details>
         <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/change-sets/{id}</code></summary><p>A change set, and its plan if it still waits.</p><table><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets/{id}/cancel</code></summary><p>Cancel a change set that is scheduled or proposed.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/change-sets/{id}/undo</code></summary><p>Take back a change set, or the single change with this revision. Later changes of other fields stay.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/channels</code></summary><p>The notification channels of an organization with their latest deliveries, without secrets.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
-        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/channels/{name}</code></summary><p>Create or replace a notification channel. An omitted URL or secret keeps its value.</p><table><tr><td><code>kind</code></td><td>body, required</td><td>`webhook`, `slack` or `email`.</td></tr><tr><td><code>url</code></td><td>body</td><td>The receiver of a webhook or of Slack. It is never shown again.</td></tr><tr><td><code>secret</code></td><td>body</td><td>The signing secret of a webhook: at least 16 bytes in Base64. It is never shown again.</td></tr><tr><td><code>recipients</code></td><td>body</td><td>The e-mail addresses.</td></tr><tr><td><code>events</code></td><td>body</td><td>Such as `emergency_rollback` or `flag_changed`. Empty = `alerts`, which stands for all but `flag_changed`.</td></tr><tr><td><code>environments</code></td><td>body</td><td>The environments, without the organization. Empty = all.</td></tr><tr><td><code>language</code></td><td>body</td><td>`en` or `es`. Empty = `en`.</td></tr><tr><td><code>disabled</code></td><td>body</td><td>Turn it off.</td></tr><tr><td><code>reason</code></td><td>body</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>body</td><td>Only check the change.</td></tr><tr><td><code>based_on</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/channels/{name}</code></summary><p>Remove a notification channel with its pending messages and its log.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Only check the change.</td></tr><tr><td><code>based_on</code></td><td>query</td><td></td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/channels</code></summary><p>List the notification channels of an organization with their latest deliveries, without secrets.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/channels/{name}</code></summary><p>Create or replace a notification channel. An omitted URL or secret keeps its value.</p><table><tr><td><code>kind</code></td><td>body, required</td><td>`webhook`, `slack` or `email`.</td></tr><tr><td><code>url</code></td><td>body</td><td>The receiver of a webhook or of Slack. It is never shown again.</td></tr><tr><td><code>secret</code></td><td>body</td><td>The signing secret of a webhook: at least 16 bytes in Base64. It is never shown again.</td></tr><tr><td><code>recipients</code></td><td>body</td><td>The e-mail addresses.</td></tr><tr><td><code>events</code></td><td>body</td><td>Such as `emergency_rollback` or `flag_changed`. Empty = `alerts`, which stands for all but `flag_changed`.</td></tr><tr><td><code>environments</code></td><td>body</td><td>The environments, without the organization. Empty = all.</td></tr><tr><td><code>language</code></td><td>body</td><td>`en` or `es`. Empty = `en`.</td></tr><tr><td><code>disabled</code></td><td>body</td><td>Turn it off.</td></tr><tr><td><code>reason</code></td><td>body</td><td>The reason, for the history.</td></tr><tr><td><code>dry_run</code></td><td>body</td><td>Only check the change.</td></tr><tr><td><code>based_on</code></td><td>body</td><td>The revision that the channel must have; 0 if it must not exist.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/channels/{name}</code></summary><p>Remove a notification channel with its pending messages and its log.</p><table><tr><td><code>reason</code></td><td>query</td><td>The reason, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Only check the change.</td></tr><tr><td><code>based_on</code></td><td>query</td><td>The revision that the channel must have.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/channels/{name}/test</code></summary><p>Send a test message to a notification channel, once.</p></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies</code></summary><p>Organizations with what belongs to them.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Companies after this one, and nothing else. Empty = everything.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Organizations with what belongs to them.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Companies after this one, and nothing else. Empty = everything.</td></tr></table></details>
-        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Create or change a company.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization whose customer it is.</td></tr><tr><td><code>id</code></td><td>body</td><td>1-128 of `a-z A-Z 0-9 . _ -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>plan</code></td><td>body</td><td>The id of its plan; empty when it has none.</td></tr><tr><td><code>region</code></td><td>body</td><td>The region that it is in; empty when unknown.</td></tr><tr><td><code>attributes</code></td><td>body</td><td>Whatever else is known of it, sorted by name.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Return only companies, after this ID. Empty = the first page, with all other lists.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p><table><tr><td><code>companies_after</code></td><td>query</td><td>Return only companies, after this ID. Empty = the first page, with all other lists.</td></tr></table></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Create or change a company.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization whose customer it is.</td></tr><tr><td><code>id</code></td><td>body</td><td>The ID: 1-128 of `a-z A-Z 0-9 . _ -`.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>plan</code></td><td>body</td><td>The id of its plan; empty when it has none.</td></tr><tr><td><code>region</code></td><td>body</td><td>The company&#x27;s region; empty if it is unknown.</td></tr><tr><td><code>attributes</code></td><td>body</td><td>Custom attributes, sorted by name.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the last change. The cluster sets it.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/companies/{id}</code></summary><p>Remove a company.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/environments</code></summary><p>Organizations with what belongs to them.</p></details>
-        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/erasures</code></summary><p>The name of a former member, in all that is recorded.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>name</code></td><td>body, required</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/history</code></summary><p>Rows of history exactly as they are recorded and chained.</p><table><tr><td><code>environment</code></td><td>query</td><td>Empty = all, and what belongs to none.</td></tr><tr><td><code>kind</code></td><td>query</td><td>Empty = all.</td></tr><tr><td><code>subject</code></td><td>query</td><td>The key or id of one thing; empty means all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Rows after this one.</td></tr><tr><td><code>limit</code></td><td>query</td><td>At most so many rows. 0 = the node&#x27;s limit.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only what this actor did: see `RecordedActor.matches`. Empty = all.</td></tr><tr><td><code>since</code></td><td>query</td><td>Inclusive. 0 = from the first on.</td></tr><tr><td><code>until</code></td><td>query</td><td>Exclusive. 0 = to the last.</td></tr><tr><td><code>newest_first</code></td><td>query</td><td>Start with the newest row. To continue, set `before` to the id of the last row of the answer.</td></tr><tr><td><code>before</code></td><td>query</td><td>Rows before this one. 0 = up to the newest.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/history/verification</code></summary><p>Checks the chain in this node&#x27;s own records.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>through</code></td><td>query</td><td>All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/inbox</code></summary><p>The proposals of all environments that the caller can approve, oldest first.</p><table><tr><td><code>after</code></td><td>query</td><td>Proposals newer than this one. 0 = from the oldest on.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of proposals in the response. 0 = as many as fit.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/members</code></summary><p>Organizations with what belongs to them.</p></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Organizations with what belongs to them.</p></details>
-        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Create or change a member.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>organization</code></td><td>body</td><td>Where it belongs.</td></tr><tr><td><code>name</code></td><td>body</td><td>Unique within the organization, 1-128 of `a-z A-Z 0-9 . _ - @`.</td></tr><tr><td><code>role</code></td><td>body, required</td><td>What it may do; not `superAdmin`, nor an SDK&#x27;s.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now.</td></tr><tr><td><code>environment_roles</code></td><td>body</td><td>Environments in which it has another role, sorted.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/environments</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
+        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/erasures</code></summary><p>Erase the name of a former member from all records.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>name</code></td><td>body, required</td><td></td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/history</code></summary><p>List the rows of the audit log, with their hashes.</p><table><tr><td><code>environment</code></td><td>query</td><td>Only this environment, without the organization. Empty = all rows.</td></tr><tr><td><code>kind</code></td><td>query</td><td>Only this kind of object, such as `flag`, `segment` or `token`. Empty = all.</td></tr><tr><td><code>subject</code></td><td>query</td><td>Only the object with this key or ID. Empty = all.</td></tr><tr><td><code>after</code></td><td>query</td><td>Only rows after this ID. 0 = start with the oldest.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of rows, up to 1,000. 0 = 1,000.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>actor</code></td><td>query</td><td>Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all.</td></tr><tr><td><code>since</code></td><td>query</td><td>The earliest time, inclusive. 0 = no limit.</td></tr><tr><td><code>until</code></td><td>query</td><td>The latest time, exclusive. 0 = no limit.</td></tr><tr><td><code>newest_first</code></td><td>query</td><td>Start with the newest row. To continue, set `before` to the id of the last row of the answer.</td></tr><tr><td><code>before</code></td><td>query</td><td>Only rows before this ID. 0 = up to the newest.</td></tr><tr><td><code>search</code></td><td>query</td><td>Only rows whose subject, actor or reason contains this text, ignoring the case of ASCII letters. Empty = all.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/history/verification</code></summary><p>Verify the hash chain of the audit log on the node that answers.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>through</code></td><td>query</td><td>All rows are checked; `rows` and `head` of the answer are as of this revision. 0 = the latest.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/inbox</code></summary><p>List the proposals of all environments that the caller can approve, oldest first.</p><table><tr><td><code>after</code></td><td>query</td><td>Only proposals newer than this ID. 0 = the first page.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The maximum number of proposals in the response. 0 = as many as fit.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/members</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Create or change a member.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The ID of the organization.</td></tr><tr><td><code>name</code></td><td>body</td><td>Unique within the organization, 1-128 of `a-z A-Z 0-9 . _ - @`.</td></tr><tr><td><code>role</code></td><td>body, required</td><td>The role. It cannot be `super_admin` or the role of an SDK.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the last change.</td></tr><tr><td><code>environment_roles</code></td><td>body</td><td>The environments in which the member has another role, sorted.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/members/{name}</code></summary><p>Remove a member and revoke their tokens.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
-        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/members/{name}/invitation</code></summary><p>Creates a one-time link with which a member makes a passkey or a password. It replaces the member&#x27;s earlier link. Using it replaces the member&#x27;s passkeys and password.</p><table><tr><td><code>reason</code></td><td>body</td><td>Why, for the audit log.</td></tr><tr><td><code>dry_run</code></td><td>body</td><td>Only check the request.</td></tr></table></details>
-        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/members/{name}/invitation</code></summary><p>Makes a member&#x27;s unused invitation invalid.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the audit log.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Only check the request.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/overview</code></summary><p>How everything is.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans</code></summary><p>Organizations with what belongs to them.</p></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Organizations with what belongs to them.</p></details>
-        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Create or change a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization that sells it.</td></tr><tr><td><code>id</code></td><td>body</td><td>For example `ENTERPRISE`.</td></tr><tr><td><code>name</code></td><td>body</td><td>For people.</td></tr><tr><td><code>description</code></td><td>body</td><td>For people; may have several lines.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The change that made it what it is now; the state machine sets it.</td></tr></table></details>
+        <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/members/{name}/invitation</code></summary><p>Create a one-time link with which a member sets up a passkey or a password. It replaces the member&#x27;s earlier link. Using it replaces the member&#x27;s passkeys and password.</p><table><tr><td><code>reason</code></td><td>body</td><td>The reason, for the audit log.</td></tr><tr><td><code>dry_run</code></td><td>body</td><td>Only check the request.</td></tr></table></details>
+        <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/members/{name}/invitation</code></summary><p>Withdraw a member&#x27;s unused invitation.</p><table><tr><td><code>reason</code></td><td>query</td><td>The reason, for the audit log.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Only check the request.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/overview</code></summary><p>Get the totals of flags, releases, alerts and nodes, and the uptime.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>from</code></td><td>query</td><td>The start of the period of `uptime`, rounded down to a day in UTC; without it, 30 days ago.</td></tr><tr><td><code>to</code></td><td>query</td><td>The end of that period, rounded up to a day in UTC; without it, now.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
+        <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Create or change a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>organization</code></td><td>body</td><td>The organization that sells it.</td></tr><tr><td><code>id</code></td><td>body</td><td>The ID, such as `ENTERPRISE`.</td></tr><tr><td><code>name</code></td><td>body</td><td>The display name.</td></tr><tr><td><code>description</code></td><td>body</td><td>The description, which can have several lines.</td></tr><tr><td><code>revision</code></td><td>body</td><td>The revision of the last change. The cluster sets it.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/plans/{id}</code></summary><p>Remove a plan.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr></table></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/promotions</code></summary><p>Bring flags from one environment to another, with the segments and prerequisites that they need.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>at</code></td><td>query</td><td>Schedule it, such as `2027-03-01 09:00` in the organization&#x27;s time zone.</td></tr><tr><td><code>digest</code></td><td>query</td><td>The `digest` of a dry run. Other changes than those are refused.</td></tr><tr><td><code>listed</code></td><td>query</td><td>The number of changed objects to list. 0 = 100.</td></tr><tr><td><code>from</code></td><td>body, required</td><td>The source environment, without the organization.</td></tr><tr><td><code>to</code></td><td>body, required</td><td></td></tr><tr><td><code>flags</code></td><td>body, required</td><td></td></tr><tr><td><code>include</code></td><td>body</td><td>Also carry enabled, status, rollout_percentage or overrides.</td></tr><tr><td><code>exclude</code></td><td>body</td><td>Further fields to leave as they are in the target.</td></tr><tr><td><code>replace_segments</code></td><td>body</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td></td></tr><tr><td><code>dry_run</code></td><td>body</td><td></td></tr><tr><td><code>proposal</code></td><td>body</td><td></td></tr><tr><td><code>at</code></td><td>body</td><td></td></tr><tr><td><code>digest</code></td><td>body</td><td></td></tr><tr><td><code>listed</code></td><td>body</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/release-plans</code></summary><p>The built-in release plans, and then the saved ones by name.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/release-plans</code></summary><p>List the built-in release plans, and then the saved ones by name.</p><table><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr></table></details>
         <details><summary><b>PUT</b> <code>/api/v1/organizations/{organization}/release-plans/{name}</code></summary><p>Save a release plan, or replace the one with this name.</p><table><tr><td><code>plan</code></td><td>body, required</td><td></td></tr><tr><td><code>reason</code></td><td>body</td><td>The reason, for the history.</td></tr><tr><td><code>dry_run</code></td><td>body</td><td>Only check the change.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/release-plans/{name}</code></summary><p>Remove a saved release plan. Releases that use it continue.</p><table><tr><td><code>reason</code></td><td>query</td><td>The reason, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Only check the change.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/tokens</code></summary><p>Organizations with what belongs to them.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/tokens</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/organizations/{organization}/tokens</code></summary><p>Create a token. Its secret is in this answer and nowhere else.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body, required</td><td></td></tr><tr><td><code>role</code></td><td>body</td><td></td></tr><tr><td><code>environment</code></td><td>body</td><td>The only one where it is valid. SDKs must have one.</td></tr><tr><td><code>member</code></td><td>body</td><td></td></tr><tr><td><code>expires_at</code></td><td>body</td><td></td></tr><tr><td><code>context_key</code></td><td>body</td><td></td></tr><tr><td><code>scopes</code></td><td>body</td><td>Limits the token to tasks, such as `release`.</td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/tokens/{id}</code></summary><p>Organizations with what belongs to them.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/organizations/{organization}/tokens/{id}</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
         <details><summary><b>DELETE</b> <code>/api/v1/organizations/{organization}/tokens/{id}</code></summary><p>Revoke a token. This cannot be undone.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         <h2>Overview</h2>
-        <details><summary><b>GET</b> <code>/api/v1/overview</code></summary><p>How everything is.</p><table><tr><td><code>organization</code></td><td>query</td><td>Empty = all that the caller may see.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Answer once the node has applied this.</td></tr><tr><td><code>from</code></td><td>query</td><td></td></tr><tr><td><code>to</code></td><td>query</td><td></td></tr></table></details>
-        <details><summary><b>GET</b> <code>/api/v1/overview/organizations</code></summary><p>Lists the organizations, starting with those that need attention most.</p><table><tr><td><code>search</code></td><td>query</td><td>Words that the id, the name or the host must contain.</td></tr><tr><td><code>offset</code></td><td>query</td><td>The number of organizations to skip.</td></tr><tr><td><code>limit</code></td><td>query</td><td>At most 1,000. 0 = 50.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/overview</code></summary><p>Get the totals of flags, releases, alerts and nodes, and the uptime.</p><table><tr><td><code>organization</code></td><td>query</td><td>The ID of the organization. Empty = all that the caller may see.</td></tr><tr><td><code>at_least</code></td><td>query</td><td>Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.</td></tr><tr><td><code>from</code></td><td>query</td><td>The start of the period of `uptime`, rounded down to a day in UTC; without it, 30 days ago.</td></tr><tr><td><code>to</code></td><td>query</td><td>The end of that period, rounded up to a day in UTC; without it, now.</td></tr></table></details>
+        <details><summary><b>GET</b> <code>/api/v1/overview/organizations</code></summary><p>List the organizations, starting with those that need attention most. For operators.</p><table><tr><td><code>search</code></td><td>query</td><td>Words that the id, the name or the host must contain.</td></tr><tr><td><code>offset</code></td><td>query</td><td>The number of organizations to skip.</td></tr><tr><td><code>limit</code></td><td>query</td><td>The size of the page, at most 1,000. 0 = 50.</td></tr></table></details>
         <h2>Tokens</h2>
-        <details><summary><b>GET</b> <code>/api/v1/tokens</code></summary><p>Organizations with what belongs to them.</p></details>
+        <details><summary><b>GET</b> <code>/api/v1/tokens</code></summary><p>List organizations with their environments, plans, companies, members and tokens.</p></details>
         <details><summary><b>POST</b> <code>/api/v1/tokens</code></summary><p>Create a token of a super admin.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr><tr><td><code>id</code></td><td>body, required</td><td></td></tr><tr><td><code>role</code></td><td>body</td><td></td></tr><tr><td><code>environment</code></td><td>body</td><td>The only one where it is valid. SDKs must have one.</td></tr><tr><td><code>member</code></td><td>body</td><td></td></tr><tr><td><code>expires_at</code></td><td>body</td><td></td></tr><tr><td><code>context_key</code></td><td>body</td><td></td></tr><tr><td><code>scopes</code></td><td>body</td><td>Limits the token to tasks, such as `release`.</td></tr></table></details>
         <details><summary><b>DELETE</b> <code>/api/v1/tokens/{id}</code></summary><p>Revoke a token of a super admin.</p><table><tr><td><code>reason</code></td><td>query</td><td>Why, for the history.</td></tr><tr><td><code>dry_run</code></td><td>query</td><td>Say what would change, and change nothing.</td></tr><tr><td><code>proposal</code></td><td>query</td><td>Make the change when others have approved it.</td></tr><tr><td><code>If-Match</code></td><td>header</td><td>The `ETag` or revision that the change is based on.</td></tr></table></details>
         </body></html>

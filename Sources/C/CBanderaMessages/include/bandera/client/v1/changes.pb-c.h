@@ -241,7 +241,7 @@ struct  Bandera__V1__ExportRequest
    */
   protobuf_c_boolean yaml;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -291,11 +291,11 @@ struct  Bandera__V1__CompareRequest
   size_t n_flags;
   ProtobufCBinaryData *flags;
   /*
-   * Objects after this one, such as `flag/new_search`. Empty = from the first on.
+   * Objects after this one, such as `flag/new_search`. Empty = the first page.
    */
   ProtobufCBinaryData after;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
@@ -315,7 +315,7 @@ struct  Bandera__V1__CompareResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -324,7 +324,7 @@ struct  Bandera__V1__CompareResponse
   size_t n_differences;
   Bandera__V1__ObjectChange **differences;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -334,7 +334,7 @@ struct  Bandera__V1__CompareResponse
 
 
 /*
- * Asks for change sets.
+ * Requests change sets.
  */
 struct  Bandera__V1__ChangeSetsRequest
 {
@@ -352,7 +352,7 @@ struct  Bandera__V1__ChangeSetsRequest
    */
   protobuf_c_boolean scheduled;
   /*
-   * Those that were applied, were cancelled or failed too.
+   * Include applied, cancelled and failed sets.
    */
   protobuf_c_boolean include_finished;
   /*
@@ -360,15 +360,15 @@ struct  Bandera__V1__ChangeSetsRequest
    */
   uint64_t id;
   /*
-   * Sets older than this one. 0 = from the newest on.
+   * Only sets older than this ID. 0 = the first page.
    */
   uint64_t after;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * As in `ChangeTerms`.
+   * The number of changed objects that a plan lists with their differences. 0 = 100.
    */
   uint32_t listed;
   /*
@@ -382,13 +382,13 @@ struct  Bandera__V1__ChangeSetsRequest
 
 
 /*
- * A portion of the change sets.
+ * A page of change sets.
  */
 struct  Bandera__V1__ChangeSetsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -397,7 +397,7 @@ struct  Bandera__V1__ChangeSetsResponse
   size_t n_change_sets;
   Bandera__Flags__V1__ChangeSet **change_sets;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
   /*
@@ -416,7 +416,7 @@ struct  Bandera__V1__ChangeSetsResponse
 
 
 /*
- * Asks for the proposals that wait for the caller.
+ * Requests the proposals that wait for the caller.
  */
 struct  Bandera__V1__InboxRequest
 {
@@ -426,11 +426,11 @@ struct  Bandera__V1__InboxRequest
    */
   ProtobufCBinaryData organization;
   /*
-   * Proposals newer than this one. 0 = from the oldest on.
+   * Only proposals newer than this ID. 0 = the first page.
    */
   uint64_t after;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
@@ -444,13 +444,13 @@ struct  Bandera__V1__InboxRequest
 
 
 /*
- * A portion of the proposals that wait for the caller.
+ * A page of the proposals that wait for the caller.
  */
 struct  Bandera__V1__InboxResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -459,7 +459,7 @@ struct  Bandera__V1__InboxResponse
   size_t n_proposals;
   Bandera__Flags__V1__Proposal **proposals;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -660,6 +660,10 @@ struct  Bandera__V1__ChangeResponse
   ProtobufCBinaryData subject;
   Bandera__V1__ChangeResponse__ScheduledCase scheduled_case;
   union {
+    /*
+     * The time for which it is scheduled.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t at_ms;
   };
 };

@@ -32,7 +32,7 @@ typedef struct Bandera__V1__TestChannelRequest Bandera__V1__TestChannelRequest;
 /* --- messages --- */
 
 /*
- * Asks for the channels of an organization.
+ * Requests the channels of an organization.
  */
 struct  Bandera__V1__ChannelsRequest
 {
@@ -42,7 +42,7 @@ struct  Bandera__V1__ChannelsRequest
    */
   ProtobufCBinaryData organization;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -58,7 +58,7 @@ struct  Bandera__V1__ChannelsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -188,7 +188,7 @@ struct  Bandera__V1__PutChannelRequest
    */
   protobuf_c_boolean disabled;
   /*
-   * Why, for the history.
+   * The reason, for the history.
    */
   ProtobufCBinaryData reason;
   /*
@@ -197,6 +197,9 @@ struct  Bandera__V1__PutChannelRequest
   protobuf_c_boolean dry_run;
   Bandera__V1__PutChannelRequest__BasisCase basis_case;
   union {
+    /*
+     * The revision that the channel must have; 0 if it must not exist.
+     */
     uint64_t based_on;
   };
 };
@@ -226,7 +229,7 @@ struct  Bandera__V1__RemoveChannelRequest
    */
   ProtobufCBinaryData name;
   /*
-   * Why, for the history.
+   * The reason, for the history.
    */
   ProtobufCBinaryData reason;
   /*
@@ -235,6 +238,9 @@ struct  Bandera__V1__RemoveChannelRequest
   protobuf_c_boolean dry_run;
   Bandera__V1__RemoveChannelRequest__BasisCase basis_case;
   union {
+    /*
+     * The revision that the channel must have.
+     */
     uint64_t based_on;
   };
 };
@@ -244,7 +250,7 @@ struct  Bandera__V1__RemoveChannelRequest
 
 
 /*
- * Asks for a test message to a channel of an organization.
+ * Requests a test message to a channel of an organization.
  */
 struct  Bandera__V1__TestChannelRequest
 {

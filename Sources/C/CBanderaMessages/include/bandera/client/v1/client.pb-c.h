@@ -180,15 +180,27 @@ typedef struct Bandera__V1__OverviewResponse Bandera__V1__OverviewResponse;
 
 /* --- enums --- */
 
+/*
+ * An action on a running or paused release.
+ */
 typedef enum _Bandera__V1__ReleaseAction {
   BANDERA__V1__RELEASE_ACTION__RELEASE_ACTION_UNSPECIFIED = 0,
+  /*
+   * Approves the current step.
+   */
   BANDERA__V1__RELEASE_ACTION__RELEASE_ACTION_APPROVE = 1,
   BANDERA__V1__RELEASE_ACTION__RELEASE_ACTION_PAUSE = 2,
   BANDERA__V1__RELEASE_ACTION__RELEASE_ACTION_RESUME = 3,
+  /*
+   * Ends the current step early.
+   */
   BANDERA__V1__RELEASE_ACTION__RELEASE_ACTION_SKIP = 4,
   BANDERA__V1__RELEASE_ACTION__RELEASE_ACTION_ABORT = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__RELEASE_ACTION)
 } Bandera__V1__ReleaseAction;
+/*
+ * The start or the end of a flag's schedule.
+ */
 typedef enum _Bandera__V1__ScheduleEdge {
   BANDERA__V1__SCHEDULE_EDGE__SCHEDULE_EDGE_UNSPECIFIED = 0,
   BANDERA__V1__SCHEDULE_EDGE__SCHEDULE_EDGE_START = 1,
@@ -237,17 +249,26 @@ typedef enum _Bandera__V1__FlagState {
   BANDERA__V1__FLAG_STATE__FLAG_STATE_ARCHIVED = 8
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__FLAG_STATE)
 } Bandera__V1__FlagState;
+/*
+ * The role of a node in Raft.
+ */
 typedef enum _Bandera__V1__NodeRole {
   /*
-   * The node that answers does not know.
+   * Unknown to the node that answers.
    */
   BANDERA__V1__NODE_ROLE__NODE_ROLE_UNSPECIFIED = 0,
   BANDERA__V1__NODE_ROLE__NODE_ROLE_FOLLOWER = 1,
   BANDERA__V1__NODE_ROLE__NODE_ROLE_CANDIDATE = 2,
   BANDERA__V1__NODE_ROLE__NODE_ROLE_LEADER = 3,
+  /*
+   * A replica that does not vote.
+   */
   BANDERA__V1__NODE_ROLE__NODE_ROLE_LEARNER = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__NODE_ROLE)
 } Bandera__V1__NodeRole;
+/*
+ * The health of a node.
+ */
 typedef enum _Bandera__V1__NodeHealth {
   BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNSPECIFIED = 0,
   BANDERA__V1__NODE_HEALTH__NODE_HEALTH_HEALTHY = 1,
@@ -258,18 +279,24 @@ typedef enum _Bandera__V1__NodeHealth {
   BANDERA__V1__NODE_HEALTH__NODE_HEALTH_UNREACHABLE = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__NODE_HEALTH)
 } Bandera__V1__NodeHealth;
+/*
+ * The cause of a node's lagging.
+ */
 typedef enum _Bandera__V1__NodeCondition {
   BANDERA__V1__NODE_CONDITION__NODE_CONDITION_UNSPECIFIED = 0,
   /*
-   * Its disk is full: it acknowledges nothing.
+   * Its disk is full, so it cannot store writes.
    */
   BANDERA__V1__NODE_CONDITION__NODE_CONDITION_DISK_FULL = 1,
   /*
-   * It hears no leader.
+   * It has no contact with a leader.
    */
   BANDERA__V1__NODE_CONDITION__NODE_CONDITION_NO_LEADER = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__NODE_CONDITION)
 } Bandera__V1__NodeCondition;
+/*
+ * A state of a release to wait for.
+ */
 typedef enum _Bandera__V1__ReleaseGoal {
   BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_UNSPECIFIED = 0,
   BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_COMPLETED = 1,
@@ -277,16 +304,28 @@ typedef enum _Bandera__V1__ReleaseGoal {
   BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_PAUSED = 3,
   BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_ABORTED = 4,
   BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_ROLLED_BACK = 5,
+  /*
+   * Completed, aborted or rolled back.
+   */
   BANDERA__V1__RELEASE_GOAL__RELEASE_GOAL_FINISHED = 6
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__RELEASE_GOAL)
 } Bandera__V1__ReleaseGoal;
+/*
+ * The result of waiting for a release.
+ */
 typedef enum _Bandera__V1__WaitOutcome {
   BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_UNSPECIFIED = 0,
   BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_REACHED = 1,
+  /*
+   * The release can no longer reach the state.
+   */
   BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_UNREACHABLE = 2,
   BANDERA__V1__WAIT_OUTCOME__WAIT_OUTCOME_TIMED_OUT = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__WAIT_OUTCOME)
 } Bandera__V1__WaitOutcome;
+/*
+ * The length of the periods in which usage is summed.
+ */
 typedef enum _Bandera__V1__UsageResolution {
   BANDERA__V1__USAGE_RESOLUTION__USAGE_RESOLUTION_UNSPECIFIED = 0,
   BANDERA__V1__USAGE_RESOLUTION__USAGE_RESOLUTION_MINUTE = 1,
@@ -343,44 +382,45 @@ typedef enum {
 } Bandera__V1__WriteRequest__BasisCase;
 
 /*
- * One mutation. `session` and `sequence` make it safe to repeat: a session's sequence number is
- * applied once, and repeating it gives the first answer again.
+ * One change, with its options. To retry safely, set `session` and `sequence`: the cluster applies each pair once, and
+ * a repeated request gets the first response again.
  */
 struct  Bandera__V1__WriteRequest
 {
   ProtobufCMessage base;
   /*
-   * What OpenSession answered. 0 = no session: repeating may apply it twice.
+   * The `revision` of the response to `open_session`. 0 = no session, so a retry can apply the change twice. A session
+   * expires after an hour without writes.
    */
   uint64_t session;
   /*
-   * Counts the session's writes from 1.
+   * The number of this write in its session, from 1. Send one write of a session at a time.
    */
   uint64_t sequence;
   /*
-   * Why, for the history.
+   * The reason, for the history.
    */
   ProtobufCBinaryData reason;
   /*
-   * Judge it, and say what it would change, but change nothing.
+   * Only validate the change, and return what it would change.
    */
   protobuf_c_boolean dry_run;
   /*
-   * Make it when others have approved it.
+   * Propose the change. It takes effect when others have approved it.
    */
   protobuf_c_boolean proposal;
   /*
-   * A new flag is client-side if its definition says so, although the environment hides new flags.
+   * Use `server_only` of a new flag as it is sent, even if the environment has `hide_new_flags`.
    */
   protobuf_c_boolean chooses_client_side;
   /*
-   * The author wrote a variation as a float, such as `2.0`, which a `Value` does not tell from `2`.
+   * Whether the author wrote a variation as a float, such as `2.0`. A `Value` does not distinguish it from `2`.
    */
   protobuf_c_boolean writes_floats;
   Bandera__V1__WriteRequest__CommandCase command_case;
   union {
     /*
-     * Open a session for writes. Its ID is the revision of the answer (Raft dissertation, section 6.3).
+     * Open a session for safe retries. Its ID is the `revision` of the response.
      */
     Bandera__V1__OpenSession *open_session;
     /*
@@ -420,7 +460,7 @@ struct  Bandera__V1__WriteRequest
      */
     Bandera__V1__RemoveMember *remove_member;
     /*
-     * Create a token.
+     * Create a token. The client generates the secret, and sends only its hash.
      */
     Bandera__Flags__V1__AccessToken *create_token;
     /*
@@ -448,7 +488,7 @@ struct  Bandera__V1__WriteRequest
      */
     Bandera__V1__RemoveSegment *remove_segment;
     /*
-     * Switch a flag off at once, whatever it is doing.
+     * Turn a flag off immediately, and raise an alert.
      */
     Bandera__Flags__V1__FlagId *emergency_rollback;
     /*
@@ -464,15 +504,15 @@ struct  Bandera__V1__WriteRequest
      */
     Bandera__V1__AcknowledgeAlert *acknowledge_alert;
     /*
-     * Written by the leader: a flag's start or end has passed.
+     * Only for nodes: record that the start or end of a flag has passed.
      */
     Bandera__V1__RecordSchedule *record_schedule;
     /*
-     * Written by the leader: the step of a release is complete.
+     * Only for nodes: complete the step of a release.
      */
     Bandera__V1__AdvanceRelease *advance_release;
     /*
-     * Written by a node: the usage that it counted.
+     * Only for nodes: record the usage that a node counted.
      */
     Bandera__Flags__V1__UsageBatch *record_usage;
     /*
@@ -484,31 +524,43 @@ struct  Bandera__V1__WriteRequest
      */
     Bandera__V1__RemovePlan *remove_plan;
     /*
-     * Written by nodes only.
+     * Only for nodes: raise the format level of the cluster.
      */
     Bandera__V1__RaiseFormat *raise_format;
     /*
-     * Puts the replicated time right after a wrong clock moved it ahead.
+     * For operators: correct the replicated time after a wrong clock moved it ahead.
      */
     Bandera__V1__CorrectTime *correct_time;
     /*
-     * These three are written by nodes only.
+     * Only for nodes: announce the notification channels of a node.
      */
     Bandera__Flags__V1__NotificationSender *notification_sender;
+    /*
+     * Only for nodes: record the deliveries of a notification channel.
+     */
     Bandera__Flags__V1__NotificationProgress *notification_progress;
+    /*
+     * Only for nodes: open or resolve an incident.
+     */
     Bandera__Flags__V1__NodeIncident *incident;
     /*
-     * Any other change in an organization.
+     * Make another change in an organization, such as deleting a flag or starting an experiment.
      */
     Bandera__V1__TenancyCommand *tenancy;
+    /*
+     * For operators: revoke certificates.
+     */
     Bandera__V1__RevokeCertificates *revoke_certificates;
     /*
-     * Written by nodes only.
+     * Only for nodes: start or end a session of the panel.
      */
     Bandera__V1__SignInChange *sign_in;
   };
   Bandera__V1__WriteRequest__BasisCase basis_case;
   union {
+    /*
+     * The revision of the object that you read. The write fails if the object has changed since. Absent = no check.
+     */
     uint64_t based_on;
   };
 };
@@ -542,7 +594,7 @@ typedef enum {
 } Bandera__V1__TenancyCommand__KindCase;
 
 /*
- * What release 591e845 could not change in an organization.
+ * Further changes in an organization. Exactly one must be set.
  */
 struct  Bandera__V1__TenancyCommand
 {
@@ -550,20 +602,23 @@ struct  Bandera__V1__TenancyCommand
   Bandera__V1__TenancyCommand__KindCase kind_case;
   union {
     /*
-     * An archived flag, for good. Its history stays, and its key can be used again.
+     * Delete an archived flag permanently. Its history stays, and its key can be used again.
      */
     Bandera__Flags__V1__FlagId *delete_flag;
     /*
-     * An environment with everything in it. Its history stays.
+     * Remove an environment with everything in it. Its history stays.
      */
     Bandera__V1__RemoveEnvironment *remove_environment;
     /*
-     * An organization with everything that it has, its history too.
+     * Remove an organization with everything in it, including its history. For operators.
      */
     Bandera__V1__RemoveOrganization *remove_organization;
+    /*
+     * Approve or reject a proposal.
+     */
     Bandera__V1__DecideProposal *decide_proposal;
     /*
-     * The name of a former member, in all that is recorded.
+     * Erase the name of a former member from all records.
      */
     Bandera__V1__ErasePerson *erase_person;
     /*
@@ -574,7 +629,13 @@ struct  Bandera__V1__TenancyCommand
      * Remove the code references of a repository.
      */
     Bandera__V1__RemoveCodeScan *remove_code_scan;
+    /*
+     * Delete the oldest rows of history. For operators.
+     */
     Bandera__V1__PruneHistory *prune_history;
+    /*
+     * Delete the oldest rows of usage. For operators.
+     */
     Bandera__V1__PruneUsage *prune_usage;
     /*
      * Start an experiment with the variations of a flag.
@@ -585,19 +646,19 @@ struct  Bandera__V1__TenancyCommand
      */
     Bandera__V1__StopExperiment *stop_experiment;
     /*
-     * Written by the leader: a decision or a result of an experiment.
+     * Only for nodes: record a decision or a result of an experiment.
      */
     Bandera__Flags__V1__SteeringCommand *steer;
     /*
-     * Written by a node for its caller: parts of a change set that is too large for one entry.
+     * Only for nodes: store parts of a change set that is too large for one log entry.
      */
     Bandera__V1__ChangeSetPortion *stage_changes;
     /*
-     * Written by a node for its caller: apply, propose or schedule a change set.
+     * Only for nodes: apply, propose or schedule a change set. Clients call `Changes.Change`.
      */
     Bandera__V1__ChangeSubmission *submit_changes;
     /*
-     * Written by the leader: the time of a change set has come.
+     * Only for nodes: run a scheduled change set.
      */
     Bandera__V1__ChangeSetId *run_change_set;
     /*
@@ -613,7 +674,7 @@ struct  Bandera__V1__TenancyCommand
      */
     Bandera__V1__CommentOnProposal *comment_on_proposal;
     /*
-     * Written by a node, for its caller or for itself, after it has checked the resources.
+     * Only for nodes: change resources that a node has validated.
      */
     Bandera__Flags__V1__ResourceChange *change_resources;
   };
@@ -624,7 +685,7 @@ struct  Bandera__V1__TenancyCommand
 
 
 /*
- * One change of a change set.
+ * One change of a change set. Only for nodes.
  */
 struct  Bandera__V1__ChangePart
 {
@@ -640,7 +701,7 @@ struct  Bandera__V1__ChangePart
 
 
 /*
- * Consecutive parts of a change set.
+ * Consecutive parts of a change set. Only for nodes.
  */
 struct  Bandera__V1__ChangeSetPortion
 {
@@ -679,7 +740,7 @@ typedef enum {
 } Bandera__V1__ChangeSubmission__ScheduledCase;
 
 /*
- * The last entry of a change set. Its reason, and whether it is a proposal, are those of the write.
+ * The last log entry of a change set. Only for nodes. Its reason, and whether it is a proposal, are those of the write.
  */
 struct  Bandera__V1__ChangeSubmission
 {
@@ -706,6 +767,10 @@ struct  Bandera__V1__ChangeSubmission
   uint64_t undoes;
   Bandera__V1__ChangeSubmission__ScheduledCase scheduled_case;
   union {
+    /*
+     * The time at which it runs; absent for at once.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t at_ms;
   };
 };
@@ -714,6 +779,9 @@ struct  Bandera__V1__ChangeSubmission
     , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__NOT_SET, {0} }
 
 
+/*
+ * Identifies a change set.
+ */
 struct  Bandera__V1__ChangeSetId
 {
   ProtobufCMessage base;
@@ -725,6 +793,9 @@ struct  Bandera__V1__ChangeSetId
     , {0,NULL}, 0 }
 
 
+/*
+ * Removes and sets several overrides of a flag.
+ */
 struct  Bandera__V1__ChangeOverrides
 {
   ProtobufCMessage base;
@@ -745,10 +816,16 @@ struct  Bandera__V1__ChangeOverrides
     , NULL, 0,NULL, 0,NULL }
 
 
+/*
+ * Adds a comment to a proposal.
+ */
 struct  Bandera__V1__CommentOnProposal
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * The ID of the proposal.
+   */
   uint64_t id;
   /*
    * The text of the comment.
@@ -760,6 +837,9 @@ struct  Bandera__V1__CommentOnProposal
     , NULL, 0, {0,NULL} }
 
 
+/*
+ * Starts an experiment with the variations of a flag.
+ */
 struct  Bandera__V1__StartExperiment
 {
   ProtobufCMessage base;
@@ -771,6 +851,9 @@ struct  Bandera__V1__StartExperiment
     , NULL, NULL }
 
 
+/*
+ * Stops the experiment of a flag.
+ */
 struct  Bandera__V1__StopExperiment
 {
   ProtobufCMessage base;
@@ -785,6 +868,9 @@ struct  Bandera__V1__StopExperiment
     , NULL, {0,NULL} }
 
 
+/*
+ * Removes an environment with everything in it.
+ */
 struct  Bandera__V1__RemoveEnvironment
 {
   ProtobufCMessage base;
@@ -795,6 +881,9 @@ struct  Bandera__V1__RemoveEnvironment
     , NULL }
 
 
+/*
+ * Removes an organization with everything in it.
+ */
 struct  Bandera__V1__RemoveOrganization
 {
   ProtobufCMessage base;
@@ -805,6 +894,9 @@ struct  Bandera__V1__RemoveOrganization
     , {0,NULL} }
 
 
+/*
+ * Erases the name of a former member from all records.
+ */
 struct  Bandera__V1__ErasePerson
 {
   ProtobufCMessage base;
@@ -823,11 +915,11 @@ struct  Bandera__V1__PruneHistory
 {
   ProtobufCMessage base;
   /*
-   * Empty = the platform's own rows.
+   * The ID of the organization. Empty = the platform's own rows.
    */
   ProtobufCBinaryData organization;
   /*
-   * Rows of later revisions stay.
+   * The last revision whose rows can be deleted.
    */
   uint64_t through;
 };
@@ -845,6 +937,7 @@ struct  Bandera__V1__PruneUsage
   ProtobufCBinaryData organization;
   /*
    * The day (UTC) of this time and later days stay.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t before_ms;
   /*
@@ -858,21 +951,22 @@ struct  Bandera__V1__PruneUsage
 
 
 /*
- * Counts the rows that are older than a time.
+ * Requests the number of rows that are older than a time.
  */
 struct  Bandera__V1__OldRowsRequest
 {
   ProtobufCMessage base;
   /*
-   * Empty = the platform's own rows.
+   * The ID of the organization. Empty = the platform's own rows.
    */
   ProtobufCBinaryData organization;
   /*
-   * Exclusive.
+   * The time before which rows count, exclusive.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t before_ms;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -882,7 +976,7 @@ struct  Bandera__V1__OldRowsRequest
 
 
 /*
- * What pruning would delete.
+ * The rows that pruning would delete.
  */
 struct  Bandera__V1__OldRowsResponse
 {
@@ -906,7 +1000,7 @@ struct  Bandera__V1__OldRowsResponse
 
 
 /*
- * Reads the rows that the next `PruneUsage` deletes.
+ * Requests the rows that the next `PruneUsage` deletes.
  */
 struct  Bandera__V1__OldUsageRequest
 {
@@ -917,10 +1011,11 @@ struct  Bandera__V1__OldUsageRequest
   ProtobufCBinaryData organization;
   /*
    * As in `PruneUsage`.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t before_ms;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -946,7 +1041,7 @@ struct  Bandera__V1__OldUsageResponse
 
 
 /*
- * Asks a node for its own disk use.
+ * Requests the disk use of the node that answers.
  */
 struct  Bandera__V1__DiskUseRequest
 {
@@ -981,13 +1076,19 @@ struct  Bandera__V1__DiskUseResponse
     , 0, 0, 0 }
 
 
+/*
+ * Approves or rejects a proposal.
+ */
 struct  Bandera__V1__DecideProposal
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * The ID of the proposal.
+   */
   uint64_t id;
   /*
-   * Whether it is approved or rejected.
+   * True approves the proposal, and false rejects it.
    */
   protobuf_c_boolean approve;
 };
@@ -996,6 +1097,9 @@ struct  Bandera__V1__DecideProposal
     , NULL, 0, 0 }
 
 
+/*
+ * Opens a session, which makes retries of writes safe. See `WriteRequest`.
+ */
 struct  Bandera__V1__OpenSession
 {
   ProtobufCMessage base;
@@ -1006,14 +1110,14 @@ struct  Bandera__V1__OpenSession
 
 
 /*
- * From here on all nodes write and judge by this format level: every member's build knows it.
+ * Raises the format level, once every node supports it. Only for nodes.
  */
 struct  Bandera__V1__RaiseFormat
 {
   ProtobufCMessage base;
   uint32_t level;
   /*
-   * The leader's process: the first epoch of the log begins here.
+   * Identifies the leader's process. The first epoch of the log begins here.
    */
   uint64_t epoch;
 };
@@ -1023,7 +1127,7 @@ struct  Bandera__V1__RaiseFormat
 
 
 /*
- * The replicated time becomes that of the command.
+ * Sets the replicated time to the time of this command.
  */
 struct  Bandera__V1__CorrectTime
 {
@@ -1035,25 +1139,26 @@ struct  Bandera__V1__CorrectTime
 
 
 /*
- * The cluster no longer accepts one certificate, or those of a holder that were issued until now.
+ * Revokes one certificate, or all that were issued to a holder until now.
  */
 struct  Bandera__V1__RevokeCertificates
 {
   ProtobufCMessage base;
   /*
-   * In hexadecimal. Empty = those of the holder.
+   * The serial number, in hexadecimal. Empty = all certificates of `holder`.
    */
   ProtobufCBinaryData serial;
   /*
-   * As in the history, such as `operator/ana`.
+   * The holder, such as `operator/ana`.
    */
   ProtobufCBinaryData holder;
   /*
-   * When the last of them expires. 0 = not known; the node writes what its authorities allow.
+   * The time at which the last of them expires. 0 = unknown; the node uses the latest time that its authorities allow.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t expires_at_ms;
   /*
-   * The certificate of the caller may be among them.
+   * Allow revoking the caller's own certificate.
    */
   protobuf_c_boolean own;
 };
@@ -1063,7 +1168,7 @@ struct  Bandera__V1__RevokeCertificates
 
 
 /*
- * Ends one sign-in of the panel and begins another, atomically.
+ * Ends one sign-in of the panel and begins another, atomically. Only for nodes.
  */
 struct  Bandera__V1__SignInChange
 {
@@ -1080,18 +1185,18 @@ struct  Bandera__V1__SignInChange
 
 
 /*
- * A session of the panel, or a one-time link that opens one.
+ * A session of the panel, or a one-time link that opens one. Only for nodes.
  */
 struct  Bandera__V1__SignIn
 {
   ProtobufCMessage base;
   /*
-   * Of the secret in the cookie or link.
+   * The hash of the secret in the cookie or link.
    */
   ProtobufCBinaryData sha256;
   ProtobufCBinaryData organization;
   /*
-   * As in the history.
+   * The actor, as the history names it.
    */
   ProtobufCBinaryData actor;
   /*
@@ -1100,7 +1205,13 @@ struct  Bandera__V1__SignIn
   ProtobufCBinaryData token_hash;
   Bandera__V1__SignInCertificate *certificate;
   protobuf_c_boolean link;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t authenticated_at_ms;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t expires_at_ms;
 };
 #define BANDERA__V1__SIGN_IN__INIT \
@@ -1108,11 +1219,20 @@ struct  Bandera__V1__SignIn
     , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, 0, 0 }
 
 
+/*
+ * The client certificate that a sign-in was made with. Only for nodes.
+ */
 struct  Bandera__V1__SignInCertificate
 {
   ProtobufCMessage base;
   ProtobufCBinaryData serial;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t issued_at_ms;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t expires_at_ms;
 };
 #define BANDERA__V1__SIGN_IN_CERTIFICATE__INIT \
@@ -1120,6 +1240,9 @@ struct  Bandera__V1__SignInCertificate
     , {0,NULL}, 0, 0 }
 
 
+/*
+ * Creates a flag.
+ */
 struct  Bandera__V1__CreateFlag
 {
   ProtobufCMessage base;
@@ -1131,6 +1254,9 @@ struct  Bandera__V1__CreateFlag
     , NULL, NULL }
 
 
+/*
+ * Changes some fields of a flag.
+ */
 struct  Bandera__V1__UpdateFlag
 {
   ProtobufCMessage base;
@@ -1143,6 +1269,9 @@ struct  Bandera__V1__UpdateFlag
     , NULL, {0,NULL}, NULL }
 
 
+/*
+ * Archives a flag.
+ */
 struct  Bandera__V1__ArchiveFlag
 {
   ProtobufCMessage base;
@@ -1154,6 +1283,9 @@ struct  Bandera__V1__ArchiveFlag
     , NULL, {0,NULL} }
 
 
+/*
+ * Removes a member and revokes their tokens.
+ */
 struct  Bandera__V1__RemoveMember
 {
   ProtobufCMessage base;
@@ -1165,6 +1297,9 @@ struct  Bandera__V1__RemoveMember
     , {0,NULL}, {0,NULL} }
 
 
+/*
+ * Removes a company.
+ */
 struct  Bandera__V1__RemoveCompany
 {
   ProtobufCMessage base;
@@ -1176,6 +1311,9 @@ struct  Bandera__V1__RemoveCompany
     , {0,NULL}, {0,NULL} }
 
 
+/*
+ * Removes a plan.
+ */
 struct  Bandera__V1__RemovePlan
 {
   ProtobufCMessage base;
@@ -1187,10 +1325,16 @@ struct  Bandera__V1__RemovePlan
     , {0,NULL}, {0,NULL} }
 
 
+/*
+ * Revokes a token.
+ */
 struct  Bandera__V1__RevokeToken
 {
   ProtobufCMessage base;
   ProtobufCBinaryData organization;
+  /*
+   * The ID of the token, not its secret.
+   */
   ProtobufCBinaryData id;
 };
 #define BANDERA__V1__REVOKE_TOKEN__INIT \
@@ -1199,16 +1343,19 @@ struct  Bandera__V1__RevokeToken
 
 
 /*
- * Makes a flag what it was.
+ * Restores a flag to an earlier revision.
  */
 struct  Bandera__V1__RestoreFlag
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__EnvironmentId *environment;
   ProtobufCBinaryData key;
+  /*
+   * The definition at that revision. The node replaces it with the one from its history.
+   */
   Bandera__Flags__V1__FlagDefinition *definition;
   /*
-   * The revision at which it was that.
+   * The revision to restore.
    */
   uint64_t from;
 };
@@ -1217,6 +1364,9 @@ struct  Bandera__V1__RestoreFlag
     , NULL, {0,NULL}, NULL, 0 }
 
 
+/*
+ * Sets an override, and replaces the one with the same level and subject.
+ */
 struct  Bandera__V1__SetOverride
 {
   ProtobufCMessage base;
@@ -1228,11 +1378,17 @@ struct  Bandera__V1__SetOverride
     , NULL, NULL }
 
 
+/*
+ * Removes the override with a level and subject.
+ */
 struct  Bandera__V1__RemoveOverride
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__FlagId *flag;
   Bandera__Flags__V1__OverrideLevel level;
+  /*
+   * The ID of the plan or company, or the user's targeting key.
+   */
   ProtobufCBinaryData subject;
 };
 #define BANDERA__V1__REMOVE_OVERRIDE__INIT \
@@ -1240,6 +1396,9 @@ struct  Bandera__V1__RemoveOverride
     , NULL, BANDERA__FLAGS__V1__OVERRIDE_LEVEL__OVERRIDE_LEVEL_UNSPECIFIED, {0,NULL} }
 
 
+/*
+ * Creates or replaces a segment.
+ */
 struct  Bandera__V1__PutSegment
 {
   ProtobufCMessage base;
@@ -1251,6 +1410,9 @@ struct  Bandera__V1__PutSegment
     , NULL, NULL }
 
 
+/*
+ * Removes a segment.
+ */
 struct  Bandera__V1__RemoveSegment
 {
   ProtobufCMessage base;
@@ -1262,6 +1424,9 @@ struct  Bandera__V1__RemoveSegment
     , NULL, {0,NULL} }
 
 
+/*
+ * Starts a gradual release of a flag.
+ */
 struct  Bandera__V1__StartRelease
 {
   ProtobufCMessage base;
@@ -1273,13 +1438,16 @@ struct  Bandera__V1__StartRelease
     , NULL, NULL }
 
 
+/*
+ * Approves, pauses, resumes, skips or aborts the step of a release.
+ */
 struct  Bandera__V1__ControlRelease
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__FlagId *flag;
   Bandera__V1__ReleaseAction action;
   /*
-   * The step that was seen, as `step` of the release says it: from 0.
+   * The `step` of the release that you read, from 0.
    */
   uint32_t step;
 };
@@ -1288,10 +1456,16 @@ struct  Bandera__V1__ControlRelease
     , NULL, BANDERA__V1__RELEASE_ACTION__RELEASE_ACTION_UNSPECIFIED, 0 }
 
 
+/*
+ * Acknowledges an alert.
+ */
 struct  Bandera__V1__AcknowledgeAlert
 {
   ProtobufCMessage base;
   ProtobufCBinaryData organization;
+  /*
+   * The ID of the alert.
+   */
   uint64_t id;
 };
 #define BANDERA__V1__ACKNOWLEDGE_ALERT__INIT \
@@ -1300,13 +1474,16 @@ struct  Bandera__V1__AcknowledgeAlert
 
 
 /*
- * A flag's start or end has passed.
+ * Records that the start or end of a flag has passed. Only for nodes.
  */
 struct  Bandera__V1__RecordSchedule
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__FlagId *flag;
   Bandera__V1__ScheduleEdge edge;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t date_ms;
 };
 #define BANDERA__V1__RECORD_SCHEDULE__INIT \
@@ -1315,7 +1492,7 @@ struct  Bandera__V1__RecordSchedule
 
 
 /*
- * A release's step is over.
+ * Completes the step of a release. Only for nodes.
  */
 struct  Bandera__V1__AdvanceRelease
 {
@@ -1330,22 +1507,23 @@ struct  Bandera__V1__AdvanceRelease
 
 
 /*
- * A write that a majority has on disk.
+ * The result of a write. Unless it was a dry run, a majority of the nodes has it on disk.
  */
 struct  Bandera__V1__WriteResponse
 {
   ProtobufCMessage base;
   /*
-   * Of the change; for OpenSession also the session's id. Of a dry run: at which it was judged.
+   * The revision of the change. Send it as `at_least` to read your own write from any node. For `open_session`, it is
+   * the ID of the session; for a dry run, the revision at which the change was validated.
    */
   uint64_t revision;
   /*
-   * Of a dry run.
+   * The objects that a dry run would change.
    */
   size_t n_previews;
   Bandera__V1__WritePreview **previews;
   /*
-   * Names in the change that reach nobody, such as that of an unknown plan.
+   * Probable mistakes in the change, such as the name of an unknown plan.
    */
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
@@ -1389,25 +1567,25 @@ struct  Bandera__V1__UserEffect
 
 
 /*
- * One thing that a write would change.
+ * One object that a write would change.
  */
 struct  Bandera__V1__WritePreview
 {
   ProtobufCMessage base;
   /*
-   * `flag` or an `ObjectHistoryRow.Kind`.
+   * The kind of object, such as `flag`, `segment` or `company`.
    */
   ProtobufCBinaryData kind;
   /*
-   * Its key or id.
+   * The key or ID of the object.
    */
   ProtobufCBinaryData subject;
   /*
-   * Its document as it is. Absent = there is none.
+   * The object before the change, as in the JSON API. Absent = it is new.
    */
   Bandera__Flags__V1__Value *before;
   /*
-   * Its document as it would be. Absent = it would be gone.
+   * The object after the change, as in the JSON API. Absent = it would be removed.
    */
   Bandera__Flags__V1__Value *after;
 };
@@ -1417,29 +1595,29 @@ struct  Bandera__V1__WritePreview
 
 
 /*
- * Asks for one flag.
+ * Requests one flag.
  */
 struct  Bandera__V1__GetFlagRequest
 {
   ProtobufCMessage base;
   /*
-   * Where the flag lives.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Which flag.
+   * The key of the flag.
    */
   ProtobufCBinaryData key;
   /*
-   * Wait until the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * As of a moment after the call began, whichever node answers.
+   * Include every write that completed before this call. This needs contact with the leader.
    */
   protobuf_c_boolean linearizable;
   /*
-   * As it was at this revision. 0 = now.
+   * Get the flag as it was at this revision. 0 = now.
    */
   uint64_t as_of;
 };
@@ -1455,11 +1633,11 @@ struct  Bandera__V1__GetFlagResponse
 {
   ProtobufCMessage base;
   /*
-   * As it is at `revision`.
+   * The flag.
    */
   Bandera__Flags__V1__Flag *flag;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
 };
@@ -1469,13 +1647,13 @@ struct  Bandera__V1__GetFlagResponse
 
 
 /*
- * Asks for all flags of an environment.
+ * Requests all flags of an environment.
  */
 struct  Bandera__V1__ListFlagsRequest
 {
   ProtobufCMessage base;
   /*
-   * Where the flags live.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
@@ -1483,15 +1661,15 @@ struct  Bandera__V1__ListFlagsRequest
    */
   protobuf_c_boolean include_archived;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * As of a moment after the call began, whichever node answers.
+   * Include every write that completed before this call. This needs contact with the leader.
    */
   protobuf_c_boolean linearizable;
   /*
-   * Flags after this one. Empty = from the first on.
+   * Only flags after this key. Empty = the first page.
    */
   ProtobufCBinaryData after;
   /*
@@ -1530,13 +1708,13 @@ struct  Bandera__V1__ListFlagsRequest
 
 
 /*
- * The flags of an environment, sorted by key, as many as one answer holds.
+ * A page of the flags of an environment, sorted by key.
  */
 struct  Bandera__V1__ListFlagsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -1545,7 +1723,7 @@ struct  Bandera__V1__ListFlagsResponse
   size_t n_flags;
   Bandera__Flags__V1__Flag **flags;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -1555,33 +1733,33 @@ struct  Bandera__V1__ListFlagsResponse
 
 
 /*
- * Asks what was done to a flag.
+ * Requests the changes of a flag.
  */
 struct  Bandera__V1__HistoryRequest
 {
   ProtobufCMessage base;
   /*
-   * Where the flag lives.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Which flag.
+   * The key of the flag.
    */
   ProtobufCBinaryData key;
   /*
-   * At most so many rows. 0 = the node's limit.
+   * The maximum number of rows, up to 1,000. 0 = 1,000.
    */
   uint32_t limit;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * As of a moment after the call began, whichever node answers.
+   * Include every write that completed before this call. This needs contact with the leader.
    */
   protobuf_c_boolean linearizable;
   /*
-   * Rows before this revision. 0 = from the newest on.
+   * Only rows before this revision. For the next page, send the `revision` of the last row. 0 = start with the newest.
    */
   uint64_t before;
 };
@@ -1591,7 +1769,7 @@ struct  Bandera__V1__HistoryRequest
 
 
 /*
- * What was done to a flag, newest first.
+ * A page of the changes of a flag, newest first.
  */
 struct  Bandera__V1__HistoryResponse
 {
@@ -1602,15 +1780,15 @@ struct  Bandera__V1__HistoryResponse
   size_t n_rows;
   Bandera__Flags__V1__HistoryRow **rows;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
-   * There are older ones before the last.
+   * Whether older rows follow. Request them with `before`.
    */
   protobuf_c_boolean has_more;
   /*
-   * The rows before the last were pruned.
+   * Whether older rows were pruned.
    */
   protobuf_c_boolean pruned;
 };
@@ -1626,49 +1804,53 @@ typedef enum {
 } Bandera__V1__EvaluateRequest__MomentCase;
 
 /*
- * Asks a node to evaluate a flag.
+ * Requests the evaluation of one flag.
  */
 struct  Bandera__V1__EvaluateRequest
 {
   ProtobufCMessage base;
   /*
-   * Where the flag lives.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Which flag.
+   * The key of the flag.
    */
   ProtobufCBinaryData key;
   /*
-   * Who it is evaluated for.
+   * The user or other subject to evaluate for.
    */
   Bandera__Flags__V1__EvaluationContext *context;
   /*
-   * Where to evaluate. Empty = on the node that is asked.
+   * The region whose node evaluates. Empty = the node that receives the request.
    */
   ProtobufCBinaryData region;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * As of a moment after the call began, whichever node answers.
+   * Include every write that completed before this call. This needs contact with the leader.
    */
   protobuf_c_boolean linearizable;
   /*
-   * Say how it came about.
+   * Return the steps of the evaluation.
    */
   protobuf_c_boolean explain;
   /*
-   * With flags and segments as they were at this revision. 0 = now.
+   * Use flags and segments as of this revision. 0 = now.
    */
   uint64_t as_of;
   /*
-   * Who the context is about, signed by the application's server: see `AccessToken.context_key`.
+   * The signature of the context, from the application's server. Required if the token has a `context_key`.
    */
   ProtobufCBinaryData signature;
   Bandera__V1__EvaluateRequest__MomentCase moment_case;
   union {
+    /*
+     * The time to evaluate at. Absent = now.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t time_ms;
   };
 };
@@ -1678,21 +1860,21 @@ struct  Bandera__V1__EvaluateRequest
 
 
 /*
- * What a flag evaluated to, who said so, where, and at which revision.
+ * The result of an evaluation, with the node and the revision that produced it.
  */
 struct  Bandera__V1__EvaluateResponse
 {
   ProtobufCMessage base;
   /*
-   * What came out.
+   * The value, variation and reason.
    */
   Bandera__Flags__V1__Evaluation *evaluation;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
-   * Who evaluated.
+   * The ID of the node that evaluated.
    */
   uint64_t node;
   /*
@@ -1700,19 +1882,19 @@ struct  Bandera__V1__EvaluateResponse
    */
   ProtobufCBinaryData region;
   /*
-   * Another node than the one that was asked.
+   * Whether the request was forwarded to another node.
    */
   protobuf_c_boolean routed;
   /*
-   * When it was asked for.
+   * The steps of the evaluation. Absent unless the request has `explain`.
    */
   Bandera__Flags__V1__Explanation *explanation;
   /*
-   * The node that evaluated is cut off or behind: there may be a newer answer.
+   * Whether the node is cut off or behind, so that the result may be outdated.
    */
   protobuf_c_boolean stale;
   /*
-   * See `FlagValue`.
+   * Whether the flag's numbers are floats, for languages that distinguish `2.0` from `2`.
    */
   protobuf_c_boolean fractional;
 };
@@ -1722,29 +1904,29 @@ struct  Bandera__V1__EvaluateResponse
 
 
 /*
- * Asks a node to evaluate all flags of an environment.
+ * Requests the evaluation of all flags of an environment.
  */
 struct  Bandera__V1__EvaluateAllRequest
 {
   ProtobufCMessage base;
   /*
-   * Where the flags live.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Who they are evaluated for.
+   * The user or other subject to evaluate for.
    */
   Bandera__Flags__V1__EvaluationContext *context;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * As of a moment after the call began, whichever node answers.
+   * Include every write that completed before this call. This needs contact with the leader.
    */
   protobuf_c_boolean linearizable;
   /*
-   * Who the context is about, signed by the application's server: see `AccessToken.context_key`.
+   * The signature of the context, from the application's server. Required if the token has a `context_key`.
    */
   ProtobufCBinaryData signature;
 };
@@ -1754,22 +1936,22 @@ struct  Bandera__V1__EvaluateAllRequest
 
 
 /*
- * What all flags evaluated to.
+ * The results of all flags for one context.
  */
 struct  Bandera__V1__EvaluateAllResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
-   * Sorted by flag.
+   * The results, sorted by flag key.
    */
   size_t n_values;
   Bandera__V1__FlagValue **values;
   /*
-   * The node is cut off or behind: there may be newer answers.
+   * Whether the node is cut off or behind, so that the results may be outdated.
    */
   protobuf_c_boolean stale;
 };
@@ -1785,35 +1967,35 @@ struct  Bandera__V1__WatchRequest
 {
   ProtobufCMessage base;
   /*
-   * What to watch.
+   * The environment to watch.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * The last revision that the client has, when it has a basis.
+   * To resume: the last revision that the client has processed. It needs `has_basis`.
    */
   uint64_t from;
   /*
-   * The client holds the environment as of `from`. Otherwise it is sent a snapshot first.
+   * Whether the client has the state as of `from`. If false, the watch starts with a snapshot.
    */
   protobuf_c_boolean has_basis;
   /*
-   * Whose values are wanted. Absent = the rules are wanted.
+   * The context whose evaluated values to send. Absent = send flags and segments with their rules.
    */
   Bandera__Flags__V1__EvaluationContext *context;
   /*
-   * The epoch of `from`, as the last event named it. 0 = not known.
+   * To resume: the `epoch` of the event that had the revision `from`. 0 = unknown.
    */
   uint64_t epoch;
   /*
-   * Refuse a `from` that the cluster has not reached. Otherwise the watch starts anew.
+   * Fail if the cluster has not reached `from`. If false, such a watch starts with a snapshot.
    */
   protobuf_c_boolean strict;
   /*
-   * Who the context is about, signed by the application's server: see `AccessToken.context_key`.
+   * The signature of the context, from the application's server. Required if the token has a `context_key`.
    */
   ProtobufCBinaryData signature;
   /*
-   * The newest evaluation level that the client understands. 0 = not said, which is level 1.
+   * The newest evaluation level that the client supports. 0 = level 1.
    */
   uint32_t level;
 };
@@ -1854,14 +2036,14 @@ typedef enum {
 } Bandera__V1__WatchEvent__EventCase;
 
 /*
- * An event of a watch as it travels.
+ * An event of a watch. To resume later, keep its `epoch` and the revision of the last complete event.
  */
 struct  Bandera__V1__WatchEvent
 {
   ProtobufCMessage base;
   /*
-   * The epoch of the event's revision: the same revision in another epoch is another state, as after
-   * a cluster was restored. 0 = none.
+   * Identifies the history that the revision belongs to. It changes, for example, when a cluster is restored from a
+   * backup. 0 = none.
    */
   uint64_t epoch;
   Bandera__V1__WatchEvent__EventCase event_case;
@@ -1879,31 +2061,31 @@ struct  Bandera__V1__WatchEvent
 
 
 /*
- * A part of the whole environment, which replaces what the client has once the last part is here.
+ * A part of a snapshot of the environment. Collect the parts, and replace the local state after the last.
  */
 struct  Bandera__V1__WatchSnapshot
 {
   ProtobufCMessage base;
   /*
-   * What the flags are as of.
+   * The revision of the snapshot.
    */
   uint64_t revision;
   /*
-   * Of this part.
+   * The flags of this part.
    */
   size_t n_flags;
   Bandera__Flags__V1__Flag **flags;
   /*
-   * Of this part.
+   * The segments of this part.
    */
   size_t n_segments;
   Bandera__Flags__V1__Segment **segments;
   /*
-   * Parts of an earlier snapshot that was cut off are to be forgotten.
+   * Whether this is the first part. Discard the parts of any incomplete earlier snapshot.
    */
   protobuf_c_boolean is_first;
   /*
-   * Only now does the snapshot replace what the client has.
+   * Whether this is the last part.
    */
   protobuf_c_boolean is_last;
 };
@@ -1912,24 +2094,27 @@ struct  Bandera__V1__WatchSnapshot
     , 0, 0,NULL, 0,NULL, 0, 0 }
 
 
+/*
+ * Changes of flags and segments, to apply in order.
+ */
 struct  Bandera__V1__WatchChanges
 {
   ProtobufCMessage base;
   /*
-   * Of the last change.
+   * The revision of the last change.
    */
   uint64_t revision;
   /*
-   * In order, at least one.
+   * The changes, in order; at least one.
    */
   size_t n_changes;
   Bandera__Flags__V1__Change **changes;
   /*
-   * The client was slow: only the newest change of each flag is told.
+   * Whether the client was slow, and gets only the newest change of each flag.
    */
   protobuf_c_boolean coalesced;
   /*
-   * More changes follow that must be published together with these.
+   * Whether more changes follow that must take effect together with these.
    */
   protobuf_c_boolean partial;
 };
@@ -1939,7 +2124,7 @@ struct  Bandera__V1__WatchChanges
 
 
 /*
- * Nothing of this environment changed up to here.
+ * Reports that the environment has no further changes up to a revision.
  */
 struct  Bandera__V1__WatchBookmark
 {
@@ -1952,7 +2137,7 @@ struct  Bandera__V1__WatchBookmark
 
 
 /*
- * The client fell too far behind; a snapshot follows.
+ * Reports that the client fell too far behind. A snapshot follows.
  */
 struct  Bandera__V1__WatchResync
 {
@@ -1965,26 +2150,26 @@ struct  Bandera__V1__WatchResync
 
 
 /*
- * What flags are for the watch's context.
+ * The evaluated values for the context of the watch.
  */
 struct  Bandera__V1__WatchValues
 {
   ProtobufCMessage base;
   /*
-   * What the values are as of.
+   * The revision at which the flags were evaluated.
    */
   uint64_t revision;
   /*
-   * Sorted by flag. An archived flag's is the error FLAG_NOT_FOUND.
+   * The results, sorted by flag key. An archived flag has the error FLAG_NOT_FOUND.
    */
   size_t n_values;
   Bandera__V1__FlagValue **values;
   /*
-   * These are all there are: others are to be forgotten. Said by the first part.
+   * Whether these values replace all earlier ones. Only the first part has it.
    */
   protobuf_c_boolean is_snapshot;
   /*
-   * Another part follows: what came is worth nothing without it.
+   * Whether another part follows. Apply the parts together, after the last.
    */
   protobuf_c_boolean is_partial;
 };
@@ -1993,13 +2178,19 @@ struct  Bandera__V1__WatchValues
     , 0, 0,NULL, 0, 0 }
 
 
+/*
+ * The result of one flag.
+ */
 struct  Bandera__V1__FlagValue
 {
   ProtobufCMessage base;
+  /*
+   * The key of the flag.
+   */
   ProtobufCBinaryData flag;
   Bandera__Flags__V1__Evaluation *evaluation;
   /*
-   * The flag's numbers are floats, for languages that tell `2.0` from `2`.
+   * Whether the flag's numbers are floats, for languages that distinguish `2.0` from `2`.
    */
   protobuf_c_boolean fractional;
 };
@@ -2009,7 +2200,7 @@ struct  Bandera__V1__FlagValue
 
 
 /*
- * Asks how the cluster is.
+ * Requests the status of the cluster.
  */
 struct  Bandera__V1__StatusRequest
 {
@@ -2021,13 +2212,13 @@ struct  Bandera__V1__StatusRequest
 
 
 /*
- * One node, as operators see it.
+ * The status of one node.
  */
 struct  Bandera__V1__NodeStatus
 {
   ProtobufCMessage base;
   /*
-   * Never 0.
+   * The ID of the node, which is never 0.
    */
   uint64_t id;
   /*
@@ -2035,51 +2226,51 @@ struct  Bandera__V1__NodeStatus
    */
   ProtobufCBinaryData name;
   /*
-   * Where the node is.
+   * The region of the node.
    */
   ProtobufCBinaryData region;
   /*
-   * Where in the region.
+   * The zone within the region.
    */
   ProtobufCBinaryData zone;
   /*
-   * Its part in consensus.
+   * The node's role in Raft.
    */
   Bandera__V1__NodeRole role;
   /*
-   * Its current term.
+   * The node's current Raft term.
    */
   uint64_t term;
   /*
-   * The last index that it knows to be committed.
+   * The node's commit index.
    */
   uint64_t commit;
   /*
-   * The last index that it applied.
+   * The last log index that the node has applied.
    */
   uint64_t applied;
   /*
-   * Whether it can be used.
+   * The health of the node.
    */
   Bandera__V1__NodeHealth health;
   /*
-   * Where it takes clients, as `host:port`.
+   * The address of the client port, as `host:port`.
    */
   ProtobufCBinaryData client_address;
   /*
-   * Where it takes nodes, as `host:port`.
+   * The address of the peer port, as `host:port`.
    */
   ProtobufCBinaryData peer_address;
   /*
-   * Since the answering node last heard of it. 0 for itself.
+   * The milliseconds since the answering node last heard from this node. 0 for itself.
    */
   uint64_t last_heard_ms;
   /*
-   * Why it is lagging, when that is known.
+   * The cause of lagging, if it is known.
    */
   Bandera__V1__NodeCondition condition;
   /*
-   * By how much its clock is ahead of the cluster's, negative when it is behind.
+   * The milliseconds by which its clock is ahead of the cluster's; negative if it is behind.
    */
   int64_t clock_ahead_ms;
   /*
@@ -2091,15 +2282,15 @@ struct  Bandera__V1__NodeStatus
    */
   uint64_t snapshot_received_bytes;
   /*
-   * Not said of a node that is unreachable or runs an earlier release.
+   * The Raft timing. Absent if the node is unreachable or runs an earlier release.
    */
   Bandera__V1__NodeTiming *timing;
   /*
-   * Only for operators, and not said of a node that runs an earlier release.
+   * The scheduled backups. Only for operators, and absent if the node runs an earlier release.
    */
   Bandera__V1__NodeBackups *backups;
   /*
-   * Only for operators, and not said of a node that is unreachable or runs an earlier release.
+   * The subscribers. Only for operators, and absent if the node is unreachable or runs an earlier release.
    */
   Bandera__V1__NodeLoad *load;
 };
@@ -2140,7 +2331,7 @@ struct  Bandera__V1__NodeLink
 {
   ProtobufCMessage base;
   /*
-   * The lower id.
+   * The lower of the two node IDs.
    */
   uint64_t first;
   uint64_t second;
@@ -2175,7 +2366,7 @@ struct  Bandera__V1__NodeBackups
 {
   ProtobufCMessage base;
   /*
-   * 0 = it has no schedule.
+   * The milliseconds between backups. 0 = the node has no schedule.
    */
   int64_t interval_ms;
   /*
@@ -2184,6 +2375,10 @@ struct  Bandera__V1__NodeBackups
   protobuf_c_boolean failing;
   Bandera__V1__NodeBackups__NewestCase newest_case;
   union {
+    /*
+     * The start of the newest backup that it has seen.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t newest_at_ms;
   };
 };
@@ -2193,7 +2388,7 @@ struct  Bandera__V1__NodeBackups
 
 
 /*
- * How the cluster is.
+ * The status of the cluster.
  */
 struct  Bandera__V1__StatusResponse
 {
@@ -2204,7 +2399,7 @@ struct  Bandera__V1__StatusResponse
   size_t n_nodes;
   Bandera__V1__NodeStatus **nodes;
   /*
-   * 0 = unknown.
+   * The ID of the leader. 0 = unknown.
    */
   uint64_t leader;
   /*
@@ -2212,25 +2407,27 @@ struct  Bandera__V1__StatusResponse
    */
   ProtobufCBinaryData cluster;
   /*
-   * The node that answers.
+   * The ID of the node that answers.
    */
   uint64_t answered_by;
   /*
-   * What that node has written to its log since it started: appends, each one write and one
-   * fdatasync, and the entries in them.
+   * The appends to that node's log since it started. Each is one write and one fdatasync.
    */
   uint64_t log_appends;
+  /*
+   * The entries in those appends.
+   */
   uint64_t log_entries;
   /*
-   * The format level that the cluster writes by. 0 = 1.
+   * The format level of the cluster. 0 = level 1.
    */
   uint32_t format;
   /*
-   * The replicated time: the latest of any command.
+   * The latest time of any command in the log, in milliseconds since 1970.
    */
   int64_t replicated_time_ms;
   /*
-   * The cluster's clock, by a majority of its nodes.
+   * The cluster's clock, from a majority of its nodes, in milliseconds since 1970.
    */
   int64_t time_ms;
   /*
@@ -2243,7 +2440,7 @@ struct  Bandera__V1__StatusResponse
    */
   ProtobufCBinaryData drill;
   /*
-   * What differs between the cluster and the group that the answering node is configured with; only for operators.
+   * The nodes of the answering node's configured group that are not members; only for operators.
    */
   size_t n_absent_nodes;
   Bandera__V1__AbsentNode **absent_nodes;
@@ -2282,7 +2479,7 @@ typedef enum {
 } Bandera__V1__AdministerRequest__CommandCase;
 
 /*
- * Asks for a change of the cluster itself.
+ * Requests a change of the cluster's members or leader.
  */
 struct  Bandera__V1__AdministerRequest
 {
@@ -2290,23 +2487,23 @@ struct  Bandera__V1__AdministerRequest
   Bandera__V1__AdministerRequest__CommandCase command_case;
   union {
     /*
-     * Adds a learner: it gets everything and votes on nothing.
+     * Add a node as a learner (a non-voting replica).
      */
     Bandera__V1__ClusterMember *add;
     /*
-     * Makes a learner that has caught up a voter.
+     * Promote a learner that has caught up to a voter.
      */
     Bandera__V1__NodeReference *promote;
     /*
-     * Takes a node out for good: its id is never accepted again.
+     * Remove a node permanently. Its ID cannot be used again.
      */
     Bandera__V1__NodeReference *remove;
     /*
-     * Promotes the learner `to` and removes `from` in one change.
+     * Promote the learner `to` and remove the node `from`, in one change.
      */
     Bandera__V1__ReplaceNode *replace;
     /*
-     * Hands leadership over.
+     * Transfer leadership to another node.
      */
     Bandera__V1__TransferLeadership *transfer;
   };
@@ -2317,37 +2514,37 @@ struct  Bandera__V1__AdministerRequest
 
 
 /*
- * A node as it is added to a cluster.
+ * A node to add to the cluster.
  */
 struct  Bandera__V1__ClusterMember
 {
   ProtobufCMessage base;
   /*
-   * Never 0, and never one that was used before.
+   * The ID of the node. It must not be 0, or one that was used before.
    */
   uint64_t id;
   /*
-   * For people.
+   * The display name.
    */
   ProtobufCBinaryData name;
   /*
-   * Where the node is.
+   * The region of the node.
    */
   ProtobufCBinaryData region;
   /*
-   * Where in the region.
+   * The zone within the region.
    */
   ProtobufCBinaryData zone;
   /*
-   * Where it takes nodes, as `host:port`.
+   * The address of the peer port, as `host:port`.
    */
   ProtobufCBinaryData peer_address;
   /*
-   * Where it takes clients, as `host:port`.
+   * The address of the client port, as `host:port`.
    */
   ProtobufCBinaryData client_address;
   /*
-   * Who should rather lead: higher is tried first. 0 = no preference.
+   * The preference for this node as leader; higher is tried first. 0 = no preference.
    */
   uint32_t priority;
 };
@@ -2356,6 +2553,9 @@ struct  Bandera__V1__ClusterMember
     , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
 
 
+/*
+ * Identifies a node.
+ */
 struct  Bandera__V1__NodeReference
 {
   ProtobufCMessage base;
@@ -2366,10 +2566,19 @@ struct  Bandera__V1__NodeReference
     , 0 }
 
 
+/*
+ * Replaces a node with a learner.
+ */
 struct  Bandera__V1__ReplaceNode
 {
   ProtobufCMessage base;
+  /*
+   * The ID of the node to remove.
+   */
   uint64_t from;
+  /*
+   * The ID of the learner to promote.
+   */
   uint64_t to;
 };
 #define BANDERA__V1__REPLACE_NODE__INIT \
@@ -2377,11 +2586,14 @@ struct  Bandera__V1__ReplaceNode
     , 0, 0 }
 
 
+/*
+ * Transfers leadership.
+ */
 struct  Bandera__V1__TransferLeadership
 {
   ProtobufCMessage base;
   /*
-   * 0 = the leader chooses.
+   * The ID of the new leader. 0 = the current leader chooses.
    */
   uint64_t to;
 };
@@ -2391,17 +2603,17 @@ struct  Bandera__V1__TransferLeadership
 
 
 /*
- * A change of the cluster that is committed.
+ * A committed change of the cluster.
  */
 struct  Bandera__V1__AdministerResponse
 {
   ProtobufCMessage base;
   /*
-   * From which on it is so.
+   * The revision from which the change is in effect.
    */
   uint64_t revision;
   /*
-   * Who leads now. 0 = unknown.
+   * The ID of the leader. 0 = unknown.
    */
   uint64_t leader;
 };
@@ -2411,19 +2623,19 @@ struct  Bandera__V1__AdministerResponse
 
 
 /*
- * Two calls make a digest that can be compared while the cluster is written to: the first holds the
- * node's recording for a moment and answers how far it has got, the second lets it go on to one
- * revision, digests what is recorded there, and ends the hold.
+ * Requests a digest of a node's records. Comparing nodes during writes takes two calls to each. The first, with `hold`,
+ * pauses recording and returns the node's revision. The second, with `revision`, records up to that revision, returns
+ * the digest, and resumes recording.
  */
 struct  Bandera__V1__StateHashRequest
 {
   ProtobufCMessage base;
   /*
-   * Hold the recording, and digest nothing.
+   * Pause recording briefly, and compute no digest.
    */
   protobuf_c_boolean hold;
   /*
-   * Digest what is recorded at exactly this revision.
+   * The revision at which to compute the digest.
    */
   uint64_t revision;
 };
@@ -2433,21 +2645,21 @@ struct  Bandera__V1__StateHashRequest
 
 
 /*
- * How far a node has recorded, or the digest of it.
+ * The recorded revision of a node, and its digest.
  */
 struct  Bandera__V1__StateHashResponse
 {
   ProtobufCMessage base;
   /*
-   * What is recorded, or what was digested.
+   * The revision that is recorded, or that of the digest.
    */
   uint64_t revision;
   /*
-   * 0 when nothing was digested.
+   * The digest. 0 if none was computed.
    */
   uint64_t hash;
   /*
-   * The node that answers.
+   * The ID of the node that answers.
    */
   uint64_t node;
 };
@@ -2476,7 +2688,7 @@ typedef enum {
 } Bandera__V1__InjectRequest__FaultCase;
 
 /*
- * Asks a node to fail in one way for a while. What it was asked before goes on.
+ * Requests a temporary fault of one node. Earlier faults continue.
  */
 struct  Bandera__V1__InjectRequest
 {
@@ -2488,7 +2700,7 @@ struct  Bandera__V1__InjectRequest
   Bandera__V1__InjectRequest__FaultCase fault_case;
   union {
     /*
-     * None: the node only says how it is.
+     * No fault: only return the node's state.
      */
     Bandera__V1__NoFault *none;
     /*
@@ -2550,6 +2762,9 @@ struct  Bandera__V1__InjectRequest
     , 0, BANDERA__V1__INJECT_REQUEST__FAULT__NOT_SET, {0} }
 
 
+/*
+ * Injects no fault.
+ */
 struct  Bandera__V1__NoFault
 {
   ProtobufCMessage base;
@@ -2559,6 +2774,9 @@ struct  Bandera__V1__NoFault
      }
 
 
+/*
+ * Ends all faults of the node.
+ */
 struct  Bandera__V1__EndFaults
 {
   ProtobufCMessage base;
@@ -2568,6 +2786,9 @@ struct  Bandera__V1__EndFaults
      }
 
 
+/*
+ * Kills the node's process.
+ */
 struct  Bandera__V1__KillFault
 {
   ProtobufCMessage base;
@@ -2577,6 +2798,9 @@ struct  Bandera__V1__KillFault
      }
 
 
+/*
+ * Shuts the node down gracefully.
+ */
 struct  Bandera__V1__RestartFault
 {
   ProtobufCMessage base;
@@ -2586,6 +2810,9 @@ struct  Bandera__V1__RestartFault
      }
 
 
+/*
+ * Suspends the node's process.
+ */
 struct  Bandera__V1__PauseFault
 {
   ProtobufCMessage base;
@@ -2595,11 +2822,14 @@ struct  Bandera__V1__PauseFault
      }
 
 
+/*
+ * Blocks the connection to a peer.
+ */
 struct  Bandera__V1__CutFault
 {
   ProtobufCMessage base;
   /*
-   * 0 = every other node.
+   * The ID of the peer. 0 = every other node.
    */
   uint64_t peer;
 };
@@ -2608,6 +2838,9 @@ struct  Bandera__V1__CutFault
     , 0 }
 
 
+/*
+ * Delays the connection to a peer.
+ */
 struct  Bandera__V1__DelayFault
 {
   ProtobufCMessage base;
@@ -2619,6 +2852,9 @@ struct  Bandera__V1__DelayFault
     , 0, 0 }
 
 
+/*
+ * Simulates packet loss on the connection to a peer.
+ */
 struct  Bandera__V1__LossFault
 {
   ProtobufCMessage base;
@@ -2630,6 +2866,9 @@ struct  Bandera__V1__LossFault
     , 0, 0 }
 
 
+/*
+ * Delays each synchronization of a file.
+ */
 struct  Bandera__V1__SlowDiskFault
 {
   ProtobufCMessage base;
@@ -2640,6 +2879,9 @@ struct  Bandera__V1__SlowDiskFault
     , 0 }
 
 
+/*
+ * Makes writes to the disk fail.
+ */
 struct  Bandera__V1__FullDiskFault
 {
   ProtobufCMessage base;
@@ -2649,6 +2891,9 @@ struct  Bandera__V1__FullDiskFault
      }
 
 
+/*
+ * Shifts the node's wall clock.
+ */
 struct  Bandera__V1__ClockFault
 {
   ProtobufCMessage base;
@@ -2659,6 +2904,9 @@ struct  Bandera__V1__ClockFault
     , 0 }
 
 
+/*
+ * Corrupts a byte of the node's log.
+ */
 struct  Bandera__V1__CorruptLogFault
 {
   ProtobufCMessage base;
@@ -2668,13 +2916,19 @@ struct  Bandera__V1__CorruptLogFault
      }
 
 
+/*
+ * Restarts the node with another certificate.
+ */
 struct  Bandera__V1__CertificateFault
 {
   ProtobufCMessage base;
   /*
-   * Both in PEM.
+   * The certificate, in PEM.
    */
   ProtobufCBinaryData certificate;
+  /*
+   * The private key, in PEM.
+   */
   ProtobufCBinaryData key;
 };
 #define BANDERA__V1__CERTIFICATE_FAULT__INIT \
@@ -2683,17 +2937,17 @@ struct  Bandera__V1__CertificateFault
 
 
 /*
- * How a node that allows drills is.
+ * The state of a node that allows drills.
  */
 struct  Bandera__V1__InjectResponse
 {
   ProtobufCMessage base;
   /*
-   * The node that answers.
+   * The ID of the node that answers.
    */
   uint64_t node;
   /*
-   * Its process, on its own machine.
+   * The node's process ID.
    */
   uint64_t process;
   /*
@@ -2701,11 +2955,11 @@ struct  Bandera__V1__InjectResponse
    */
   uint32_t snapshots;
   /*
-   * What it found out about the last fault that it had at its start; empty = nothing.
+   * The problem that the node detected at its start after the last fault; empty if there was none.
    */
   ProtobufCBinaryData finding;
   /*
-   * Its log no longer has the entries up to this one.
+   * The last index that compaction removed from the log.
    */
   uint64_t compacted;
 };
@@ -2715,13 +2969,13 @@ struct  Bandera__V1__InjectResponse
 
 
 /*
- * Asks which certificates were revoked.
+ * Requests the revoked certificates.
  */
 struct  Bandera__V1__RevocationsRequest
 {
   ProtobufCMessage base;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -2731,33 +2985,35 @@ struct  Bandera__V1__RevocationsRequest
 
 
 /*
- * One certificate that was revoked, or those of a holder.
+ * The revocation of one certificate, or of all certificates of a holder.
  */
 struct  Bandera__V1__RevokedCertificates
 {
   ProtobufCMessage base;
   /*
-   * Empty = those of the holder.
+   * The serial number, in hexadecimal. Empty = all certificates of `holder`.
    */
   ProtobufCBinaryData serial;
   /*
-   * Empty = the one with the serial number.
+   * The holder, such as `operator/ana`. Empty = only the certificate `serial`.
    */
   ProtobufCBinaryData holder;
   /*
-   * Those of a holder that were issued before it are revoked.
+   * The time of the revocation. A holder's later certificates are valid.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t revoked_at_ms;
   /*
-   * As in the history.
+   * The actor who revoked them.
    */
   ProtobufCBinaryData revoked_by;
   /*
-   * The cluster may forget the revocation then: the certificates have expired.
+   * The time at which the certificates have expired, and the cluster can drop the revocation.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t expires_at_ms;
   /*
-   * Of the revocation.
+   * The revision of the revocation.
    */
   uint64_t revision;
 };
@@ -2773,7 +3029,7 @@ struct  Bandera__V1__RevocationsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -2788,7 +3044,7 @@ struct  Bandera__V1__RevocationsResponse
 
 
 /*
- * Asks for what a client needs in order to choose a node.
+ * Requests the nodes and the round-trip times between them.
  */
 struct  Bandera__V1__TopologyRequest
 {
@@ -2806,7 +3062,7 @@ struct  Bandera__V1__TopologyNode
 {
   ProtobufCMessage base;
   /*
-   * Never 0.
+   * The ID of the node, which is never 0.
    */
   uint64_t id;
   /*
@@ -2814,23 +3070,23 @@ struct  Bandera__V1__TopologyNode
    */
   ProtobufCBinaryData name;
   /*
-   * Where the node is.
+   * The region of the node.
    */
   ProtobufCBinaryData region;
   /*
-   * Where in the region.
+   * The zone within the region.
    */
   ProtobufCBinaryData zone;
   /*
-   * Whether it can be used.
+   * The health of the node.
    */
   Bandera__V1__NodeHealth health;
   /*
-   * Where it takes clients, as `host:port`.
+   * The address of the client port, as `host:port`.
    */
   ProtobufCBinaryData client_address;
   /*
-   * Where it takes HTTP clients, such as `https://flags-1.example.com`. Empty = nowhere, or not known.
+   * The URL of the web port, such as `https://flags-1.example.com`. Empty = none, or unknown.
    */
   ProtobufCBinaryData web_url;
 };
@@ -2846,7 +3102,7 @@ struct  Bandera__V1__RegionMapping
 {
   ProtobufCMessage base;
   /*
-   * Where the clients are.
+   * The region of the clients.
    */
   ProtobufCBinaryData region;
   /*
@@ -2884,7 +3140,7 @@ struct  Bandera__V1__RoundTrip
 
 
 /*
- * Where the nodes are and how far from each other.
+ * The nodes, and the round-trip times between them.
  */
 struct  Bandera__V1__TopologyResponse
 {
@@ -2900,11 +3156,11 @@ struct  Bandera__V1__TopologyResponse
   size_t n_round_trips;
   Bandera__V1__RoundTrip **round_trips;
   /*
-   * The node that answers.
+   * The ID of the node that answers.
    */
   uint64_t answered_by;
   /*
-   * The cluster's clock, in milliseconds since 1970. 0 = not said.
+   * The cluster's clock, in milliseconds since 1970. 0 = unknown.
    */
   int64_t time_ms;
   /*
@@ -2919,29 +3175,29 @@ struct  Bandera__V1__TopologyResponse
 
 
 /*
- * Asks for the tenants and what belongs to them.
+ * Requests organizations and their objects.
  */
 struct  Bandera__V1__TenancyRequest
 {
   ProtobufCMessage base;
   /*
-   * Empty = all that the caller may see.
+   * The ID of the organization. Empty = all that the caller may see.
    */
   ProtobufCBinaryData organization;
   /*
-   * Companies after this one, and nothing else. Empty = everything.
+   * Return only companies, after this ID. Empty = the first page, with all other lists.
    */
   ProtobufCBinaryData companies_after;
   /*
-   * There may be very many.
+   * Omit the companies, which can be many.
    */
   protobuf_c_boolean without_companies;
   /*
-   * It is about members and tokens: refused to who may not see them, instead of left out.
+   * Fail if the caller may not see members and tokens. By default they are omitted.
    */
   protobuf_c_boolean access;
   /*
-   * Only this company, and nothing else. Empty = everything.
+   * Return only the company with this ID. Empty = everything.
    */
   ProtobufCBinaryData company;
   /*
@@ -2959,47 +3215,47 @@ struct  Bandera__V1__TenancyRequest
 
 
 /*
- * The tenants, each list sorted by id.
+ * Organizations and their objects, each list sorted by ID.
  */
 struct  Bandera__V1__TenancyResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
-   * All that were asked for.
+   * The requested organizations.
    */
   size_t n_organizations;
   Bandera__Flags__V1__Organization **organizations;
   /*
-   * Those of the organizations.
+   * Their environments.
    */
   size_t n_environments;
   Bandera__Flags__V1__Environment **environments;
   /*
-   * Those of the organizations.
+   * Their plans.
    */
   size_t n_plans;
   Bandera__Flags__V1__Plan **plans;
   /*
-   * Those of the organizations.
+   * A page of their companies.
    */
   size_t n_companies;
   Bandera__Flags__V1__Company **companies;
   /*
-   * For who may manage them.
+   * Their members, if the caller may see them.
    */
   size_t n_members;
   Bandera__Flags__V1__TeamMember **members;
   /*
-   * Those of the organizations, for who may manage them.
+   * Their tokens, if the caller may see them.
    */
   size_t n_tokens;
   Bandera__Flags__V1__AccessToken **tokens;
   /*
-   * There are more companies after the last.
+   * Whether more companies follow. Request them with `companies_after`.
    */
   protobuf_c_boolean has_more_companies;
   /*
@@ -3028,7 +3284,8 @@ struct  Bandera__V1__TokenUse
    */
   ProtobufCBinaryData token;
   /*
-   * Up to 10 minutes before its latest call.
+   * The time of the last use. It can be up to 10 minutes earlier than the latest call.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t used_at_ms;
 };
@@ -3038,7 +3295,7 @@ struct  Bandera__V1__TokenUse
 
 
 /*
- * Asks who the caller is, as the node sees it.
+ * Requests the identity of the caller.
  */
 struct  Bandera__V1__WhoAmIRequest
 {
@@ -3056,17 +3313,17 @@ typedef enum {
 } Bandera__V1__WhoAmIResponse__ExpiryCase;
 
 /*
- * Who the caller is.
+ * The identity and permissions of the caller.
  */
 struct  Bandera__V1__WhoAmIResponse
 {
   ProtobufCMessage base;
   /*
-   * As in the history.
+   * The caller's name in the history, such as `member/acme/luis`.
    */
   ProtobufCBinaryData actor;
   /*
-   * What it may do, and where.
+   * The caller's role, and where it applies.
    */
   Bandera__Flags__V1__Authority *authority;
   /*
@@ -3075,6 +3332,10 @@ struct  Bandera__V1__WhoAmIResponse
   ProtobufCBinaryData time_zone;
   Bandera__V1__WhoAmIResponse__ExpiryCase expiry_case;
   union {
+    /*
+     * When the caller's token expires. Absent = never, or the caller has no such token.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t expires_at_ms;
   };
 };
@@ -3084,7 +3345,7 @@ struct  Bandera__V1__WhoAmIResponse
 
 
 /*
- * Asks for a one-time link to the panel.
+ * Requests a one-time link to the panel.
  */
 struct  Bandera__V1__SignInLinkRequest
 {
@@ -3102,7 +3363,7 @@ struct  Bandera__V1__SignInLinkResponse
 {
   ProtobufCMessage base;
   /*
-   * Where browsers reach the node, such as `https://flags.example.com`. Empty = it serves no HTTP.
+   * The URL of the node for browsers, such as `https://flags.example.com`. Empty = it serves no HTTP.
    */
   ProtobufCBinaryData origin;
   /*
@@ -3110,11 +3371,12 @@ struct  Bandera__V1__SignInLinkResponse
    */
   ProtobufCBinaryData path;
   /*
-   * Who the link signs in, as in the history.
+   * The actor that the link signs in.
    */
   ProtobufCBinaryData actor;
   /*
    * When the link expires.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t expires_at_ms;
 };
@@ -3124,25 +3386,25 @@ struct  Bandera__V1__SignInLinkResponse
 
 
 /*
- * Asks for the segments of an environment.
+ * Requests the segments of an environment.
  */
 struct  Bandera__V1__SegmentsRequest
 {
   ProtobufCMessage base;
   /*
-   * Where they live.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Segments after this one. Empty = from the first on.
+   * Only segments after this key. Empty = the first page.
    */
   ProtobufCBinaryData after;
   /*
-   * Only this one. Empty = all.
+   * Only the segment with this key. Empty = all.
    */
   ProtobufCBinaryData key;
   /*
@@ -3160,13 +3422,13 @@ struct  Bandera__V1__SegmentsRequest
 
 
 /*
- * The segments of an environment, sorted by key, as many as one answer holds.
+ * A page of the segments of an environment, sorted by key.
  */
 struct  Bandera__V1__SegmentsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3175,7 +3437,7 @@ struct  Bandera__V1__SegmentsResponse
   size_t n_segments;
   Bandera__Flags__V1__Segment **segments;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -3185,21 +3447,21 @@ struct  Bandera__V1__SegmentsResponse
 
 
 /*
- * Asks for all that evaluations in an environment depend on.
+ * Requests all flags and segments of an environment.
  */
 struct  Bandera__V1__RulesRequest
 {
   ProtobufCMessage base;
   /*
-   * Where it lives.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * As it was at this revision. 0 = now.
+   * Get them as they were at this revision. 0 = now.
    */
   uint64_t as_of;
 };
@@ -3209,13 +3471,13 @@ struct  Bandera__V1__RulesRequest
 
 
 /*
- * What evaluations depend on, without archived flags.
+ * The flags and segments of an environment, without archived flags.
  */
 struct  Bandera__V1__RulesResponse
 {
   ProtobufCMessage base;
   /*
-   * What it is as of.
+   * The revision of the flags and segments.
    */
   uint64_t revision;
   /*
@@ -3235,25 +3497,25 @@ struct  Bandera__V1__RulesResponse
 
 
 /*
- * Asks which flags of an environment have probably done their work.
+ * Requests the flags of an environment that are probably no longer needed.
  */
 struct  Bandera__V1__StaleFlagsRequest
 {
   ProtobufCMessage base;
   /*
-   * Where they live.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * For how many days a flag must have given everybody the same.
+   * The number of days that all users must have had the same variation.
    */
   uint32_t days;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Flags after this one. Empty = from the first on.
+   * Only flags after this key. Empty = the first page.
    */
   ProtobufCBinaryData after;
   /*
@@ -3271,13 +3533,13 @@ struct  Bandera__V1__StaleFlagsRequest
 
 
 /*
- * Such flags, as many as one answer holds.
+ * A page of the stale flags.
  */
 struct  Bandera__V1__StaleFlagsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3286,7 +3548,7 @@ struct  Bandera__V1__StaleFlagsResponse
   size_t n_flags;
   Bandera__Flags__V1__StaleFlag **flags;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -3306,11 +3568,11 @@ struct  Bandera__V1__ScanKeysRequest
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Flags after this one. Empty = from the first on.
+   * Only flags after this key. Empty = the first page.
    */
   ProtobufCBinaryData after;
   /*
@@ -3330,7 +3592,7 @@ struct  Bandera__V1__ScanKeysResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3339,7 +3601,7 @@ struct  Bandera__V1__ScanKeysResponse
   size_t n_keys;
   ProtobufCBinaryData *keys;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -3359,7 +3621,7 @@ struct  Bandera__V1__CodeScansRequest
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -3375,7 +3637,7 @@ struct  Bandera__V1__CodeScansResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3400,11 +3662,11 @@ struct  Bandera__V1__CodeReferencesRequest
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Flags after this one. Empty = from the first on.
+   * Only flags after this key. Empty = the first page.
    */
   ProtobufCBinaryData after;
   /*
@@ -3428,7 +3690,7 @@ struct  Bandera__V1__CodeReferencesResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3437,7 +3699,7 @@ struct  Bandera__V1__CodeReferencesResponse
   size_t n_flags;
   Bandera__Flags__V1__FlagReferences **flags;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -3457,11 +3719,11 @@ struct  Bandera__V1__RemovalListRequest
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Flags after this one. Empty = from the first on.
+   * Only flags after this key. Empty = the first page.
    */
   ProtobufCBinaryData after;
   /*
@@ -3489,7 +3751,7 @@ struct  Bandera__V1__RemovalListResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3498,7 +3760,7 @@ struct  Bandera__V1__RemovalListResponse
   size_t n_flags;
   Bandera__Flags__V1__FlagRemoval **flags;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -3507,6 +3769,9 @@ struct  Bandera__V1__RemovalListResponse
     , 0, 0,NULL, 0 }
 
 
+/*
+ * Removes the code references of a repository.
+ */
 struct  Bandera__V1__RemoveCodeScan
 {
   ProtobufCMessage base;
@@ -3579,29 +3844,29 @@ struct  Bandera__V1__ReleaseWaitResponse
 
 
 /*
- * Asks for the releases of an environment, or of one flag.
+ * Requests the releases of an environment, or of one flag.
  */
 struct  Bandera__V1__ReleasesRequest
 {
   ProtobufCMessage base;
   /*
-   * Where they run.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Empty = of all flags.
+   * Only the flag with this key. Empty = all.
    */
   ProtobufCBinaryData flag;
   /*
-   * Those that ended too.
+   * Include releases that have ended.
    */
   protobuf_c_boolean include_finished;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Releases older than this one. 0 = from the newest on.
+   * Only releases older than this ID. 0 = the first page.
    */
   uint64_t after;
   /*
@@ -3615,13 +3880,13 @@ struct  Bandera__V1__ReleasesRequest
 
 
 /*
- * Releases, newest first, as many as one answer holds.
+ * A page of releases, newest first.
  */
 struct  Bandera__V1__ReleasesResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3630,7 +3895,7 @@ struct  Bandera__V1__ReleasesResponse
   size_t n_releases;
   Bandera__Flags__V1__Release **releases;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -3640,29 +3905,29 @@ struct  Bandera__V1__ReleasesResponse
 
 
 /*
- * Asks for the experiments of an environment.
+ * Requests the experiments of an environment.
  */
 struct  Bandera__V1__ExperimentsRequest
 {
   ProtobufCMessage base;
   /*
-   * Where they run.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Empty = of all flags.
+   * Only the flag with this key. Empty = all.
    */
   ProtobufCBinaryData flag;
   /*
-   * Includes those that have stopped.
+   * Include experiments that have stopped.
    */
   protobuf_c_boolean include_finished;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Experiments older than this one. 0 = from the newest on.
+   * Only experiments older than this ID. 0 = the first page.
    */
   uint64_t after;
   /*
@@ -3676,13 +3941,13 @@ struct  Bandera__V1__ExperimentsRequest
 
 
 /*
- * Experiments, newest first, as many as one answer holds.
+ * A page of experiments, newest first.
  */
 struct  Bandera__V1__ExperimentsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3691,7 +3956,7 @@ struct  Bandera__V1__ExperimentsResponse
   size_t n_experiments;
   Bandera__Flags__V1__Experiment **experiments;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -3701,25 +3966,25 @@ struct  Bandera__V1__ExperimentsResponse
 
 
 /*
- * Asks for the proposals of an environment.
+ * Requests the proposals of an environment.
  */
 struct  Bandera__V1__ProposalsRequest
 {
   ProtobufCMessage base;
   /*
-   * Where they are made.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Those that were made or rejected too.
+   * Include applied and rejected proposals.
    */
   protobuf_c_boolean include_finished;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Proposals older than this one. 0 = from the newest on.
+   * Only proposals older than this ID. 0 = the first page.
    */
   uint64_t after;
   /*
@@ -3737,13 +4002,13 @@ struct  Bandera__V1__ProposalsRequest
 
 
 /*
- * Proposals, newest first, as many as one answer holds.
+ * A page of proposals, newest first.
  */
 struct  Bandera__V1__ProposalsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3752,7 +4017,7 @@ struct  Bandera__V1__ProposalsResponse
   size_t n_proposals;
   Bandera__Flags__V1__Proposal **proposals;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
   /*
@@ -3767,13 +4032,13 @@ struct  Bandera__V1__ProposalsResponse
 
 
 /*
- * Asks for the alerts of an organization.
+ * Requests the alerts of an organization.
  */
 struct  Bandera__V1__AlertsRequest
 {
   ProtobufCMessage base;
   /*
-   * Empty = of all that the caller may see.
+   * The ID of the organization. Empty = all that the caller may see.
    */
   ProtobufCBinaryData organization;
   /*
@@ -3781,15 +4046,15 @@ struct  Bandera__V1__AlertsRequest
    */
   ProtobufCBinaryData environment;
   /*
-   * Those that somebody has acknowledged too.
+   * Include acknowledged alerts.
    */
   protobuf_c_boolean include_acknowledged;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Alerts older than this one. 0 = from the newest on.
+   * Only alerts older than this ID. 0 = the first page.
    */
   uint64_t after;
   /*
@@ -3807,13 +4072,13 @@ struct  Bandera__V1__AlertsRequest
 
 
 /*
- * Alerts, newest first, as many as one answer holds.
+ * A page of alerts, newest first.
  */
 struct  Bandera__V1__AlertsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -3822,7 +4087,7 @@ struct  Bandera__V1__AlertsResponse
   size_t n_alerts;
   Bandera__Flags__V1__Alert **alerts;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -3832,50 +4097,51 @@ struct  Bandera__V1__AlertsResponse
 
 
 /*
- * Asks for rows of history as they are recorded, oldest first: everything of an organization, an
- * environment or one thing.
+ * Requests rows of the audit log of an organization, an environment or one object, oldest first.
  */
 struct  Bandera__V1__AuditRequest
 {
   ProtobufCMessage base;
   /*
-   * Empty = the platform's own rows.
+   * The ID of the organization. Empty = the platform's own rows.
    */
   ProtobufCBinaryData organization;
   /*
-   * Empty = all, and what belongs to none.
+   * Only this environment, without the organization. Empty = all rows.
    */
   ProtobufCBinaryData environment;
   /*
-   * Empty = all.
+   * Only this kind of object, such as `flag`, `segment` or `token`. Empty = all.
    */
   ProtobufCBinaryData kind;
   /*
-   * The key or id of one thing; empty means all.
+   * Only the object with this key or ID. Empty = all.
    */
   ProtobufCBinaryData subject;
   /*
-   * Rows after this one.
+   * Only rows after this ID. 0 = start with the oldest.
    */
   uint64_t after;
   /*
-   * At most so many rows. 0 = the node's limit.
+   * The maximum number of rows, up to 1,000. 0 = 1,000.
    */
   uint32_t limit;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Only what this actor did: see `RecordedActor.matches`. Empty = all.
+   * Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all.
    */
   ProtobufCBinaryData actor;
   /*
-   * Inclusive. 0 = from the first on.
+   * The earliest time, inclusive. 0 = no limit.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t since_ms;
   /*
-   * Exclusive. 0 = to the last.
+   * The latest time, exclusive. 0 = no limit.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t until_ms;
   /*
@@ -3883,7 +4149,7 @@ struct  Bandera__V1__AuditRequest
    */
   protobuf_c_boolean newest_first;
   /*
-   * Rows before this one. 0 = up to the newest.
+   * Only rows before this ID. 0 = up to the newest.
    */
   uint64_t before;
   /*
@@ -3897,7 +4163,7 @@ struct  Bandera__V1__AuditRequest
 
 
 /*
- * A row of history exactly as it is recorded.
+ * A row of the audit log, exactly as it is recorded.
  */
 struct  Bandera__V1__AuditRow
 {
@@ -3909,39 +4175,45 @@ struct  Bandera__V1__AuditRow
   uint64_t revision;
   ProtobufCBinaryData organization;
   /*
-   * Empty for what belongs to no environment.
+   * The environment, without the organization; empty if the object has none.
    */
   ProtobufCBinaryData environment;
   /*
-   * `flag` or an `ObjectHistoryRow.Kind`.
+   * The kind of object, such as `flag`, `segment` or `token`.
    */
   ProtobufCBinaryData kind;
+  /*
+   * The key or ID of the object.
+   */
   ProtobufCBinaryData subject;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t time_ms;
   ProtobufCBinaryData actor;
   /*
-   * A `HistoryAction`.
+   * The action, such as `create` or `rollout_update`. See `HistoryAction`.
    */
   ProtobufCBinaryData action;
   ProtobufCBinaryData reason;
   /*
-   * JSON.
+   * The object before the change, as JSON text.
    */
   ProtobufCBinaryData before;
   /*
-   * JSON of what changed, as it is; empty when there is nothing after.
+   * The object after the change, as JSON text; empty if it was removed.
    */
   ProtobufCBinaryData after;
   /*
-   * In hexadecimal.
+   * The `hash` of the previous row of the chain.
    */
   ProtobufCBinaryData previous_hash;
   /*
-   * SHA-256 over `previousHash` and every field above, in hexadecimal.
+   * The SHA-256 of `previous_hash` and all fields above, in hexadecimal.
    */
   ProtobufCBinaryData hash;
   /*
-   * A name was taken out of the texts: the hash is of what they were.
+   * Whether a name was erased from the row. The hash is that of the original row.
    */
   protobuf_c_boolean erased;
   /*
@@ -3955,7 +4227,7 @@ struct  Bandera__V1__AuditRow
 
 
 /*
- * Rows of history, oldest first.
+ * A page of the audit log.
  */
 struct  Bandera__V1__AuditResponse
 {
@@ -3970,7 +4242,7 @@ struct  Bandera__V1__AuditResponse
   size_t n_rows;
   Bandera__V1__AuditRow **rows;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
   /*
@@ -3984,33 +4256,36 @@ struct  Bandera__V1__AuditResponse
 
 
 /*
- * Asks which calls of an organization's objects were counted in a time.
+ * Requests the counted calls of an organization in a period.
  */
 struct  Bandera__V1__CallCountsRequest
 {
   ProtobufCMessage base;
   /*
-   * Empty = calls that were about no organization.
+   * The ID of the organization. Empty = calls that named no organization.
    */
   ProtobufCBinaryData organization;
   /*
-   * Inclusive: without counts whose last call was earlier.
+   * The start of the period, inclusive. Counts whose last call was earlier are omitted.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t since_ms;
   /*
-   * Exclusive: without hours that began later.
+   * The end of the period, exclusive. Hours that began later are omitted.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t until_ms;
   /*
-   * Only calls of this actor: see `RecordedActor.matches`. Empty = all.
+   * Only this actor, such as `member/acme/luis` or `luis`, or the ID of a token. Empty = all.
    */
   ProtobufCBinaryData actor;
   /*
-   * Counts after this one, see `HourlyCalls.place`. Empty = from the first on.
+   * Only counts after this position. Join these values of the last count with spaces: its start in milliseconds since
+   * 1970, 1 if it is denied or else 0, its method and its actor. Empty = the first page.
    */
   ProtobufCBinaryData after;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
@@ -4024,33 +4299,35 @@ struct  Bandera__V1__CallCountsRequest
 
 
 /*
- * How often somebody called a method in an hour.
+ * The number of calls of one actor to one method in an hour.
  */
 struct  Bandera__V1__HourlyCalls
 {
   ProtobufCMessage base;
   /*
-   * When the hour began.
+   * The start of the hour.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t start_ms;
   /*
-   * When the last of the calls was counted.
+   * The time at which the last call was counted.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t last_ms;
   /*
-   * As in the history, with the token of a member.
+   * The caller. For a member, `#` and the ID of the token follow.
    */
   ProtobufCBinaryData actor;
   /*
-   * What was called.
+   * The method that was called.
    */
   ProtobufCBinaryData method;
   /*
-   * How often.
+   * The number of calls.
    */
   uint64_t count;
   /*
-   * The calls were refused for lack of rights. Otherwise somebody read something.
+   * Whether the calls were denied for lack of permission. Otherwise they were reads.
    */
   protobuf_c_boolean is_denied;
 };
@@ -4060,13 +4337,13 @@ struct  Bandera__V1__HourlyCalls
 
 
 /*
- * Counted calls, as many as one answer holds.
+ * A page of counted calls.
  */
 struct  Bandera__V1__CallCountsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the counts are of.
+   * The revision of the counts.
    */
   uint64_t revision;
   /*
@@ -4075,7 +4352,7 @@ struct  Bandera__V1__CallCountsResponse
   size_t n_calls;
   Bandera__V1__HourlyCalls **calls;
   /*
-   * There are more after the last.
+   * Whether another page follows.
    */
   protobuf_c_boolean has_more;
 };
@@ -4085,17 +4362,17 @@ struct  Bandera__V1__CallCountsResponse
 
 
 /*
- * Asks a node to check the hash chain of an organization's history in its own records.
+ * Requests a check of the hash chain of an organization's audit log.
  */
 struct  Bandera__V1__VerifyHistoryRequest
 {
   ProtobufCMessage base;
   /*
-   * Empty = the platform's own.
+   * The ID of the organization. Empty = the platform's own rows.
    */
   ProtobufCBinaryData organization;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
@@ -4109,7 +4386,7 @@ struct  Bandera__V1__VerifyHistoryRequest
 
 
 /*
- * What came of checking a chain.
+ * The result of checking a hash chain.
  */
 struct  Bandera__V1__VerifyHistoryResponse
 {
@@ -4123,7 +4400,7 @@ struct  Bandera__V1__VerifyHistoryResponse
    */
   uint64_t rows;
   /*
-   * The first row that does not fit. 0 = all do.
+   * The ID of the first row whose hash does not match. 0 = the chain is intact.
    */
   uint64_t first_bad;
   /*
@@ -4135,7 +4412,7 @@ struct  Bandera__V1__VerifyHistoryResponse
    */
   uint64_t node;
   /*
-   * Rows that a name was taken out of: their hashes are not checked against their texts.
+   * The number of rows from which a name was erased. Their content cannot be verified.
    */
   uint64_t erased;
   /*
@@ -4149,43 +4426,47 @@ struct  Bandera__V1__VerifyHistoryResponse
 
 
 /*
- * What an SDK counted since its last report.
+ * The evaluations and events that an SDK counted since its last report. To report events by context, use `units`, which
+ * is simpler than `table`.
  */
 struct  Bandera__V1__UsageReport
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * When the first of it happened, by the SDK's clock.
+   * The time of the first event, by the client's clock.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t start_ms;
   /*
-   * A cell is four numbers of names: company, plan, role, region. Groups and sketches have no
-   * organization and no environment, groups no start.
+   * The packed counts. Each cell is four indexes of names: company, plan, role and region. Groups and sketches have no
+   * organization and no environment, and groups have no start.
    */
   Bandera__Flags__V1__UsageTable *table;
   /*
-   * What the SDK had no room to count.
+   * The number of events that the client discarded because its buffer was full.
    */
   uint64_t dropped;
   /*
-   * Drawn at random by each client, and the number of its report, from 1: a report that comes again
-   * under the same number is counted once. 0 when the client does not say.
+   * A random ID of the client. A repeated report with the same `client` and `number` counts once. 0 = no deduplication.
    */
   uint64_t client;
+  /*
+   * The number of this report of the client, from 1.
+   */
   uint64_t number;
   /*
-   * From clients that have rules. They are about the report's environment, whichever they name.
+   * Experiment data from clients that evaluate locally. It always applies to the report's environment.
    */
   size_t n_observations;
   Bandera__Flags__V1__Observations **observations;
   /*
-   * From clients that have values.
+   * Events by context, from clients that receive evaluated values.
    */
   size_t n_units;
   Bandera__V1__UnitActivity **units;
   /*
-   * The events of the units also count as usage. SDKs do not set it: they have added them to the table.
+   * Also count the events in `units` as usage. Leave it false if `table` already contains them.
    */
   protobuf_c_boolean counts_units;
   /*
@@ -4199,13 +4480,13 @@ struct  Bandera__V1__UsageReport
 
 
 /*
- * What happened in one context. The node finds its unit and arm in each experiment.
+ * The events of one context. The node determines its unit and arm in each experiment.
  */
 struct  Bandera__V1__UnitActivity
 {
   ProtobufCMessage base;
   /*
-   * Who it happened to.
+   * The user or other subject of the events.
    */
   Bandera__Flags__V1__EvaluationContext *context;
   /*
@@ -4214,6 +4495,7 @@ struct  Bandera__V1__UnitActivity
   ProtobufCBinaryData signature;
   /*
    * When the first event happened. 0 = in the current phase.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t start_ms;
   /*
@@ -4239,11 +4521,11 @@ struct  Bandera__V1__UnitEvent
 {
   ProtobufCMessage base;
   /*
-   * As in `FlagMetric`. `evaluation` is an exposure.
+   * The name of the event, as in `FlagMetric.event`. `evaluation` is an exposure.
    */
   ProtobufCBinaryData name;
   /*
-   * Empty = all flags that measure the event.
+   * The key of the flag. Empty = all flags that measure the event.
    */
   ProtobufCBinaryData flag;
   /*
@@ -4255,11 +4537,12 @@ struct  Bandera__V1__UnitEvent
    */
   uint64_t count;
   /*
-   * The sum of their values.
+   * The sum of their values, multiplied by 1,000.
    */
   int64_t thousandths;
   /*
    * When it happened. 0 = unknown.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t time_ms;
   /*
@@ -4273,7 +4556,7 @@ struct  Bandera__V1__UnitEvent
 
 
 /*
- * The node has counted a report.
+ * The result of a usage report.
  */
 struct  Bandera__V1__UsageReceipt
 {
@@ -4302,32 +4585,37 @@ struct  Bandera__V1__UsageReceipt
 
 
 /*
- * Asks for what was used when.
+ * Requests the usage of flags in a period.
  */
 struct  Bandera__V1__UsageQuery
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Empty = all.
+   * Only the flag with this key. Empty = all.
    */
   ProtobufCBinaryData flag;
   /*
-   * Inclusive.
+   * The start of the period, inclusive.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t from_ms;
   /*
-   * Exclusive.
+   * The end of the period, exclusive.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t to_ms;
   Bandera__V1__UsageResolution resolution;
+  /*
+   * The context field to group by; by default none.
+   */
   Bandera__Flags__V1__UsageDimension dimension;
   /*
-   * Empty = all.
+   * Only this value of the dimension, such as a company's ID. Empty = all.
    */
   ProtobufCBinaryData value;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -4337,22 +4625,22 @@ struct  Bandera__V1__UsageQuery
 
 
 /*
- * What was used when, sorted by start, flag, variation and value.
+ * The usage in a period, sorted by start, flag, variation and value.
  */
 struct  Bandera__V1__UsageQueryResponse
 {
   ProtobufCMessage base;
   uint64_t revision;
   /*
-   * Cells as in a UsageBatch. Sorted by start, flag, variation and value.
+   * The packed counts, with cells as in `UsageBatch.table`.
    */
   Bandera__Flags__V1__UsageTable *table;
   /*
-   * There was more than one answer may have.
+   * Whether the result was truncated. Narrow the query to get the rest.
    */
   protobuf_c_boolean is_cut;
   /*
-   * The query names a value, and some values of its dimension were counted together: it may be among them.
+   * Whether the requested `value` may be among the values that were counted together as others.
    */
   protobuf_c_boolean may_be_in_others;
 };
@@ -4374,22 +4662,22 @@ typedef enum {
 } Bandera__V1__MetricsRequest__EndCase;
 
 /*
- * Asks how flags do.
+ * Requests the metrics of flags.
  */
 struct  Bandera__V1__MetricsRequest
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * Empty = all that were ever used.
+   * Only the flag with this key. Empty = all flags that were ever used.
    */
   ProtobufCBinaryData flag;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   /*
-   * Flags after this one.
+   * Only flags after this key. Empty = the first page.
    */
   ProtobufCBinaryData after;
   /*
@@ -4398,10 +4686,18 @@ struct  Bandera__V1__MetricsRequest
   uint32_t limit;
   Bandera__V1__MetricsRequest__StartCase start_case;
   union {
+    /*
+     * The start of a period for which metrics are given too.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t from_ms;
   };
   Bandera__V1__MetricsRequest__EndCase end_case;
   union {
+    /*
+     * The end of that period, exclusive; by default now.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t to_ms;
   };
 };
@@ -4411,7 +4707,7 @@ struct  Bandera__V1__MetricsRequest
 
 
 /*
- * How flags do, sorted by key.
+ * A page of flag metrics, sorted by key.
  */
 struct  Bandera__V1__MetricsResponse
 {
@@ -4423,7 +4719,7 @@ struct  Bandera__V1__MetricsResponse
   size_t n_metrics;
   Bandera__Flags__V1__FeatureMetrics **metrics;
   /*
-   * There are more: ask for those after the last.
+   * Whether another page follows. Request it with `after`.
    */
   protobuf_c_boolean has_more;
   /*
@@ -4450,25 +4746,33 @@ typedef enum {
 } Bandera__V1__OverviewRequest__EndCase;
 
 /*
- * Asks how everything is.
+ * Requests the totals of an organization, or of all.
  */
 struct  Bandera__V1__OverviewRequest
 {
   ProtobufCMessage base;
   /*
-   * Empty = all that the caller may see.
+   * The ID of the organization. Empty = all that the caller may see.
    */
   ProtobufCBinaryData organization;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
   Bandera__V1__OverviewRequest__StartCase start_case;
   union {
+    /*
+     * The start of the period of `uptime`, rounded down to a day in UTC; without it, 30 days ago.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t from_ms;
   };
   Bandera__V1__OverviewRequest__EndCase end_case;
   union {
+    /*
+     * The end of that period, rounded up to a day in UTC; without it, now.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t to_ms;
   };
 };
@@ -4478,44 +4782,50 @@ struct  Bandera__V1__OverviewRequest
 
 
 /*
- * How everything is.
+ * The totals of an organization, or of all.
  */
 struct  Bandera__V1__OverviewResponse
 {
   ProtobufCMessage base;
   uint64_t revision;
   /*
-   * Active and enabled.
+   * The number of flags that are active and enabled.
    */
   uint64_t active_features;
   /*
-   * Running or paused.
+   * The number of running or paused releases.
    */
   uint64_t pending_releases;
   /*
-   * Not acknowledged.
+   * The number of alerts that are not acknowledged.
    */
   uint64_t rollback_alerts;
   /*
-   * Nodes that are healthy, and nodes in all.
+   * The number of healthy nodes.
    */
   uint64_t healthy_nodes;
+  /*
+   * The number of nodes.
+   */
   uint64_t nodes;
+  /*
+   * The number of companies.
+   */
   uint64_t companies;
   /*
-   * Estimated.
+   * The estimated number of distinct users.
    */
   uint64_t users;
   /*
-   * Of the node that answers.
+   * The milliseconds since the answering node started.
    */
   uint64_t uptime_ms;
   /*
-   * What nobody had room to count.
+   * The number of events that were discarded because a buffer was full.
    */
   uint64_t dropped_usage;
   /*
-   * Not said if nothing was measured in the period.
+   * The uptime of the cluster. Absent if nothing was measured in the period.
    */
   Bandera__V1__Uptime *uptime;
 };

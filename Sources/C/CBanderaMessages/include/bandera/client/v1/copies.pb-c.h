@@ -27,7 +27,7 @@ typedef struct Bandera__V1__ReadBackupResponse Bandera__V1__ReadBackupResponse;
 /* --- messages --- */
 
 /*
- * Asks a node for a copy of its record store. The read is always linearizable.
+ * Requests from a node a copy of its record store. The read is always linearizable.
  */
 struct  Bandera__V1__StartBackupRequest
 {
@@ -58,6 +58,7 @@ struct  Bandera__V1__StartBackupResponse
   ProtobufCBinaryData version;
   /*
    * The cluster's time.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t started_at_ms;
 };
@@ -67,13 +68,13 @@ struct  Bandera__V1__StartBackupResponse
 
 
 /*
- * Asks for a part of a copy.
+ * Requests a part of a copy.
  */
 struct  Bandera__V1__ReadBackupRequest
 {
   ProtobufCMessage base;
   /*
-   * The copy.
+   * The `id` of the `StartBackupResponse`.
    */
   uint64_t id;
   /*

@@ -30,7 +30,7 @@ typedef struct Bandera__V1__AccountSummary Bandera__V1__AccountSummary;
 /* --- messages --- */
 
 /*
- * Asks for an invitation.
+ * Requests an invitation.
  */
 struct  Bandera__V1__InviteRequest
 {
@@ -44,7 +44,7 @@ struct  Bandera__V1__InviteRequest
    */
   ProtobufCBinaryData name;
   /*
-   * Why, for the audit log.
+   * The reason, for the audit log.
    */
   ProtobufCBinaryData reason;
   /*
@@ -64,11 +64,11 @@ struct  Bandera__V1__InviteResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision of the change. Of a dry run: at which it was judged.
+   * The revision of the change. For a dry run, the revision at which it was validated.
    */
   uint64_t revision;
   /*
-   * Where browsers reach the node, such as `https://flags.example.com`. Empty = it serves no HTTP.
+   * The URL of the node for browsers, such as `https://flags.example.com`. Empty = it serves no HTTP.
    */
   ProtobufCBinaryData origin;
   /*
@@ -77,6 +77,7 @@ struct  Bandera__V1__InviteResponse
   ProtobufCBinaryData path;
   /*
    * When the link expires.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t expires_at_ms;
   /*
@@ -91,7 +92,7 @@ struct  Bandera__V1__InviteResponse
 
 
 /*
- * Asks to withdraw an invitation.
+ * Withdraws an invitation.
  */
 struct  Bandera__V1__WithdrawInvitationRequest
 {
@@ -105,7 +106,7 @@ struct  Bandera__V1__WithdrawInvitationRequest
    */
   ProtobufCBinaryData name;
   /*
-   * Why, for the audit log.
+   * The reason, for the audit log.
    */
   ProtobufCBinaryData reason;
   /*
@@ -125,7 +126,7 @@ struct  Bandera__V1__WithdrawInvitationResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision of the change. Of a dry run: at which it was judged.
+   * The revision of the change. For a dry run, the revision at which it was validated.
    */
   uint64_t revision;
 };
@@ -135,7 +136,7 @@ struct  Bandera__V1__WithdrawInvitationResponse
 
 
 /*
- * Asks how the members of an organization sign in.
+ * Requests the sign-in methods of an organization's members.
  */
 struct  Bandera__V1__AccountsRequest
 {
@@ -145,7 +146,7 @@ struct  Bandera__V1__AccountsRequest
    */
   ProtobufCBinaryData organization;
   /*
-   * Wait until the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -161,7 +162,7 @@ struct  Bandera__V1__AccountsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -205,6 +206,10 @@ struct  Bandera__V1__AccountSummary
   ProtobufCBinaryData invitation;
   Bandera__V1__AccountSummary__ExpiryCase expiry_case;
   union {
+    /*
+     * When an unused invitation expires.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t expires_at_ms;
   };
 };

@@ -28,13 +28,13 @@ typedef struct Bandera__V1__TestNotificationResponse Bandera__V1__TestNotificati
 /* --- messages --- */
 
 /*
- * Asks for the state of notifications.
+ * Requests the state of notifications.
  */
 struct  Bandera__V1__NotificationsRequest
 {
   ProtobufCMessage base;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -50,7 +50,7 @@ struct  Bandera__V1__NotificationsResponse
 {
   ProtobufCMessage base;
   /*
-   * The revision that the node had applied.
+   * The revision of the node's state when it answered.
    */
   uint64_t revision;
   /*
@@ -85,7 +85,7 @@ struct  Bandera__V1__NotificationsResponse
 
 
 /*
- * Asks for a test message.
+ * Requests a test message.
  */
 struct  Bandera__V1__TestNotificationRequest
 {

@@ -58,7 +58,7 @@ typedef enum _Bandera__V1__HealthLevel {
 /* --- messages --- */
 
 /*
- * Asks for a page of the ranking of organizations.
+ * Requests a page of the ranking of organizations.
  */
 struct  Bandera__V1__RankOrganizationsRequest
 {
@@ -72,7 +72,7 @@ struct  Bandera__V1__RankOrganizationsRequest
    */
   uint32_t offset;
   /*
-   * At most 1,000. 0 = 50.
+   * The size of the page, at most 1,000. 0 = 50.
    */
   uint32_t limit;
 };
@@ -162,12 +162,12 @@ struct  Bandera__V1__RankedOrganization
    */
   uint64_t flags;
   /*
-   * 0 = no quota.
+   * The maximum number of flags. 0 = no quota.
    */
   uint64_t flag_quota;
   uint64_t companies;
   /*
-   * 0 = no quota.
+   * The maximum number of companies. 0 = no quota.
    */
   uint64_t company_quota;
 };
@@ -212,8 +212,17 @@ struct  Bandera__V1__Uptime
 struct  Bandera__V1__UptimeShare
 {
   ProtobufCMessage base;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t since_ms;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t until_ms;
+  /*
+   * The downtime, in milliseconds.
+   */
   int64_t down_ms;
   /*
    * Rounded down to three decimals, so that 100 means no downtime at all.
@@ -246,9 +255,12 @@ struct  Bandera__V1__Leadership
 {
   ProtobufCMessage base;
   uint64_t node;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t since_ms;
   /*
-   * The time without a leader before it.
+   * The milliseconds without a leader before it.
    */
   int64_t outage_ms;
 };
@@ -284,9 +296,12 @@ struct  Bandera__V1__NodeLoad
 struct  Bandera__V1__PushMinute
 {
   ProtobufCMessage base;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t start_ms;
   /*
-   * From the commit to the acknowledgement.
+   * The microseconds from the commit to the acknowledgement.
    */
   uint64_t slowest_us;
 };
@@ -296,7 +311,7 @@ struct  Bandera__V1__PushMinute
 
 
 /*
- * Asks for the health checks of the cluster.
+ * Requests the health checks of the cluster.
  */
 struct  Bandera__V1__ClusterHealthRequest
 {

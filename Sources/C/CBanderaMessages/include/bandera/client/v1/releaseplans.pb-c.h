@@ -59,7 +59,7 @@ struct  Bandera__V1__NamedReleasePlan
 
 
 /*
- * Asks for the release plans of an organization.
+ * Requests the release plans of an organization.
  */
 struct  Bandera__V1__ReleasePlansRequest
 {
@@ -69,7 +69,7 @@ struct  Bandera__V1__ReleasePlansRequest
    */
   ProtobufCBinaryData organization;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -96,7 +96,7 @@ struct  Bandera__V1__ReleasePlansResponse
 
 
 /*
- * Asks for the steps that a release plan has for a flag.
+ * Requests the steps that a release plan has for a flag.
  */
 struct  Bandera__V1__FitReleasePlanRequest
 {
@@ -114,7 +114,7 @@ struct  Bandera__V1__FitReleasePlanRequest
    */
   ProtobufCBinaryData name;
   /*
-   * Answer once the node has applied this.
+   * Wait until the node has applied this revision, such as that of your last write. 0 = do not wait.
    */
   uint64_t at_least;
 };
@@ -144,7 +144,7 @@ struct  Bandera__V1__FitReleasePlanResponse
 
 
 /*
- * Asks for the preview of a release.
+ * Requests the preview of a release.
  */
 struct  Bandera__V1__PreviewReleaseRequest
 {
@@ -214,14 +214,17 @@ struct  Bandera__V1__PreviewedStep
   uint32_t step;
   /*
    * When the step starts, if no earlier step waits longer than its minimum duration.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t earliest_start_ms;
   /*
    * When the next step starts or the release ends, on the same condition.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t earliest_end_ms;
   /*
    * The share of the audience that gets the flag during the step.
+   * Unit: thousandths of a percent, from 0 through 100000 (100 %).
    */
   uint32_t rollout;
   /*

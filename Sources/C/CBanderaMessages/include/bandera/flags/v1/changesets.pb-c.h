@@ -22,6 +22,9 @@ typedef struct Bandera__Flags__V1__ChangeConflict Bandera__Flags__V1__ChangeConf
 
 /* --- enums --- */
 
+/*
+ * The state of a change set.
+ */
 typedef enum _Bandera__Flags__V1__ChangeSetState {
   BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED = 0,
   /*
@@ -98,6 +101,7 @@ struct  Bandera__Flags__V1__ChangeSet
   ProtobufCBinaryData author_token;
   /*
    * The time of submission.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t created_at_ms;
   /*
@@ -120,7 +124,7 @@ struct  Bandera__Flags__V1__ChangeSet
    */
   uint64_t bytes;
   /*
-   * The later change that keeps it from running; `nil` if there is none.
+   * The later change that keeps it from running; absent if there is none.
    */
   Bandera__Flags__V1__ChangeConflict *conflict;
   /*
@@ -153,10 +157,18 @@ struct  Bandera__Flags__V1__ChangeSet
   protobuf_c_boolean approved;
   Bandera__Flags__V1__ChangeSet__ScheduledCase scheduled_case;
   union {
+    /*
+     * The time at which it runs; absent if it is not scheduled.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t at_ms;
   };
   Bandera__Flags__V1__ChangeSet__FinishedCase finished_case;
   union {
+    /*
+     * The time at which it was applied, was cancelled or failed.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t finished_at_ms;
   };
 };

@@ -24,6 +24,9 @@ typedef struct Bandera__Flags__V1__NodeIncident Bandera__Flags__V1__NodeIncident
 
 /* --- enums --- */
 
+/*
+ * The result of an attempt to deliver a notification.
+ */
 typedef enum _Bandera__Flags__V1__NotificationResult {
   BANDERA__FLAGS__V1__NOTIFICATION_RESULT__NOTIFICATION_RESULT_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__NOTIFICATION_RESULT__NOTIFICATION_RESULT_DELIVERED = 1,
@@ -31,6 +34,9 @@ typedef enum _Bandera__Flags__V1__NotificationResult {
   BANDERA__FLAGS__V1__NOTIFICATION_RESULT__NOTIFICATION_RESULT_DROPPED = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__NOTIFICATION_RESULT)
 } Bandera__Flags__V1__NotificationResult;
+/*
+ * The kind of a node's incident.
+ */
 typedef enum _Bandera__Flags__V1__NodeIncidentKind {
   BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__NODE_INCIDENT_KIND__NODE_INCIDENT_KIND_NODE_UNHEALTHY = 1,
@@ -135,6 +141,7 @@ struct  Bandera__Flags__V1__NotificationDelivery
   uint64_t node;
   /*
    * The time of the last attempt.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t attempted_at_ms;
   /*
@@ -148,7 +155,7 @@ struct  Bandera__Flags__V1__NotificationDelivery
 
 
 /*
- * What a node has done for a channel.
+ * The deliveries that a node made for a channel. Only for nodes.
  */
 struct  Bandera__Flags__V1__NotificationProgress
 {
@@ -194,6 +201,7 @@ struct  Bandera__Flags__V1__NodeIncident
   uint64_t node;
   /*
    * When it was first observed.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t started_at_ms;
   /*
@@ -218,6 +226,10 @@ struct  Bandera__Flags__V1__NodeIncident
   uint64_t peer;
   Bandera__Flags__V1__NodeIncident__ExpiresCase expires_case;
   union {
+    /*
+     * When the certificate expires.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t expires_at_ms;
   };
 };

@@ -33,6 +33,9 @@ typedef struct Bandera__Flags__V1__Experiment Bandera__Flags__V1__Experiment;
 
 /* --- enums --- */
 
+/*
+ * The result of comparing an arm with the control group.
+ */
 typedef enum _Bandera__Flags__V1__Finding {
   BANDERA__FLAGS__V1__FINDING__FINDING_UNSPECIFIED = 0,
   /*
@@ -47,6 +50,9 @@ typedef enum _Bandera__Flags__V1__Finding {
   BANDERA__FLAGS__V1__FINDING__FINDING_WORSE = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__FINDING)
 } Bandera__Flags__V1__Finding;
+/*
+ * The status of a guardrail.
+ */
 typedef enum _Bandera__Flags__V1__GuardrailStatus {
   BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_UNSPECIFIED = 0,
   /*
@@ -69,6 +75,9 @@ typedef enum _Bandera__Flags__V1__GuardrailStatus {
   BANDERA__FLAGS__V1__GUARDRAIL_STATUS__GUARDRAIL_STATUS_BREACHED = 6
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_STATUS)
 } Bandera__Flags__V1__GuardrailStatus;
+/*
+ * The advice that follows from the results of an experiment.
+ */
 typedef enum _Bandera__Flags__V1__Recommendation {
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_NO_EXPOSURES = 1,
@@ -99,6 +108,9 @@ typedef enum _Bandera__Flags__V1__Recommendation {
   BANDERA__FLAGS__V1__RECOMMENDATION__RECOMMENDATION_INCONCLUSIVE = 10
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__RECOMMENDATION)
 } Bandera__Flags__V1__Recommendation;
+/*
+ * The cause of a possible bias.
+ */
 typedef enum _Bandera__Flags__V1__BiasCause {
   BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNSPECIFIED = 0,
   /*
@@ -131,6 +143,9 @@ typedef enum _Bandera__Flags__V1__BiasCause {
   BANDERA__FLAGS__V1__BIAS_CAUSE__BIAS_CAUSE_UNITS_WITHOUT_VALUE = 7
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__BIAS_CAUSE)
 } Bandera__Flags__V1__BiasCause;
+/*
+ * The cause of an automatic decision about an experiment or a guarded release.
+ */
 typedef enum _Bandera__Flags__V1__DecisionCause {
   BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__DECISION_CAUSE__DECISION_CAUSE_BREACH = 1,
@@ -195,12 +210,16 @@ typedef enum {
 } Bandera__Flags__V1__ArmResult__BayesianCase;
 
 /*
- * One metric in one arm, compared with the control group. What cannot be computed is absent.
+ * One metric in one arm, compared with the control group. An arm is the group of units that gets one variation. Values
+ * that cannot be computed are absent.
  */
 struct  Bandera__Flags__V1__ArmResult
 {
   ProtobufCMessage base;
   ProtobufCBinaryData variation;
+  /*
+   * The number of units, such as users, in the arm.
+   */
   uint64_t units;
   Bandera__Flags__V1__Finding finding;
   /*
@@ -225,22 +244,38 @@ struct  Bandera__Flags__V1__ArmResult
   uint64_t units_without_value;
   Bandera__Flags__V1__ArmResult__MeasuredCase measured_case;
   union {
+    /*
+     * The value of the metric, without adjustment by a covariate.
+     */
     double value;
   };
   Bandera__Flags__V1__ArmResult__SpreadCase spread_case;
   union {
+    /*
+     * The variance per unit, after adjustment.
+     */
     double variance;
   };
   Bandera__Flags__V1__ArmResult__SequentialCase sequential_case;
   union {
+    /*
+     * The sequential p-value that the finding is based on, corrected for the number of variations.
+     */
     double p_value;
   };
   Bandera__Flags__V1__ArmResult__FixedCase fixed_case;
   union {
+    /*
+     * The p-value of Welch's test.
+     */
     double welch_p_value;
   };
   Bandera__Flags__V1__ArmResult__BayesianCase bayesian_case;
   union {
+    /*
+     * The probability that the arm is better than the control group, with a flat prior. In a bandit: that it is the
+     * best.
+     */
     double chance_to_win;
   };
 };
@@ -320,6 +355,9 @@ struct  Bandera__Flags__V1__GuardrailResult
   };
   Bandera__Flags__V1__GuardrailResult__ToleratedCase tolerated_case;
   union {
+    /*
+     * The harm that a comparison with the control group must rule out to pass, in the unit of the metric.
+     */
     double tolerance;
   };
 };
@@ -402,6 +440,9 @@ struct  Bandera__Flags__V1__DataQuality
   uint64_t open_units;
   Bandera__Flags__V1__DataQuality__TestedCase tested_case;
   union {
+    /*
+     * Of the chi-square test of the sizes. Below 0.001, the split is broken.
+     */
     double sample_ratio_p_value;
   };
 };
@@ -459,6 +500,9 @@ struct  Bandera__Flags__V1__ExperimentResult
   Bandera__Flags__V1__Bias **biases;
   Bandera__Flags__V1__ExperimentResult__CappedCase capped_case;
   union {
+    /*
+     * The value at which a percentile caps the goal of a unit.
+     */
     double cap;
   };
 };
@@ -473,6 +517,9 @@ struct  Bandera__Flags__V1__ExperimentResult
 struct  Bandera__Flags__V1__Checkpoint
 {
   ProtobufCMessage base;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t time_ms;
   size_t n_goal;
   Bandera__Flags__V1__ArmResult **goal;
@@ -494,6 +541,9 @@ typedef enum {
 struct  Bandera__Flags__V1__SteeringDecision
 {
   ProtobufCMessage base;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t time_ms;
   /*
    * The phase whose data it is based on.
@@ -515,6 +565,9 @@ struct  Bandera__Flags__V1__SteeringDecision
   protobuf_c_boolean is_blind;
   Bandera__Flags__V1__SteeringDecision__ActedCase acted_case;
   union {
+    /*
+     * What a breach, a predicted breach or a broken split does.
+     */
     Bandera__Flags__V1__GuardrailAction action;
   };
 };
@@ -524,7 +577,7 @@ struct  Bandera__Flags__V1__SteeringDecision
 
 
 /*
- * What the leader has computed for an experiment. The state machine computes no statistics.
+ * A decision or result that the leader computed for an experiment. Only for nodes.
  */
 struct  Bandera__Flags__V1__SteeringCommand
 {
@@ -553,6 +606,9 @@ struct  Bandera__Flags__V1__SteeringCommand
 struct  Bandera__Flags__V1__Allocation
 {
   ProtobufCMessage base;
+  /*
+   * Unit: thousandths of a percent, from 0 through 100000 (100 %).
+   */
   uint32_t rollout;
   size_t n_weights;
   Bandera__Flags__V1__WeightedVariation **weights;
@@ -572,6 +628,9 @@ struct  Bandera__Flags__V1__Allocation
 struct  Bandera__Flags__V1__Disruption
 {
   ProtobufCMessage base;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t time_ms;
   /*
    * The flag of the experiment, or one of its prerequisites. Empty for a segment.
@@ -618,7 +677,13 @@ struct  Bandera__Flags__V1__Experiment
    * The current or last phase.
    */
   uint64_t phase;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t phase_started_at_ms;
+  /*
+   * Unit: milliseconds since 1970 (UTC).
+   */
   int64_t started_at_ms;
   ProtobufCBinaryData started_by;
   /*
@@ -643,26 +708,30 @@ struct  Bandera__Flags__V1__Experiment
    */
   ProtobufCBinaryData winner;
   /*
-   * The latest ones, oldest first.
+   * The latest automatic decisions, oldest first.
    */
   size_t n_decisions;
   Bandera__Flags__V1__SteeringDecision **decisions;
   /*
-   * The latest ones, oldest first.
+   * The latest checkpoints, oldest first.
    */
   size_t n_checkpoints;
   Bandera__Flags__V1__Checkpoint **checkpoints;
   /*
-   * Answers always contain it. It is stored once the experiment has stopped.
+   * The analysis. Responses always contain it. It is final once the experiment has stopped.
    */
   Bandera__Flags__V1__ExperimentResult *result;
   /*
-   * The latest ones, oldest first.
+   * The latest disruptions, oldest first.
    */
   size_t n_disruptions;
   Bandera__Flags__V1__Disruption **disruptions;
   Bandera__Flags__V1__Experiment__StoppedCase stopped_case;
   union {
+    /*
+     * The time of the stop; absent while the experiment runs.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t stopped_at_ms;
   };
 };

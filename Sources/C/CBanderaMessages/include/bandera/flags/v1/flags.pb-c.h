@@ -100,6 +100,9 @@ typedef struct Bandera__Flags__V1__FlagRemoval Bandera__Flags__V1__FlagRemoval;
 
 /* --- enums --- */
 
+/*
+ * The lifecycle status of a flag. A flag serves its off variation unless it is active and enabled.
+ */
 typedef enum _Bandera__Flags__V1__FlagStatus {
   BANDERA__FLAGS__V1__FLAG_STATUS__FLAG_STATUS_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__FLAG_STATUS__FLAG_STATUS_DRAFT = 1,
@@ -109,6 +112,9 @@ typedef enum _Bandera__Flags__V1__FlagStatus {
   BANDERA__FLAGS__V1__FLAG_STATUS__FLAG_STATUS_ROLLED_BACK = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__FLAG_STATUS)
 } Bandera__Flags__V1__FlagStatus;
+/*
+ * The level of an override, from the most general to the most specific.
+ */
 typedef enum _Bandera__Flags__V1__OverrideLevel {
   BANDERA__FLAGS__V1__OVERRIDE_LEVEL__OVERRIDE_LEVEL_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__OVERRIDE_LEVEL__OVERRIDE_LEVEL_PLATFORM = 1,
@@ -118,6 +124,9 @@ typedef enum _Bandera__Flags__V1__OverrideLevel {
   BANDERA__FLAGS__V1__OVERRIDE_LEVEL__OVERRIDE_LEVEL_USER = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__OVERRIDE_LEVEL)
 } Bandera__Flags__V1__OverrideLevel;
+/*
+ * The way in which the events of a metric become a number.
+ */
 typedef enum _Bandera__Flags__V1__Aggregation {
   BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_UNSPECIFIED = 0,
   /*
@@ -142,6 +151,9 @@ typedef enum _Bandera__Flags__V1__Aggregation {
   BANDERA__FLAGS__V1__AGGREGATION__AGGREGATION_RATE = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__AGGREGATION)
 } Bandera__Flags__V1__Aggregation;
+/*
+ * The effect of a breached guardrail.
+ */
 typedef enum _Bandera__Flags__V1__GuardrailAction {
   BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_UNSPECIFIED = 0,
   /*
@@ -158,6 +170,9 @@ typedef enum _Bandera__Flags__V1__GuardrailAction {
   BANDERA__FLAGS__V1__GUARDRAIL_ACTION__GUARDRAIL_ACTION_WARN = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__GUARDRAIL_ACTION)
 } Bandera__Flags__V1__GuardrailAction;
+/*
+ * The state of a release.
+ */
 typedef enum _Bandera__Flags__V1__ReleaseState {
   BANDERA__FLAGS__V1__RELEASE_STATE__RELEASE_STATE_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__RELEASE_STATE__RELEASE_STATE_RUNNING = 1,
@@ -167,6 +182,9 @@ typedef enum _Bandera__Flags__V1__ReleaseState {
   BANDERA__FLAGS__V1__RELEASE_STATE__RELEASE_STATE_ROLLED_BACK = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__RELEASE_STATE)
 } Bandera__Flags__V1__ReleaseState;
+/*
+ * The state of a proposal.
+ */
 typedef enum _Bandera__Flags__V1__ProposalState {
   BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_UNSPECIFIED = 0,
   /*
@@ -174,29 +192,35 @@ typedef enum _Bandera__Flags__V1__ProposalState {
    */
   BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_OPEN = 1,
   /*
-   * It was approved and made.
+   * It was approved and applied.
    */
   BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_APPLIED = 2,
   /*
-   * Somebody said no, or took it back.
+   * It was rejected or withdrawn.
    */
   BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_REJECTED = 3,
   /*
-   * What it changes is no longer as it was: it can only be rejected. Nodes answer it for open proposals.
+   * It is open, but its object has changed since. It can only be rejected.
    */
   BANDERA__FLAGS__V1__PROPOSAL_STATE__PROPOSAL_STATE_OUTDATED = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__PROPOSAL_STATE)
 } Bandera__Flags__V1__ProposalState;
+/*
+ * The cause of an alert.
+ */
 typedef enum _Bandera__Flags__V1__AlertKind {
   BANDERA__FLAGS__V1__ALERT_KIND__ALERT_KIND_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__ALERT_KIND__ALERT_KIND_EMERGENCY_ROLLBACK = 1,
   BANDERA__FLAGS__V1__ALERT_KIND__ALERT_KIND_RELEASE_STOPPED = 2,
   /*
-   * To an earlier revision.
+   * A flag was restored to an earlier revision.
    */
   BANDERA__FLAGS__V1__ALERT_KIND__ALERT_KIND_ROLLBACK = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__ALERT_KIND)
 } Bandera__Flags__V1__AlertKind;
+/*
+ * The action that a row of history records.
+ */
 typedef enum _Bandera__Flags__V1__HistoryAction {
   BANDERA__FLAGS__V1__HISTORY_ACTION__HISTORY_ACTION_UNSPECIFIED = 0,
   BANDERA__FLAGS__V1__HISTORY_ACTION__HISTORY_ACTION_CREATE = 1,
@@ -228,49 +252,91 @@ typedef enum _Bandera__Flags__V1__HistoryAction {
   BANDERA__FLAGS__V1__HISTORY_ACTION__HISTORY_ACTION_ACKNOWLEDGE = 27
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__HISTORY_ACTION)
 } Bandera__Flags__V1__HistoryAction;
+/*
+ * A set of permissions.
+ */
 typedef enum _Bandera__Flags__V1__Role {
   BANDERA__FLAGS__V1__ROLE__ROLE_UNSPECIFIED = 0,
+  /*
+   * An operator, who manages the cluster and all organizations.
+   */
   BANDERA__FLAGS__V1__ROLE__ROLE_SUPER_ADMIN = 1,
   BANDERA__FLAGS__V1__ROLE__ROLE_ORGANIZATION_ADMIN = 2,
   BANDERA__FLAGS__V1__ROLE__ROLE_RELEASE_MANAGER = 3,
   BANDERA__FLAGS__V1__ROLE__ROLE_DEVELOPER = 4,
   BANDERA__FLAGS__V1__ROLE__ROLE_VIEWER = 5,
+  /*
+   * A server application, which can read the rules of one environment.
+   */
   BANDERA__FLAGS__V1__ROLE__ROLE_SERVER_SDK = 6,
+  /*
+   * A browser or mobile app, which gets only evaluated values.
+   */
   BANDERA__FLAGS__V1__ROLE__ROLE_CLIENT_SDK = 7
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__ROLE)
 } Bandera__Flags__V1__Role;
 /*
- * OpenFeature's reasons.
+ * The reason for the result of an evaluation, as in OpenFeature.
  */
 typedef enum _Bandera__Flags__V1__EvaluationReason {
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_UNSPECIFIED = 0,
+  /*
+   * The rollout gives every context the same variation.
+   */
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_STATIC = 1,
+  /*
+   * The context is outside the audience, and gets the off variation.
+   */
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_DEFAULT = 2,
+  /*
+   * An override, a target or a rule matched.
+   */
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_TARGETING_MATCH = 3,
+  /*
+   * A percentage decided.
+   */
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_SPLIT = 4,
+  /*
+   * The flag is turned off, not active, or outside its schedule.
+   */
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_DISABLED = 5,
+  /*
+   * A prerequisite is not met.
+   */
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_PREREQUISITE_FAILED = 6,
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_CACHED = 7,
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_STALE = 8,
+  /*
+   * The evaluation failed; see `Evaluation.error`.
+   */
   BANDERA__FLAGS__V1__EVALUATION_REASON__EVALUATION_REASON_ERROR = 9
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__EVALUATION_REASON)
 } Bandera__Flags__V1__EvaluationReason;
 /*
- * OpenFeature's error codes.
+ * The error of an evaluation, as in OpenFeature.
  */
 typedef enum _Bandera__Flags__V1__EvaluationError {
   /*
    * No error.
    */
   BANDERA__FLAGS__V1__EVALUATION_ERROR__EVALUATION_ERROR_UNSPECIFIED = 0,
+  /*
+   * The flag does not exist, or is archived.
+   */
   BANDERA__FLAGS__V1__EVALUATION_ERROR__EVALUATION_ERROR_FLAG_NOT_FOUND = 1,
   BANDERA__FLAGS__V1__EVALUATION_ERROR__EVALUATION_ERROR_TYPE_MISMATCH = 2,
+  /*
+   * The context lacks the attribute that a percentage hashes.
+   */
   BANDERA__FLAGS__V1__EVALUATION_ERROR__EVALUATION_ERROR_TARGETING_KEY_MISSING = 3,
   BANDERA__FLAGS__V1__EVALUATION_ERROR__EVALUATION_ERROR_INVALID_CONTEXT = 4,
   BANDERA__FLAGS__V1__EVALUATION_ERROR__EVALUATION_ERROR_PROVIDER_NOT_READY = 5,
   BANDERA__FLAGS__V1__EVALUATION_ERROR__EVALUATION_ERROR_GENERAL = 6
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__EVALUATION_ERROR)
 } Bandera__Flags__V1__EvaluationError;
+/*
+ * The context field by which usage is grouped.
+ */
 typedef enum _Bandera__Flags__V1__UsageDimension {
   BANDERA__FLAGS__V1__USAGE_DIMENSION__USAGE_DIMENSION_TOTAL = 0,
   BANDERA__FLAGS__V1__USAGE_DIMENSION__USAGE_DIMENSION_COMPANY = 1,
@@ -294,17 +360,20 @@ typedef enum {
 } Bandera__Flags__V1__Value__KindCase;
 
 /*
- * A JSON-like value. One kind is always set; arrays and objects nest at most 16 deep.
+ * A JSON value. Exactly one kind is set. Arrays and objects nest at most 16 deep.
  */
 struct  Bandera__Flags__V1__Value
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__Value__KindCase kind_case;
   union {
+    /*
+     * JSON's null. Set it to true.
+     */
     protobuf_c_boolean null_value;
     protobuf_c_boolean bool_value;
     /*
-     * Finite.
+     * A finite number.
      */
     double number_value;
     ProtobufCBinaryData string_value;
@@ -317,6 +386,9 @@ struct  Bandera__Flags__V1__Value
     , BANDERA__FLAGS__V1__VALUE__KIND__NOT_SET, {0} }
 
 
+/*
+ * A JSON array.
+ */
 struct  Bandera__Flags__V1__ValueArray
 {
   ProtobufCMessage base;
@@ -328,11 +400,14 @@ struct  Bandera__Flags__V1__ValueArray
     , 0,NULL }
 
 
+/*
+ * A JSON object.
+ */
 struct  Bandera__Flags__V1__ValueObject
 {
   ProtobufCMessage base;
   /*
-   * Names are unique. Order does not matter.
+   * The members, with unique names, in any order.
    */
   size_t n_fields;
   Bandera__Flags__V1__ValueField **fields;
@@ -342,6 +417,9 @@ struct  Bandera__Flags__V1__ValueObject
     , 0,NULL }
 
 
+/*
+ * A member of a JSON object, or a named attribute.
+ */
 struct  Bandera__Flags__V1__ValueField
 {
   ProtobufCMessage base;
@@ -354,12 +432,18 @@ struct  Bandera__Flags__V1__ValueField
 
 
 /*
- * Names an environment of an organization, for example acme/production.
+ * Identifies an environment, such as acme/production.
  */
 struct  Bandera__Flags__V1__EnvironmentId
 {
   ProtobufCMessage base;
+  /*
+   * The ID of the organization, such as `acme`.
+   */
   ProtobufCBinaryData organization;
+  /*
+   * The ID of the environment within the organization, such as `production`.
+   */
   ProtobufCBinaryData environment;
 };
 #define BANDERA__FLAGS__V1__ENVIRONMENT_ID__INIT \
@@ -459,8 +543,8 @@ struct  Bandera__Flags__V1__FlagDefinition
    */
   Bandera__Flags__V1__FlagStatus status;
   /*
-   * The share of the audience that gets `onVariation`.
-   * In 1/100,000 of the population, 0 through 100,000.
+   * The share of the audience that gets the on variation.
+   * Unit: thousandths of a percent, from 0 through 100000 (100 %).
    */
   uint32_t rollout;
   /*
@@ -498,7 +582,8 @@ struct  Bandera__Flags__V1__FlagDefinition
    */
   Bandera__Flags__V1__Targeting *targeting;
   /*
-   * Whether browsers and mobile apps can see the flag.
+   * The visibility of the flag to browsers and apps.
+   * Encoding: true hides the flag from them.
    */
   protobuf_c_boolean server_only;
   /*
@@ -508,10 +593,18 @@ struct  Bandera__Flags__V1__FlagDefinition
   ProtobufCBinaryData number_type;
   Bandera__Flags__V1__FlagDefinition__StartCase start_case;
   union {
+    /*
+     * The start of the schedule, inclusive; absent if there is none.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t start_ms;
   };
   Bandera__Flags__V1__FlagDefinition__EndCase end_case;
   union {
+    /*
+     * The end of the schedule, exclusive; absent if there is none.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t end_ms;
   };
 };
@@ -550,29 +643,81 @@ typedef enum {
 struct  Bandera__Flags__V1__Flag
 {
   ProtobufCMessage base;
+  /*
+   * The key, which is unique within the environment.
+   */
   ProtobufCBinaryData key;
+  /*
+   * The display name.
+   */
   ProtobufCBinaryData name;
+  /*
+   * The description, which can have several lines.
+   */
   ProtobufCBinaryData description;
+  /*
+   * Whether the flag is turned on.
+   */
   protobuf_c_boolean enabled;
+  /*
+   * The lifecycle status.
+   */
   Bandera__Flags__V1__FlagStatus status;
   /*
    * Whether the flag is archived. Evaluations do not find it, and its key stays reserved.
    */
   protobuf_c_boolean is_archived;
+  /*
+   * The share of the audience that gets the on variation.
+   * Unit: thousandths of a percent, from 0 through 100000 (100 %).
+   */
   uint32_t rollout;
+  /*
+   * The contexts that the flag applies to.
+   */
   Bandera__Flags__V1__Audience *audience;
+  /*
+   * The values that the flag can serve, with unique names.
+   */
   size_t n_variations;
   Bandera__Flags__V1__Variation **variations;
+  /*
+   * The name of the variation that the rollout serves.
+   */
   ProtobufCBinaryData on_variation;
+  /*
+   * The name of the variation that all other contexts get.
+   */
   ProtobufCBinaryData off_variation;
+  /*
+   * The salt of the rollout's hash. It cannot be changed, so raising a percentage never removes a user from the
+   * rollout.
+   */
   ProtobufCBinaryData salt;
+  /*
+   * The context attribute that the rollout hashes.
+   */
   ProtobufCBinaryData bucket_by;
+  /*
+   * The tags, owner, schema and expected lifetime.
+   */
   Bandera__Flags__V1__FlagLabels *labels;
+  /*
+   * The prerequisites, overrides, targets, rules and weights.
+   */
   Bandera__Flags__V1__Targeting *targeting;
+  /*
+   * The visibility of the flag to browsers and apps.
+   * Encoding: true hides the flag from them.
+   */
   protobuf_c_boolean server_only;
+  /*
+   * The type in which clients receive the numbers of the flag: `integer` or `float`. All variations must fit it. If it
+   * is empty, the numbers are floats while any of them has a fraction.
+   */
   ProtobufCBinaryData number_type;
   /*
-   * The ID of the release that controls the flag; `nil` if there is none.
+   * The ID of the release that controls the flag; absent if there is none.
    */
   uint64_t release;
   /*
@@ -581,6 +726,7 @@ struct  Bandera__Flags__V1__Flag
   Bandera__Flags__V1__ExperimentPhase *phase;
   /*
    * The time of creation.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t created_at_ms;
   /*
@@ -589,6 +735,7 @@ struct  Bandera__Flags__V1__Flag
   ProtobufCBinaryData created_by;
   /*
    * The time of the last change.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t updated_at_ms;
   /*
@@ -605,18 +752,34 @@ struct  Bandera__Flags__V1__Flag
   uint64_t created_revision;
   Bandera__Flags__V1__Flag__StartCase start_case;
   union {
+    /*
+     * The start of the schedule, inclusive; absent if there is none.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t start_ms;
   };
   Bandera__Flags__V1__Flag__EndCase end_case;
   union {
+    /*
+     * The end of the schedule, exclusive; absent if there is none.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t end_ms;
   };
   Bandera__Flags__V1__Flag__RecordedStartCase recorded_start_case;
   union {
+    /*
+     * The last start of the schedule that the history has recorded; absent if there is none.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t recorded_start_ms;
   };
   Bandera__Flags__V1__Flag__RecordedEndCase recorded_end_case;
   union {
+    /*
+     * The last end of the schedule that the history has recorded; absent if there is none.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t recorded_end_ms;
   };
 };
@@ -686,7 +849,7 @@ typedef enum {
 } Bandera__Flags__V1__FlagPatch__SetNumberTypeCase;
 
 /*
- * A partial change of a flag: `nil` leaves a field as it is.
+ * A partial change of a flag. Absent fields stay as they are.
  */
 struct  Bandera__Flags__V1__FlagPatch
 {
@@ -708,11 +871,11 @@ struct  Bandera__Flags__V1__FlagPatch
    */
   Bandera__Flags__V1__StringList *regions;
   /*
-   * Sets or takes away the start.
+   * Sets or removes the start of the schedule.
    */
   Bandera__Flags__V1__Bound *start;
   /*
-   * Sets or takes away the end.
+   * Sets or removes the end of the schedule.
    */
   Bandera__Flags__V1__Bound *end;
   /*
@@ -720,7 +883,7 @@ struct  Bandera__Flags__V1__FlagPatch
    */
   Bandera__Flags__V1__VariationList *variations;
   /*
-   * Why, for the history; the command's own reason when it is empty.
+   * The reason, for the history. Empty = the reason of the write.
    */
   ProtobufCBinaryData reason;
   /*
@@ -728,7 +891,7 @@ struct  Bandera__Flags__V1__FlagPatch
    */
   Bandera__Flags__V1__StringList *tags;
   /*
-   * Replaces the schema; null takes it away.
+   * Replaces the schema; null removes it.
    */
   Bandera__Flags__V1__Value *schema;
   /*
@@ -761,42 +924,73 @@ struct  Bandera__Flags__V1__FlagPatch
   Bandera__Flags__V1__Hashing *weights_hashing;
   Bandera__Flags__V1__FlagPatch__SetNameCase set_name_case;
   union {
+    /*
+     * The display name.
+     */
     ProtobufCBinaryData name;
   };
   Bandera__Flags__V1__FlagPatch__SetDescriptionCase set_description_case;
   union {
+    /*
+     * The description, which can have several lines.
+     */
     ProtobufCBinaryData description;
   };
   Bandera__Flags__V1__FlagPatch__SetEnabledCase set_enabled_case;
   union {
+    /*
+     * Whether the flag is turned on.
+     */
     protobuf_c_boolean enabled;
   };
   Bandera__Flags__V1__FlagPatch__SetStatusCase set_status_case;
   union {
+    /*
+     * The lifecycle status; not every transition is allowed.
+     */
     Bandera__Flags__V1__FlagStatus status;
   };
   Bandera__Flags__V1__FlagPatch__SetRolloutCase set_rollout_case;
   union {
+    /*
+     * The share of the audience that gets the on variation.
+     * Unit: thousandths of a percent, from 0 through 100000 (100 %).
+     */
     uint32_t rollout;
   };
   Bandera__Flags__V1__FlagPatch__SetOnVariationCase set_on_variation_case;
   union {
+    /*
+     * The name of the variation that the rollout serves.
+     */
     ProtobufCBinaryData on_variation;
   };
   Bandera__Flags__V1__FlagPatch__SetOffVariationCase set_off_variation_case;
   union {
+    /*
+     * The name of the variation that all other contexts get.
+     */
     ProtobufCBinaryData off_variation;
   };
   Bandera__Flags__V1__FlagPatch__SetOwnerCase set_owner_case;
   union {
+    /*
+     * The person or team that is responsible for the flag.
+     */
     ProtobufCBinaryData owner;
   };
   Bandera__Flags__V1__FlagPatch__SetClientSideCase set_client_side_case;
   union {
+    /*
+     * Whether browsers and mobile apps can see the flag.
+     */
     protobuf_c_boolean client_side;
   };
   Bandera__Flags__V1__FlagPatch__SetNumberTypeCase set_number_type_case;
   union {
+    /*
+     * The type in which clients receive the numbers of the flag: `integer`, `float`, or empty for none.
+     */
     ProtobufCBinaryData number_type;
   };
 };
@@ -805,6 +999,9 @@ struct  Bandera__Flags__V1__FlagPatch
     , NULL, NULL, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, BANDERA__FLAGS__V1__FLAG_PATCH__SET_NAME__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_DESCRIPTION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ENABLED__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_STATUS__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ROLLOUT__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_ON_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OFF_VARIATION__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_OWNER__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_CLIENT_SIDE__NOT_SET, {0}, BANDERA__FLAGS__V1__FLAG_PATCH__SET_NUMBER_TYPE__NOT_SET, {0} }
 
 
+/*
+ * A list of prerequisites in a patch. An empty list removes all.
+ */
 struct  Bandera__Flags__V1__PrerequisiteList
 {
   ProtobufCMessage base;
@@ -816,6 +1013,9 @@ struct  Bandera__Flags__V1__PrerequisiteList
     , 0,NULL }
 
 
+/*
+ * A list of targets in a patch. An empty list removes all.
+ */
 struct  Bandera__Flags__V1__TargetList
 {
   ProtobufCMessage base;
@@ -827,6 +1027,9 @@ struct  Bandera__Flags__V1__TargetList
     , 0,NULL }
 
 
+/*
+ * A list of rules in a patch. An empty list removes all.
+ */
 struct  Bandera__Flags__V1__RuleList
 {
   ProtobufCMessage base;
@@ -838,6 +1041,9 @@ struct  Bandera__Flags__V1__RuleList
     , 0,NULL }
 
 
+/*
+ * A list of weights in a patch. An empty list removes all.
+ */
 struct  Bandera__Flags__V1__WeightList
 {
   ProtobufCMessage base;
@@ -849,6 +1055,9 @@ struct  Bandera__Flags__V1__WeightList
     , 0,NULL }
 
 
+/*
+ * A list of strings in a patch. An empty list removes all.
+ */
 struct  Bandera__Flags__V1__StringList
 {
   ProtobufCMessage base;
@@ -860,6 +1069,9 @@ struct  Bandera__Flags__V1__StringList
     , 0,NULL }
 
 
+/*
+ * A list of variations in a patch.
+ */
 struct  Bandera__Flags__V1__VariationList
 {
   ProtobufCMessage base;
@@ -878,13 +1090,17 @@ typedef enum {
 } Bandera__Flags__V1__Bound__AtCase;
 
 /*
- * A bound of a flag's window: empty takes it away.
+ * A time in a patch. Without `at_ms`, it removes the time from the flag.
  */
 struct  Bandera__Flags__V1__Bound
 {
   ProtobufCMessage base;
   Bandera__Flags__V1__Bound__AtCase at_case;
   union {
+    /*
+     * The new time.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t at_ms;
   };
 };
@@ -920,6 +1136,10 @@ struct  Bandera__Flags__V1__FlagLabels
   Bandera__Flags__V1__Value *schema;
   Bandera__Flags__V1__FlagLabels__TemporaryUntilCase temporary_until_case;
   union {
+    /*
+     * The time by which a temporary flag should be removed; absent for a permanent flag.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t temporary_until_ms;
   };
 };
@@ -955,9 +1175,8 @@ struct  Bandera__Flags__V1__Targeting
   size_t n_rules;
   Bandera__Flags__V1__Rule **rules;
   /*
-   * The split of the rollout among variations; if empty, the whole rollout gets `onVariation`.
-   * The weights add up to `WeightedVariation.total`. A context's variation does not depend on the rollout
-   * percentage.
+   * The split of the rollout among variations; if empty, the whole rollout gets the on variation. The weights add up to
+   * 100 %. A context's variation does not depend on the rollout percentage.
    */
   size_t n_weights;
   Bandera__Flags__V1__WeightedVariation **weights;
@@ -1096,7 +1315,8 @@ struct  Bandera__Flags__V1__WeightedVariation
    */
   ProtobufCBinaryData variation;
   /*
-   * The share, from 0 through `total`.
+   * The share of the variation.
+   * Unit: thousandths of a percent, from 0 through 100000 (100 %).
    */
   uint32_t weight;
 };
@@ -1133,6 +1353,9 @@ struct  Bandera__Flags__V1__Rule
   Bandera__Flags__V1__Clause **clauses;
   Bandera__Flags__V1__Rule__ServeCase serve_case;
   union {
+    /*
+     * The name of the variation to serve.
+     */
     ProtobufCBinaryData variation;
     Bandera__Flags__V1__Split *split;
   };
@@ -1149,7 +1372,7 @@ struct  Bandera__Flags__V1__Split
 {
   ProtobufCMessage base;
   /*
-   * The shares, in order. Their weights add up to `WeightedVariation.total`.
+   * The shares, in order. They add up to 100 %.
    */
   size_t n_weights;
   Bandera__Flags__V1__WeightedVariation **weights;
@@ -1167,18 +1390,40 @@ struct  Bandera__Flags__V1__Split
     , 0,NULL, {0,NULL}, NULL }
 
 
+/*
+ * A condition of a rule, which compares a context attribute with a list of values. It matches if the comparison is true
+ * for any value. If the attribute is missing or has the wrong type, the clause is false, even when negated.
+ */
 struct  Bandera__Flags__V1__Clause
 {
   ProtobufCMessage base;
+  /*
+   * The context attribute: `targetingKey`, `company`, `plan`, `role`, `region`, a custom attribute, or a path such as
+   * `/device/os`. Empty for the operator `segment`.
+   */
   ProtobufCBinaryData attribute;
   /*
-   * By name: one that the receiver does not know is kept, and holds for nobody.
+   * The operator: `in`, `starts_with`, `ends_with`, `contains`, `matches`, `before`, `after`, `cidr`, `exists`,
+   * `segment`, `position`, or `number_` or `semver_` followed by `equal`, `less`, `less_or_equal`, `greater` or
+   * `greater_or_equal`. An unknown operator matches no context.
    */
   ProtobufCBinaryData comparison;
+  /*
+   * The values to compare with. For `segment`, the keys of segments; for `exists`, none.
+   */
   size_t n_values;
   Bandera__Flags__V1__Value **values;
+  /*
+   * Whether the result is negated.
+   */
   protobuf_c_boolean is_negated;
+  /*
+   * Whether string comparisons ignore case.
+   */
   protobuf_c_boolean ignores_case;
+  /*
+   * Whether values are first converted to the operator's type, such as `"12"` to a number.
+   */
   protobuf_c_boolean is_lenient;
 };
 #define BANDERA__FLAGS__V1__CLAUSE__INIT \
@@ -1230,11 +1475,14 @@ struct  Bandera__Flags__V1__SegmentDefinition
     , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL }
 
 
+/*
+ * A rule of a segment.
+ */
 struct  Bandera__Flags__V1__SegmentRule
 {
   ProtobufCMessage base;
   /*
-   * All must hold.
+   * The clauses that must all match.
    */
   size_t n_clauses;
   Bandera__Flags__V1__Clause **clauses;
@@ -1245,33 +1493,35 @@ struct  Bandera__Flags__V1__SegmentRule
 
 
 /*
- * A named set of contexts that the rules of an environment's flags can ask for.
+ * A segment: its definition, and the metadata of its creation and last change.
  */
 struct  Bandera__Flags__V1__Segment
 {
   ProtobufCMessage base;
   /*
-   * What its author decided.
+   * The fields that users can edit.
    */
   Bandera__Flags__V1__SegmentDefinition *definition;
   /*
-   * When it was created.
+   * The time of creation.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t created_at_ms;
   /*
-   * Who created it.
+   * The actor who created it.
    */
   ProtobufCBinaryData created_by;
   /*
-   * When it was last changed.
+   * The time of the last change.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t updated_at_ms;
   /*
-   * Who changed it last.
+   * The actor who made the last change.
    */
   ProtobufCBinaryData updated_by;
   /*
-   * The change that made it what it is now.
+   * The revision of the last change.
    */
   uint64_t revision;
 };
@@ -1281,7 +1531,7 @@ struct  Bandera__Flags__V1__Segment
 
 
 /*
- * Names a flag.
+ * Identifies a flag.
  */
 struct  Bandera__Flags__V1__FlagId
 {
@@ -1295,13 +1545,13 @@ struct  Bandera__Flags__V1__FlagId
 
 
 /*
- * What shall happen to a flag, step by step.
+ * The steps and guardrails of a gradual release.
  */
 struct  Bandera__Flags__V1__ReleasePlan
 {
   ProtobufCMessage base;
   /*
-   * In order, at least one.
+   * The steps, in order; at least one.
    */
   size_t n_steps;
   Bandera__Flags__V1__ReleaseStep **steps;
@@ -1367,14 +1617,23 @@ struct  Bandera__Flags__V1__FlagMetric
   ProtobufCBinaryData covariate;
   Bandera__Flags__V1__FlagMetric__CappedCase capped_case;
   union {
+    /*
+     * The largest count or sum of one unit; larger ones are replaced by it.
+     */
     double cap;
   };
   Bandera__Flags__V1__FlagMetric__WinsorizedCase winsorized_case;
   union {
+    /*
+     * Caps counts or sums at this quantile of all units with events, such as 0.99. Only for goals.
+     */
     double cap_quantile;
   };
   Bandera__Flags__V1__FlagMetric__RankedCase ranked_case;
   union {
+    /*
+     * Compares this quantile of the units' values, such as 0.95, instead of their mean. Only for goals.
+     */
     double quantile;
   };
 };
@@ -1402,7 +1661,7 @@ struct  Bandera__Flags__V1__Guardrail
 {
   ProtobufCMessage base;
   /*
-   * What is measured; absent if there is a query.
+   * The metric; absent if there is a query.
    */
   Bandera__Flags__V1__FlagMetric *metric;
   /*
@@ -1414,7 +1673,7 @@ struct  Bandera__Flags__V1__Guardrail
    */
   protobuf_c_boolean relative;
   /*
-   * What a breach does.
+   * The effect of a breach.
    */
   Bandera__Flags__V1__GuardrailAction action;
   /*
@@ -1423,10 +1682,16 @@ struct  Bandera__Flags__V1__Guardrail
   protobuf_c_boolean pause_on_prediction;
   Bandera__Flags__V1__Guardrail__AbsoluteCase absolute_case;
   union {
+    /*
+     * The worst acceptable value. Without it, the metric is compared with the control group.
+     */
     double threshold;
   };
   Bandera__Flags__V1__Guardrail__ToleratedCase tolerated_case;
   union {
+    /*
+     * How much worse than in the control group the metric may be.
+     */
     double margin;
   };
 };
@@ -1468,13 +1733,13 @@ typedef enum {
 } Bandera__Flags__V1__ExperimentPlan__SetAlphaCase;
 
 /*
- * What an experiment compares, for whom and for how long.
+ * The variations, audience, metrics and duration of an experiment.
  */
 struct  Bandera__Flags__V1__ExperimentPlan
 {
   ProtobufCMessage base;
   /*
-   * What the team expects, for people.
+   * The expected result, in words.
    */
   ProtobufCBinaryData hypothesis;
   /*
@@ -1530,10 +1795,17 @@ struct  Bandera__Flags__V1__ExperimentPlan
   protobuf_c_boolean servers_only;
   Bandera__Flags__V1__ExperimentPlan__SetShareCase set_share_case;
   union {
+    /*
+     * The share of the audience that takes part; the others get the off variation. Absent = all.
+     * Unit: thousandths of a percent, from 0 through 100000 (100 %).
+     */
     uint32_t share;
   };
   Bandera__Flags__V1__ExperimentPlan__SetAlphaCase set_alpha_case;
   union {
+    /*
+     * The accepted probability of a false alarm. Absent = 0.05.
+     */
     double alpha;
   };
 };
@@ -1579,29 +1851,27 @@ typedef enum {
 } Bandera__Flags__V1__ReleaseStep__SetRolloutCase;
 
 /*
- * A step of a release: what it sets when it begins, and what must be so before the next begins.
+ * A step of a release: the changes at its start, and the conditions for the next step.
  */
 struct  Bandera__Flags__V1__ReleaseStep
 {
   ProtobufCMessage base;
   /*
-   * Who the flag is for from here on; `nil` leaves it.
-   * Of a wave, its regions are added to those of the steps before.
+   * The audience from this step on. Absent = unchanged. In a wave, its regions are added to those of the earlier steps.
    */
   Bandera__Flags__V1__Audience *audience;
   /*
-   * Regions that this step opens: a wave.
-   * They are added to those of the steps before; empty leaves the audience's regions as they are.
+   * The regions that this step adds to those of the earlier steps, which makes it a wave. Empty = unchanged.
    */
   size_t n_regions;
   ProtobufCBinaryData *regions;
   /*
-   * The gate before the next step: how long to wait, how many must approve, how often the flag must
-   * have been evaluated.
+   * The minimum duration of the step.
+   * Unit: milliseconds.
    */
   int64_t hold_ms;
   /*
-   * How many people must approve before the next step, none of them who started the release.
+   * The number of people who must approve before the next step. The person who started the release cannot approve.
    */
   uint32_t approvals;
   /*
@@ -1610,6 +1880,10 @@ struct  Bandera__Flags__V1__ReleaseStep
   uint64_t evaluations_min;
   Bandera__Flags__V1__ReleaseStep__SetRolloutCase set_rollout_case;
   union {
+    /*
+     * The rollout from this step on. Absent = unchanged.
+     * Unit: thousandths of a percent, from 0 through 100000 (100 %).
+     */
     uint32_t rollout;
   };
 };
@@ -1619,25 +1893,26 @@ struct  Bandera__Flags__V1__ReleaseStep
 
 
 /*
- * Somebody's consent to a step.
+ * An approval of a step or of a proposal.
  */
 struct  Bandera__Flags__V1__ReleaseApproval
 {
   ProtobufCMessage base;
   /*
-   * Which step.
+   * The approved step, from 0.
    */
   uint32_t step;
   /*
-   * Who.
+   * The actor who approved.
    */
   ProtobufCBinaryData actor;
   /*
-   * When.
+   * The time of the approval.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t time_ms;
   /*
-   * The id of the member's token that was shown; empty for all others.
+   * The ID of the member's token; empty for other callers.
    */
   ProtobufCBinaryData token;
 };
@@ -1659,38 +1934,38 @@ typedef enum {
 } Bandera__Flags__V1__Release__FinishedCase;
 
 /*
- * A plan that is being carried out: what the replicated state remembers of it. A pure machine
- * (`Release+Machine.swift`): it is told the time and what was counted, and says what it sets.
+ * A gradual release of a flag, with its progress.
  */
 struct  Bandera__Flags__V1__Release
 {
   ProtobufCMessage base;
   /*
-   * The revision that started it.
+   * The ID, which is the revision that started the release.
    */
   uint64_t id;
   /*
-   * Whose release it is.
+   * The flag that is released.
    */
   Bandera__Flags__V1__FlagId *flag;
   /*
-   * What it does.
+   * The steps and guardrails.
    */
   Bandera__Flags__V1__ReleasePlan *plan;
   /*
-   * Where it stands.
+   * The state.
    */
   Bandera__Flags__V1__ReleaseState state;
   /*
-   * The step that it is at, from 0.
+   * The current step, from 0.
    */
   uint32_t step;
   /*
-   * When that step began, moved on by every pause.
+   * The start of the current step, moved later by the length of each pause.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t step_started_at_ms;
   /*
-   * Of all steps, in order.
+   * The approvals of all steps, in order.
    */
   size_t n_approvals;
   Bandera__Flags__V1__ReleaseApproval **approvals;
@@ -1699,27 +1974,36 @@ struct  Bandera__Flags__V1__Release
    */
   uint64_t evaluations_before;
   /*
-   * Who started it: nobody approves their own.
+   * The actor who started the release, and who therefore cannot approve it.
    */
   ProtobufCBinaryData started_by;
   /*
-   * When it was started.
+   * The time of the start.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t started_at_ms;
   /*
-   * The change that made it what it is now.
+   * The revision of the last change.
    */
   uint64_t revision;
   /*
-   * The id of the member's token that it was started with; empty for all others.
+   * The ID of the member's token that started it; empty for other callers.
    */
   ProtobufCBinaryData started_with;
   Bandera__Flags__V1__Release__PausedCase paused_case;
   union {
+    /*
+     * The start of the pause; absent unless the release is paused.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t paused_at_ms;
   };
   Bandera__Flags__V1__Release__FinishedCase finished_case;
   union {
+    /*
+     * The time of the end; absent until then.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t finished_at_ms;
   };
 };
@@ -1735,18 +2019,18 @@ typedef enum {
 } Bandera__Flags__V1__Proposal__FinishedCase;
 
 /*
- * A change of what users get that is made when others have approved it. What it changes is named by `kind` and
- * `subject`; what comes of it is one of `flag`, `segment` and `plan`.
+ * A change that takes effect when others have approved it. `kind` and `subject` name the object. Its new state is in
+ * `flag`, `segment`, `plan`, `setting` or `experiment`.
  */
 struct  Bandera__Flags__V1__Proposal
 {
   ProtobufCMessage base;
   /*
-   * The revision that proposed it.
+   * The ID, which is the revision that proposed the change.
    */
   uint64_t id;
   /*
-   * Where it is made.
+   * The environment of the change.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
@@ -1754,15 +2038,15 @@ struct  Bandera__Flags__V1__Proposal
    */
   ProtobufCBinaryData kind;
   /*
-   * The key of what it changes; of an environment its id.
+   * The key of the object, or the ID of the environment.
    */
   ProtobufCBinaryData subject;
   /*
-   * What it does, as the history calls it.
+   * The action, as the history names it.
    */
   ProtobufCBinaryData action;
   /*
-   * The revision of what it changes, and of nothing later; 0 for what is new.
+   * The revision of the object that the proposal is based on; 0 for a new object.
    */
   uint64_t based_on;
   /*
@@ -1782,40 +2066,41 @@ struct  Bandera__Flags__V1__Proposal
    */
   Bandera__Flags__V1__Environment *setting;
   /*
-   * Where it stands.
+   * The state.
    */
   Bandera__Flags__V1__ProposalState state;
   /*
-   * Why, in the words of who proposed it.
+   * The author's reason.
    */
   ProtobufCBinaryData reason;
   /*
-   * Who proposed it: nobody approves their own.
+   * The author, who cannot approve the proposal.
    */
   ProtobufCBinaryData proposed_by;
   /*
-   * The id of the member's token that it was proposed with; empty for all others.
+   * The ID of the member's token that proposed it; empty for other callers.
    */
   ProtobufCBinaryData proposed_with;
   /*
-   * When it was proposed.
+   * The time of the proposal.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t proposed_at_ms;
   /*
-   * Who approved it so far, in order.
+   * The approvals so far, in order.
    */
   size_t n_approvals;
   Bandera__Flags__V1__ReleaseApproval **approvals;
   /*
-   * Who made it or rejected it by the last decision.
+   * The actor who made the final decision.
    */
   ProtobufCBinaryData finished_by;
   /*
-   * The change that made it what it is now.
+   * The revision of the last change.
    */
   uint64_t revision;
   /*
-   * Why, in the words of who made it or rejected it.
+   * The reason for the final decision.
    */
   ProtobufCBinaryData finished_reason;
   /*
@@ -1829,6 +2114,10 @@ struct  Bandera__Flags__V1__Proposal
   Bandera__Flags__V1__ProposalComment **comments;
   Bandera__Flags__V1__Proposal__FinishedCase finished_case;
   union {
+    /*
+     * The time at which it was applied or rejected; absent while it is open.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t finished_at_ms;
   };
 };
@@ -1849,6 +2138,7 @@ struct  Bandera__Flags__V1__ProposalComment
   ProtobufCBinaryData actor;
   /*
    * The time.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t time_ms;
   /*
@@ -1862,7 +2152,7 @@ struct  Bandera__Flags__V1__ProposalComment
 
 
 /*
- * How a node's watchers got a change.
+ * The delivery of a change to the watchers of one node.
  */
 struct  Bandera__Flags__V1__Delivery
 {
@@ -1872,19 +2162,19 @@ struct  Bandera__Flags__V1__Delivery
    */
   ProtobufCBinaryData region;
   /*
-   * The node.
+   * The ID of the node.
    */
   uint64_t node;
   /*
-   * How many watchers it had when the change came.
+   * The number of watchers when the change arrived.
    */
   uint32_t watchers;
   /*
-   * How many of them acknowledged it.
+   * The number of watchers that acknowledged the change.
    */
   uint32_t acknowledged;
   /*
-   * From when the command was taken in to the last acknowledgement.
+   * The time from receiving the command to the last acknowledgement.
    */
   uint32_t milliseconds;
 };
@@ -1900,37 +2190,38 @@ typedef enum {
 } Bandera__Flags__V1__Alert__AcknowledgedCase;
 
 /*
- * Something that people must know: raised by the state machine, kept until it is acknowledged and after.
+ * An event that needs attention, such as an emergency rollback. It is kept after it is acknowledged.
  */
 struct  Bandera__Flags__V1__Alert
 {
   ProtobufCMessage base;
   /*
-   * The revision that raised it.
+   * The ID, which is the revision that raised the alert.
    */
   uint64_t id;
   /*
-   * Which flag it is about.
+   * The affected flag.
    */
   Bandera__Flags__V1__FlagId *flag;
   /*
-   * What it is about.
+   * The cause.
    */
   Bandera__Flags__V1__AlertKind kind;
   /*
-   * What happened, for people.
+   * A description for people.
    */
   ProtobufCBinaryData message;
   /*
-   * When the command that raised it was taken in.
+   * The time of the command that raised the alert.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t raised_at_ms;
   /*
-   * Whose command it was.
+   * The actor of that command.
    */
   ProtobufCBinaryData raised_by;
   /*
-   * Who said so.
+   * The actor who acknowledged the alert.
    */
   ProtobufCBinaryData acknowledged_by;
   /*
@@ -1948,6 +2239,10 @@ struct  Bandera__Flags__V1__Alert
   uint64_t change_set;
   Bandera__Flags__V1__Alert__AcknowledgedCase acknowledged_case;
   union {
+    /*
+     * The time of the acknowledgement; absent until then.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t acknowledged_at_ms;
   };
 };
@@ -1965,7 +2260,7 @@ typedef enum {
 } Bandera__Flags__V1__Change__ItemCase;
 
 /*
- * A change as watchers are told of it.
+ * A change of one flag or segment, as a watch delivers it.
  */
 struct  Bandera__Flags__V1__Change
 {
@@ -1973,18 +2268,21 @@ struct  Bandera__Flags__V1__Change
   uint64_t revision;
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * It is pushed ahead of everything else: an emergency rollback.
+   * Whether the change is a rollback, which nodes push with priority.
    */
   protobuf_c_boolean is_urgent;
   Bandera__Flags__V1__Change__ItemCase item_case;
   union {
     /*
-     * Archived flags are told too, so that they are forgotten.
+     * The whole flag after the change. If it has `is_archived`, remove it from the local state.
      */
     Bandera__Flags__V1__Flag *flag;
+    /*
+     * The whole segment after the change.
+     */
     Bandera__Flags__V1__Segment *segment;
     /*
-     * The key of a segment that is gone.
+     * The key of a removed segment.
      */
     ProtobufCBinaryData segment_removed;
   };
@@ -2001,39 +2299,40 @@ struct  Bandera__Flags__V1__HistoryRow
 {
   ProtobufCMessage base;
   /*
-   * Where the flag lives.
+   * The environment.
    */
   Bandera__Flags__V1__EnvironmentId *environment;
   /*
-   * The change's place in the one order.
+   * The revision of the change.
    */
   uint64_t revision;
   /*
-   * When it was asked for.
+   * The time of the change.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t time_ms;
   /*
-   * Who asked for it.
+   * The actor who made the change.
    */
   ProtobufCBinaryData actor;
   /*
-   * What was done.
+   * The action.
    */
   Bandera__Flags__V1__HistoryAction action;
   /*
-   * Why, in the words of who asked; may be empty.
+   * The actor's reason; can be empty.
    */
   ProtobufCBinaryData reason;
   /*
-   * `nil` when the flag was created by this change.
+   * The flag before the change; absent if the change created it.
    */
   Bandera__Flags__V1__Flag *before;
   /*
-   * The flag as the change left it.
+   * The flag after the change.
    */
   Bandera__Flags__V1__Flag *after;
   /*
-   * The id of the member's token that was shown; empty for all others.
+   * The ID of the member's token; empty for other callers.
    */
   ProtobufCBinaryData token;
 };
@@ -2043,33 +2342,33 @@ struct  Bandera__Flags__V1__HistoryRow
 
 
 /*
- * `revision` is that of the change that made a thing what it is. Who writes it leaves it out.
+ * A tenant of the cluster, which owns environments, plans, companies and members.
  */
 struct  Bandera__Flags__V1__Organization
 {
   ProtobufCMessage base;
   /*
-   * 1–64 of `a–z 0–9 -`.
+   * The ID: 1-64 of `a-z 0-9 -`.
    */
   ProtobufCBinaryData id;
   /*
-   * For people.
+   * The display name.
    */
   ProtobufCBinaryData name;
   /*
-   * How its pages and mails look.
+   * The look of its pages and e-mails.
    */
   Bandera__Flags__V1__Branding *branding;
   /*
-   * How much of everything it may have.
+   * The limits of the organization.
    */
   Bandera__Flags__V1__Quotas *quotas;
   /*
-   * The change that made it what it is now; the state machine sets it.
+   * The revision of the last change. The cluster sets it.
    */
   uint64_t revision;
   /*
-   * Where dates without an offset are midnight, such as `America/Mexico_City`; empty means UTC.
+   * The time zone of dates without an offset, such as `America/Mexico_City`; empty means UTC.
    */
   ProtobufCBinaryData time_zone;
 };
@@ -2079,7 +2378,7 @@ struct  Bandera__Flags__V1__Organization
 
 
 /*
- * How an organization presents itself; every part may be empty.
+ * The look of an organization's panel. Every field can be empty.
  */
 struct  Bandera__Flags__V1__Branding
 {
@@ -2090,11 +2389,11 @@ struct  Bandera__Flags__V1__Branding
    */
   ProtobufCBinaryData logo;
   /*
-   * `#rrggbb`.
+   * The main color, as `#rrggbb`.
    */
   ProtobufCBinaryData primary_color;
   /*
-   * `#rrggbb`.
+   * The accent color, as `#rrggbb`.
    */
   ProtobufCBinaryData accent_color;
   /*
@@ -2102,7 +2401,7 @@ struct  Bandera__Flags__V1__Branding
    */
   ProtobufCBinaryData locale;
   /*
-   * The name of the host that its panel is served at.
+   * The host name of the organization's panel.
    */
   ProtobufCBinaryData host;
 };
@@ -2112,25 +2411,25 @@ struct  Bandera__Flags__V1__Branding
 
 
 /*
- * How much of everything an organization may have; 0 means what the cluster allows anybody.
+ * The limits of an organization. 0 means the cluster's general limit.
  */
 struct  Bandera__Flags__V1__Quotas
 {
   ProtobufCMessage base;
   /*
-   * Flags of all its environments together, archived ones not counted.
+   * The maximum number of flags in all environments, without archived ones.
    */
   uint32_t flags;
   /*
-   * Companies.
+   * The maximum number of companies.
    */
   uint32_t companies;
   /*
-   * Watches on one node.
+   * The maximum number of watches on one node.
    */
   uint32_t watches;
   /*
-   * Changes in one second.
+   * The maximum number of changes per second.
    */
   uint32_t writes_per_second;
 };
@@ -2158,33 +2457,44 @@ typedef enum {
 } Bandera__Flags__V1__Environment__HiddenCase;
 
 /*
- * A place of an organization that flags live in, such as production.
+ * A separate set of flags and segments of an organization, such as production.
  */
 struct  Bandera__Flags__V1__Environment
 {
   ProtobufCMessage base;
   /*
-   * Where it belongs and its own id.
+   * The organization and the ID of the environment.
    */
   Bandera__Flags__V1__EnvironmentId *id;
   /*
-   * For people.
+   * The display name.
    */
   ProtobufCBinaryData name;
   /*
-   * The change that made it what it is now; the state machine sets it.
+   * The revision of the last change. The cluster sets it.
    */
   uint64_t revision;
   Bandera__Flags__V1__Environment__ApprovedCase approved_case;
   union {
+    /*
+     * The number of approvals that a change of what users get requires. Absent = none; in a write, unchanged.
+     */
     uint32_t approvals;
   };
   Bandera__Flags__V1__Environment__OriginsCase origins_case;
   union {
+    /*
+     * The origins that may call the HTTP API from a browser, such as `https://shop.example`, or `*`. Absent = none; in
+     * a write, unchanged.
+     * Encoding: separated by spaces.
+     */
     ProtobufCBinaryData web_origins;
   };
   Bandera__Flags__V1__Environment__HiddenCase hidden_case;
   union {
+    /*
+     * Whether new flags are hidden from browsers and apps by default. Absent = no; in a write, unchanged.
+     */
     protobuf_c_boolean hide_new_flags;
   };
 };
@@ -2194,8 +2504,7 @@ struct  Bandera__Flags__V1__Environment
 
 
 /*
- * What an organization's customers can buy.
- * What a plan grants are the overrides of flags at its level.
+ * A subscription plan that an organization sells. Overrides at the level of the plan grant its features.
  */
 struct  Bandera__Flags__V1__Plan
 {
@@ -2205,19 +2514,19 @@ struct  Bandera__Flags__V1__Plan
    */
   ProtobufCBinaryData organization;
   /*
-   * For example `ENTERPRISE`.
+   * The ID, such as `ENTERPRISE`.
    */
   ProtobufCBinaryData id;
   /*
-   * For people.
+   * The display name.
    */
   ProtobufCBinaryData name;
   /*
-   * For people; may have several lines.
+   * The description, which can have several lines.
    */
   ProtobufCBinaryData description;
   /*
-   * The change that made it what it is now; the state machine sets it.
+   * The revision of the last change. The cluster sets it.
    */
   uint64_t revision;
 };
@@ -2237,11 +2546,11 @@ struct  Bandera__Flags__V1__Company
    */
   ProtobufCBinaryData organization;
   /*
-   * 1-128 of `a-z A-Z 0-9 . _ -`.
+   * The ID: 1-128 of `a-z A-Z 0-9 . _ -`.
    */
   ProtobufCBinaryData id;
   /*
-   * For people.
+   * The display name.
    */
   ProtobufCBinaryData name;
   /*
@@ -2249,16 +2558,16 @@ struct  Bandera__Flags__V1__Company
    */
   ProtobufCBinaryData plan;
   /*
-   * The region that it is in; empty when unknown.
+   * The company's region; empty if it is unknown.
    */
   ProtobufCBinaryData region;
   /*
-   * Whatever else is known of it, sorted by name.
+   * Custom attributes, sorted by name.
    */
   size_t n_attributes;
   Bandera__Flags__V1__ValueField **attributes;
   /*
-   * The change that made it what it is now; the state machine sets it.
+   * The revision of the last change. The cluster sets it.
    */
   uint64_t revision;
 };
@@ -2268,17 +2577,17 @@ struct  Bandera__Flags__V1__Company
 
 
 /*
- * What somebody may do in one environment, whatever their role is elsewhere.
+ * A role in one environment, which replaces the member's general role there.
  */
 struct  Bandera__Flags__V1__EnvironmentRole
 {
   ProtobufCMessage base;
   /*
-   * The environment's own id, without its organization's.
+   * The environment, without the organization.
    */
   ProtobufCBinaryData environment;
   /*
-   * What they may do there.
+   * The role in that environment.
    */
   Bandera__Flags__V1__Role role;
 };
@@ -2288,26 +2597,25 @@ struct  Bandera__Flags__V1__EnvironmentRole
 
 
 /*
- * In whose name a call is made: a role, and where it holds. Found out by the node from a certificate or a
- * token; travels with a write through the log, so that the state machine judges it too.
+ * The permissions of a caller: a role, and where it applies. The node derives them from a certificate or token.
  */
 struct  Bandera__Flags__V1__Authority
 {
   ProtobufCMessage base;
   /*
-   * What it may do.
+   * The role.
    */
   Bandera__Flags__V1__Role role;
   /*
-   * The only organization in which it holds; empty means all.
+   * The only organization in which the role applies; empty means all.
    */
   ProtobufCBinaryData organization;
   /*
-   * The only environment of the organization in which it holds; empty means all.
+   * The only environment in which the role applies; empty means all.
    */
   ProtobufCBinaryData environment;
   /*
-   * Environments in which another role holds.
+   * The environments in which another role applies.
    */
   size_t n_environment_roles;
   Bandera__Flags__V1__EnvironmentRole **environment_roles;
@@ -2323,13 +2631,13 @@ struct  Bandera__Flags__V1__Authority
 
 
 /*
- * Somebody who belongs to an organization.
+ * A person who belongs to an organization.
  */
 struct  Bandera__Flags__V1__TeamMember
 {
   ProtobufCMessage base;
   /*
-   * Where it belongs.
+   * The ID of the organization.
    */
   ProtobufCBinaryData organization;
   /*
@@ -2337,15 +2645,15 @@ struct  Bandera__Flags__V1__TeamMember
    */
   ProtobufCBinaryData name;
   /*
-   * What it may do; not `superAdmin`, nor an SDK's.
+   * The role. It cannot be `super_admin` or the role of an SDK.
    */
   Bandera__Flags__V1__Role role;
   /*
-   * The change that made it what it is now.
+   * The revision of the last change.
    */
   uint64_t revision;
   /*
-   * Environments in which it has another role, sorted.
+   * The environments in which the member has another role, sorted.
    */
   size_t n_environment_roles;
   Bandera__Flags__V1__EnvironmentRole **environment_roles;
@@ -2368,7 +2676,7 @@ typedef enum {
 } Bandera__Flags__V1__AccessToken__RevokedCase;
 
 /*
- * A bearer token, as it is stored: its secret is shown once, to who made it, and never stored.
+ * A bearer token. The cluster stores only the hash of its secret.
  */
 struct  Bandera__Flags__V1__AccessToken
 {
@@ -2378,19 +2686,19 @@ struct  Bandera__Flags__V1__AccessToken
    */
   ProtobufCBinaryData id;
   /*
-   * Where it holds; empty for a super admin's.
+   * The ID of the organization; empty for a super admin's token.
    */
   ProtobufCBinaryData organization;
   /*
-   * The only environment in which it holds; empty means all. SDKs must have one.
+   * The only environment in which the token is valid; empty means all. Tokens of SDKs must have one.
    */
   ProtobufCBinaryData environment;
   /*
-   * What it may do, at most what its member may do now.
+   * The role. A member's token never has more permissions than the member.
    */
   Bandera__Flags__V1__Role role;
   /*
-   * The member it stands for; empty for a program's. Without the member it is worth nothing.
+   * The member that the token belongs to; empty for a program's token. Removing the member revokes it.
    */
   ProtobufCBinaryData member;
   /*
@@ -2398,32 +2706,43 @@ struct  Bandera__Flags__V1__AccessToken
    */
   ProtobufCBinaryData sha256;
   /*
-   * When it was created.
+   * The time of creation.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t created_at_ms;
   /*
-   * Who created it.
+   * The actor who created it.
    */
   ProtobufCBinaryData created_by;
   /*
-   * The change that made it what it is now.
+   * The revision of the last change.
    */
   uint64_t revision;
   /*
-   * The Ed25519 key, in lower-case hexadecimal, by which contexts must be signed; empty when they need not be.
+   * The Ed25519 public key that verifies signed contexts, in lower-case hexadecimal. Empty = contexts need no
+   * signature.
    */
   ProtobufCBinaryData context_key;
   /*
-   * Limits the role to some tasks, such as `release`: see `TokenScope`. Empty means no limit.
+   * Limits the role to some tasks: `wait`, `read`, `rollback`, `prepare`, `release` or `references`. Empty means no
+   * limit.
    */
   size_t n_scopes;
   ProtobufCBinaryData *scopes;
   Bandera__Flags__V1__AccessToken__ExpiresCase expires_case;
   union {
+    /*
+     * The time of expiry; absent for never.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t expires_at_ms;
   };
   Bandera__Flags__V1__AccessToken__RevokedCase revoked_case;
   union {
+    /*
+     * The time of revocation; absent unless the token is revoked.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t revoked_at_ms;
   };
 };
@@ -2433,18 +2752,33 @@ struct  Bandera__Flags__V1__AccessToken
 
 
 /*
- * Who an evaluation is for, as in OpenFeature.
+ * The user or other subject of an evaluation, as in OpenFeature. Every field is optional.
  */
 struct  Bandera__Flags__V1__EvaluationContext
 {
   ProtobufCMessage base;
+  /*
+   * A stable ID of the user. Percentage rollouts hash it by default.
+   */
   ProtobufCBinaryData targeting_key;
+  /*
+   * The ID of the user's company.
+   */
   ProtobufCBinaryData company;
+  /*
+   * The ID of the user's plan. The node does not look it up from the company.
+   */
   ProtobufCBinaryData plan;
+  /*
+   * The user's role in your application, such as `admin`.
+   */
   ProtobufCBinaryData role;
+  /*
+   * The user's region.
+   */
   ProtobufCBinaryData region;
   /*
-   * Names are unique.
+   * Custom attributes for rules, with unique names.
    */
   size_t n_attributes;
   Bandera__Flags__V1__ValueField **attributes;
@@ -2460,17 +2794,23 @@ typedef enum {
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__FLAGS__V1__EVALUATION__CHOSEN__CASE)
 } Bandera__Flags__V1__Evaluation__ChosenCase;
 
+/*
+ * The result of evaluating a flag.
+ */
 struct  Bandera__Flags__V1__Evaluation
 {
   ProtobufCMessage base;
   /*
-   * Absent exactly when `error` is set.
+   * The value. It is absent exactly when `error` is set; then use your own default.
    */
   Bandera__Flags__V1__Value *value;
   Bandera__Flags__V1__EvaluationReason reason;
   Bandera__Flags__V1__EvaluationError error;
   Bandera__Flags__V1__Evaluation__ChosenCase chosen_case;
   union {
+    /*
+     * The name of the variation.
+     */
     ProtobufCBinaryData variation;
   };
 };
@@ -2480,19 +2820,19 @@ struct  Bandera__Flags__V1__Evaluation
 
 
 /*
- * How an evaluation came about.
+ * The steps that led to the result of an evaluation.
  */
 struct  Bandera__Flags__V1__Explanation
 {
   ProtobufCMessage base;
   /*
-   * In order.
+   * The steps, in order.
    */
   size_t n_steps;
   Bandera__Flags__V1__ExplanationStep **steps;
   Bandera__Flags__V1__Evaluation *evaluation;
   /*
-   * Operators of clauses that the node does not know.
+   * The operators in clauses that the node does not support.
    */
   size_t n_unknown_operators;
   ProtobufCBinaryData *unknown_operators;
@@ -2502,16 +2842,22 @@ struct  Bandera__Flags__V1__Explanation
     , 0,NULL, NULL, 0,NULL }
 
 
+/*
+ * One step of an evaluation, described for people.
+ */
 struct  Bandera__Flags__V1__ExplanationStep
 {
   ProtobufCMessage base;
   ProtobufCBinaryData name;
   /*
-   * What was looked at, in this order, for people. A name may come again.
+   * The values that the step examined, in order. Names can repeat.
    */
   size_t n_inputs;
   Bandera__Flags__V1__ValueField **inputs;
   ProtobufCBinaryData outcome;
+  /*
+   * Whether this step decided the result.
+   */
   protobuf_c_boolean is_decisive;
 };
 #define BANDERA__FLAGS__V1__EXPLANATION_STEP__INIT \
@@ -2520,18 +2866,18 @@ struct  Bandera__Flags__V1__ExplanationStep
 
 
 /*
- * Counts of what happened, packed: names are said once, and a row takes two or three bytes.
+ * Usage counts in a compact form: each name appears once, and a row takes two or three bytes.
  */
 struct  Bandera__Flags__V1__UsageTable
 {
   ProtobufCMessage base;
   /*
-   * The texts that numbers elsewhere stand for, from 1. 0 is the empty text.
+   * The strings that indexes refer to, from 1. Index 0 is the empty string.
    */
   size_t n_names;
   ProtobufCBinaryData *names;
   /*
-   * By what is counted: so many numbers each as the message with the table says.
+   * The cells, which are the keys of rows. The field that holds the table says how many numbers make a cell.
    */
   size_t n_cells;
   uint32_t *cells;
@@ -2546,20 +2892,17 @@ struct  Bandera__Flags__V1__UsageTable
 
 
 /*
- * What a variation was used for, by cells, within one period.
+ * The usage of one variation in one period, by cell. The first four fields are indexes of `UsageTable.names`.
  */
 struct  Bandera__Flags__V1__UsageGroup
 {
   ProtobufCMessage base;
-  /*
-   * Numbers of names.
-   */
   uint32_t organization;
   uint32_t environment;
   uint32_t flag;
   uint32_t variation;
   /*
-   * When the period began, less when the one of the group before did; the first is since 1970.
+   * The start of the period, in milliseconds after that of the previous group; for the first group, since 1970.
    */
   int64_t start_after_ms;
   /*
@@ -2578,14 +2921,11 @@ struct  Bandera__Flags__V1__UsageGroup
 
 
 /*
- * Registers of a HyperLogLog that grew.
+ * The registers that grew in a HyperLogLog of distinct users. The first four fields are indexes of `UsageTable.names`.
  */
 struct  Bandera__Flags__V1__UsageSketch
 {
   ProtobufCMessage base;
-  /*
-   * Numbers of names.
-   */
   uint32_t organization;
   uint32_t environment;
   uint32_t flag;
@@ -2602,13 +2942,13 @@ struct  Bandera__Flags__V1__UsageSketch
 
 
 /*
- * Calls of one caller, counted: those that were refused for lack of rights, or people's reads.
+ * The number of denied calls, or of reads, of one caller. Only for nodes.
  */
 struct  Bandera__Flags__V1__CallCount
 {
   ProtobufCMessage base;
   /*
-   * Who called; `anonymous` when that is not known.
+   * The caller; `anonymous` if it is unknown.
    */
   ProtobufCBinaryData actor;
   /*
@@ -2616,11 +2956,11 @@ struct  Bandera__Flags__V1__CallCount
    */
   ProtobufCBinaryData organization;
   /*
-   * What was called.
+   * The method that was called.
    */
   ProtobufCBinaryData method;
   /*
-   * How often.
+   * The number of calls.
    */
   uint64_t count;
 };
@@ -2630,7 +2970,7 @@ struct  Bandera__Flags__V1__CallCount
 
 
 /*
- * How a change reached one node's watchers.
+ * The delivery of a change to the watchers of one node. Only for nodes.
  */
 struct  Bandera__Flags__V1__DeliveryReport
 {
@@ -2650,29 +2990,29 @@ struct  Bandera__Flags__V1__DeliveryReport
 
 
 /*
- * Everything that one node has to report.
+ * The usage that one node writes to the log. Only for nodes.
  */
 struct  Bandera__Flags__V1__UsageBatch
 {
   ProtobufCMessage base;
   uint64_t node;
   /*
-   * A cell is one number: a name's number << 3 | a UsageDimension.
+   * The packed counts. A cell is one number: the index of a name << 3 | a `UsageDimension`.
    */
   Bandera__Flags__V1__UsageTable *table;
   /*
-   * What was refused.
+   * The denied calls.
    */
   size_t n_denied;
   Bandera__Flags__V1__CallCount **denied;
   size_t n_deliveries;
   Bandera__Flags__V1__DeliveryReport **deliveries;
   /*
-   * What nobody had room to count.
+   * The number of events that were discarded because a buffer was full.
    */
   uint64_t dropped;
   /*
-   * What people have read. Written from format level 2 on.
+   * The reads by people. Written from format level 2 on.
    */
   size_t n_reads;
   Bandera__Flags__V1__CallCount **reads;
@@ -2696,7 +3036,7 @@ struct  Bandera__Flags__V1__UsageBatch
 
 
 /*
- * Marks by which all nodes recognize batches and events that were already counted.
+ * Marks by which nodes recognize batches and events that were already counted. Only for nodes.
  */
 struct  Bandera__Flags__V1__EventMarks
 {
@@ -2817,17 +3157,17 @@ typedef enum {
 } Bandera__Flags__V1__FeatureMetrics__ScoreCase;
 
 /*
- * How a flag does, over all that was ever reported.
+ * The metrics of a flag, over all reported usage.
  */
 struct  Bandera__Flags__V1__FeatureMetrics
 {
   ProtobufCMessage base;
   /*
-   * Which flag.
+   * The key of the flag.
    */
   ProtobufCBinaryData flag;
   /*
-   * How often it was evaluated.
+   * The number of evaluations.
    */
   uint64_t usage_count;
   /*
@@ -2835,7 +3175,8 @@ struct  Bandera__Flags__V1__FeatureMetrics
    */
   uint64_t users;
   /*
-   * When the last report came.
+   * The time of the last report.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t last_updated_ms;
   /*
@@ -2844,23 +3185,36 @@ struct  Bandera__Flags__V1__FeatureMetrics
   size_t n_variations;
   Bandera__Flags__V1__VariationMetrics **variations;
   /*
-   * The metrics of the period that the request names; `nil` without one.
+   * The metrics of the period that the request names; absent without one.
    */
   Bandera__Flags__V1__PeriodMetrics *period;
   Bandera__Flags__V1__FeatureMetrics__ErrorsCase errors_case;
   union {
+    /*
+     * Errors among evaluations, 0 through 1; absent without any of either.
+     */
     double error_rate;
   };
   Bandera__Flags__V1__FeatureMetrics__ImpactCase impact_case;
   union {
+    /*
+     * The relative difference in mean latency between users with and without the feature. 0.1 is 10 % slower. Absent if
+     * either latency is unknown.
+     */
     double performance_impact;
   };
   Bandera__Flags__V1__FeatureMetrics__AdoptionCase adoption_case;
   union {
+    /*
+     * Users who have the feature among all users, 0 through 1; absent when no user is known.
+     */
     double adoption_rate;
   };
   Bandera__Flags__V1__FeatureMetrics__ScoreCase score_case;
   union {
+    /*
+     * Mean of the scores, 0 through 5; absent without any.
+     */
     double user_feedback_score;
   };
 };
@@ -2917,18 +3271,30 @@ struct  Bandera__Flags__V1__VariationMetrics
   uint64_t errors;
   Bandera__Flags__V1__VariationMetrics__RateCase rate_case;
   union {
+    /*
+     * Errors among evaluations, 0 through 1; absent without any of either.
+     */
     double error_rate;
   };
   Bandera__Flags__V1__VariationMetrics__LatencyCase latency_case;
   union {
+    /*
+     * The mean latency; absent without any.
+     */
     double latency_ms;
   };
   Bandera__Flags__V1__VariationMetrics__ScoreCase score_case;
   union {
+    /*
+     * The mean of the scores, 0 through 5; absent without any.
+     */
     double user_feedback_score;
   };
   Bandera__Flags__V1__VariationMetrics__DistinctCase distinct_case;
   union {
+    /*
+     * Distinct users, estimated; absent in a period, for which they are not kept.
+     */
     uint64_t users;
   };
 };
@@ -2957,10 +3323,12 @@ struct  Bandera__Flags__V1__PeriodMetrics
   ProtobufCMessage base;
   /*
    * The start, rounded down to the minute, hour or day that is still kept.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t from_ms;
   /*
    * The end, exclusive, rounded up likewise.
+   * Unit: milliseconds since 1970 (UTC).
    */
   int64_t to_ms;
   /*
@@ -2970,10 +3338,16 @@ struct  Bandera__Flags__V1__PeriodMetrics
   Bandera__Flags__V1__VariationMetrics **variations;
   Bandera__Flags__V1__PeriodMetrics__AdoptionCase adoption_case;
   union {
+    /*
+     * Evaluations that gave the feature among those that gave a variation, 0 through 1; absent without any.
+     */
     double adoption_rate;
   };
   Bandera__Flags__V1__PeriodMetrics__LatestCase latest_case;
   union {
+    /*
+     * The same in the latest minute with evaluations, among the period's last ten; absent without one.
+     */
     double latest_adoption_rate;
   };
 };
@@ -3007,38 +3381,53 @@ typedef enum {
 } Bandera__Flags__V1__StaleFlag__EndingCase;
 
 /*
- * A flag that has probably done its work: it is past the date until when it was needed, or everybody has got
- * the same from it for long.
+ * A flag that is probably no longer needed. It is past its `temporary_until` date, or all users have had the same
+ * variation for a long time.
  */
 struct  Bandera__Flags__V1__StaleFlag
 {
   ProtobufCMessage base;
   /*
-   * Which flag.
+   * The key of the flag.
    */
   ProtobufCBinaryData key;
   /*
-   * Who looks after it; may be empty.
+   * The person or team that is responsible for the flag; can be empty.
    */
   ProtobufCBinaryData owner;
   /*
-   * What everybody gets; empty when that differs, or has not been so for long.
+   * The variation that all users get; empty if they differ, or if it changed recently.
    */
   ProtobufCBinaryData variation;
   Bandera__Flags__V1__StaleFlag__NeededCase needed_case;
   union {
+    /*
+     * The time by which the flag should have been removed; absent unless it has passed.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t temporary_until_ms;
   };
   Bandera__Flags__V1__StaleFlag__SameCase same_case;
   union {
+    /*
+     * The time since which all users get that variation.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t unchanged_since_ms;
   };
   Bandera__Flags__V1__StaleFlag__ScannedCase scanned_case;
   union {
+    /*
+     * The number of lines of code that contain the key; absent if no scan has searched for it.
+     */
     uint32_t code_references;
   };
   Bandera__Flags__V1__StaleFlag__EndingCase ending_case;
   union {
+    /*
+     * The flag's end date; absent unless it is in the future and the flag is serving.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t ends_at_ms;
   };
 };
@@ -3131,6 +3520,10 @@ struct  Bandera__Flags__V1__CodeScan
   uint64_t revision;
   Bandera__Flags__V1__CodeScan__UploadedCase uploaded_case;
   union {
+    /*
+     * The time of the upload; the cluster sets it.
+     * Unit: milliseconds since 1970 (UTC).
+     */
     int64_t uploaded_at_ms;
   };
 };
@@ -3195,6 +3588,9 @@ struct  Bandera__Flags__V1__FlagReferences
   Bandera__Flags__V1__RepositoryReferences **repositories;
   Bandera__Flags__V1__FlagReferences__ScannedCase scanned_case;
   union {
+    /*
+     * The number of lines that contain the key; absent if no scan has searched for it.
+     */
     uint32_t count;
   };
 };

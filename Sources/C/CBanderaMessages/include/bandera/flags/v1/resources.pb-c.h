@@ -27,7 +27,7 @@ typedef struct Bandera__Flags__V1__ResourceChange Bandera__Flags__V1__ResourceCh
 /* --- messages --- */
 
 /*
- * A document of an organization, such as a saved release plan or a member's passkey.
+ * A document of an organization, such as a saved release plan or a member's passkey. Only for nodes.
  */
 struct  Bandera__Flags__V1__Resource
 {
@@ -67,7 +67,7 @@ struct  Bandera__Flags__V1__Resource
 
 
 /*
- * A new state of a resource.
+ * A new state of a resource. Only for nodes.
  */
 struct  Bandera__Flags__V1__ResourceEdit
 {
@@ -91,7 +91,7 @@ struct  Bandera__Flags__V1__ResourceEdit
 
 
 /*
- * Edits of resources that are made together or not at all.
+ * Edits of resources that are made together or not at all. Only for nodes.
  */
 struct  Bandera__Flags__V1__ResourceChange
 {
