@@ -58,10 +58,12 @@ extension NodeError {
 
     /// What to do with a node whose disk can not be used any more.
     static func replacing(_ configuration: NodeConfiguration) -> String {
-        guard configuration.group == nil else { return Self.rejoiningGroup }
-        let node = configuration.node
-        return
-            "what node \(node.rawValue) promised is lost with its disk, so it must come back under a "
+        configuration.group == nil ? Self.replacing(configuration.node) : Self.rejoiningGroup
+    }
+
+    /// The same for a node with a fixed id.
+    static func replacing(_ node: NodeID) -> String {
+        "what node \(node.rawValue) promised is lost with its disk, so it must come back under a "
             + "new id: `bandera help cluster replace` says how (`bandera cluster replace "
             + "\(node.rawValue) NEW-ID`)"
     }
