@@ -108,8 +108,16 @@ struct StandaloneSetup {
         )
         if let client = try? AdministrationClient(settings) {
             defer { client.shutdown() }
-            if let link = try? await client.call(SignInLinkRequest()) {
-                panel = link.origin + link.path
+            // A new node rejects the request until it has elected itself.
+            let deadline = ContinuousClock.now + settings.timeout
+            while ContinuousClock.now < deadline, !Task.isCancelled {
+                do {
+                    let link = try await client.call(SignInLinkRequest())
+                    panel = link.origin + link.path
+                    break
+                } catch {
+                    try? await Task.sleep(for: .milliseconds(100))
+                }
             }
         }
         let reach =
