@@ -19,13 +19,23 @@ def answers(contract: Contract, found: list[Method]) -> str:
     seen = set()
     while waiting:
         message = contract.messages[waiting.pop()]
-        isOwn = contract.module(message) != "BanderaClientProtocol" or "own_json" in message.options
-        if isOwn or message.name in seen or message.options.get("generated", TYPE) != TYPE:
+        if message.name in seen or not isGenerated(contract, message):
             continue
         seen.add(message.name)
         lines += answer(contract, message)
         waiting += [item.type_name for item in reversed(message.fields) if item.kind == Kind.TYPE_MESSAGE]
     return "\n".join(lines)
+
+
+def isGenerated(contract: Contract, message: Message) -> bool:
+    """Whether the JSON of a message is written here."""
+    isOwn = contract.module(message) != "BanderaClientProtocol" or "own_json" in message.options
+    return not isOwn and message.options.get("generated", TYPE) == TYPE
+
+
+def isAlwaysWritten(one: Property) -> bool:
+    """Whether an answer has the member even if it is empty."""
+    return one.source.options.get("absent") != EMPTY
 
 
 def answer(contract: Contract, message: Message) -> list[str]:
@@ -54,7 +64,7 @@ def member(contract: Contract, one: Property) -> list[str]:
         path = "" if type == "Value" or not isDocument else ".document"
     written = value + "?" * (one.type != type and path != "") + path
     line = f'json.member("{name}", {written})'
-    if item.options.get("absent") != EMPTY:
+    if isAlwaysWritten(one):
         return [line]
     if one.type == "Bool":
         return [f"if {value} {{ {line} }}"]

@@ -2,9 +2,8 @@
 
 import json
 from html import escape
-from itertools import groupby
 
-from shapes import Endpoint, Paths, body_schema
+from shapes import Endpoint, Paths, Schemas, body_schema
 
 STYLE = """
 :root{color-scheme:light dark;font:16px/1.5 system-ui,sans-serif}
@@ -48,7 +47,8 @@ def documents(described: str) -> str:
 
 def write(described: str) -> str:
     """The whole page, which needs neither scripts nor other files."""
-    offered: Paths = json.loads(described)["paths"]
+    document = json.loads(described)
+    offered: Paths = document["paths"]
     lines = [
         "<!doctype html>",
         '<html lang="en"><head><meta charset="utf-8"><title>Bandera: HTTP API</title>',
@@ -59,21 +59,25 @@ def write(described: str) -> str:
         'Programs read <a href="/api/v1/openapi.json">openapi.json</a>.</p>',
         f"<pre>{escape(EXAMPLES)}</pre>",
     ]
-    for group, paths in groupby(offered.items(), lambda one: one[0].split("/")[1]):
-        lines.append(f"<h2>{escape(group.capitalize())}</h2>")
-        for path, verbs in paths:
-            lines += [operation(path, verb, one) for verb, one in verbs.items()]
+    for tag in document["tags"]:
+        lines.append(f"<h2>{escape(tag['name'].capitalize())}</h2><p>{escape(tag['description'])}</p>")
+        lines += [
+            operation(path, verb, one, document["components"]["schemas"])
+            for path, verbs in offered.items()
+            for verb, one in verbs.items()
+            if tag["name"] in one["tags"]
+        ]
     return "\n".join([*lines, "</body></html>"])
 
 
-def operation(path: str, verb: str, one: Endpoint) -> str:
+def operation(path: str, verb: str, one: Endpoint, schemas: Schemas) -> str:
     """What can be called at a path."""
     rows = [
         (parameter["name"], parameter["in"], parameter.get("description", ""))
         for parameter in one["parameters"]
         if parameter["in"] != "path"
     ]
-    schema = body_schema(one)
+    schema = body_schema(one, schemas)
     needed = schema.get("required", [])
     rows += [
         (name, "body" + ", required" * (name in needed), value.get("description", ""))

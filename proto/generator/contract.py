@@ -63,6 +63,7 @@ class Enum:
     name: str
     options: EnumOptions
     values: list[tuple[str, int, str]]
+    doc: str
 
 
 @dataclass
@@ -131,22 +132,23 @@ def _file(proto: descriptor_pb2.FileDescriptorProto) -> File:
     docs = {tuple(location.path): _doc(location.leading_comments) for location in proto.source_code_info.location}
     file = File(proto.name, [], [], [], set())
 
-    def enums(items: Iterable[descriptor_pb2.EnumDescriptorProto], scope: str) -> None:
-        for item in items:
+    def enums(items: Iterable[descriptor_pb2.EnumDescriptorProto], scope: str, path: Location) -> None:
+        for number, item in enumerate(items):
             values = [
                 (value.name, value.number, _options(value.options, EnumValueOptions).get("swift_case", ""))
                 for value in item.value
             ]
-            file.enums.append(Enum(f"{scope}.{item.name}", _options(item.options, EnumOptions), values))
+            doc = docs.get((*path, number), "")
+            file.enums.append(Enum(f"{scope}.{item.name}", _options(item.options, EnumOptions), values, doc))
 
     def messages(items: Iterable[descriptor_pb2.DescriptorProto], scope: str, path: Location) -> None:
         for number, item in enumerate(items):
             name, here = f"{scope}.{item.name}", (*path, number)
             file.messages.append(_message(item, name, here, docs))
             messages(item.nested_type, name, (*here, 3))
-            enums(item.enum_type, name)
+            enums(item.enum_type, name, (*here, 4))
 
-    enums(proto.enum_type, proto.package)
+    enums(proto.enum_type, proto.package, (5,))
     messages(proto.message_type, proto.package, (4,))
     for place, service in enumerate(proto.service):
         for number, method in enumerate(service.method):

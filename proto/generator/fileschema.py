@@ -2,9 +2,9 @@
 
 import json
 
-from openapi import TEXT, Document
 from properties import Contract
-from shapes import Schema, Schemas
+from schemas import TEXT, Components
+from shapes import Schema, Schemas, resolved
 
 LISTS = {
     "organizations": "Organization",
@@ -27,11 +27,8 @@ EXPORTED: Schema = {
 
 def write(contract: Contract) -> str:
     """The schema, and the names that `ignore` takes, as Swift."""
-    document = Document(contract)
-    lists: Schemas = {
-        name: {"type": ["array", "null"], "items": document.reference(contract.messages[f"bandera.flags.v1.{item}"])}
-        for name, item in LISTS.items()
-    }
+    document = Components(contract)
+    lists: Schemas = {name: {"type": ["array", "null"], "items": document.reference(item)} for name, item in LISTS.items()}
     flag, segment = document.schemas["FlagDefinition"], document.schemas["SegmentDefinition"]
     ignorable = ["state", *(name for name in flag["properties"] if name != "key")]
     ignore: Schema = {
@@ -42,7 +39,7 @@ def write(contract: Contract) -> str:
     for name, member in flag["properties"].items():
         if member.get("format") == "date-time":
             flag["properties"][name] = DATE
-        elif "$ref" in member:
+        elif "properties" in resolved(member, document.schemas):
             flag["properties"][name] = {"anyOf": [member, {"type": "null"}]}
     flag["properties"] |= {"environment": PLACE, "ignore": ignore}
     segment["properties"] = segment["properties"] | {"environment": PLACE}

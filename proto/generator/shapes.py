@@ -8,18 +8,17 @@ Schema = TypedDict(
         "$ref": str,
         "type": str | list[str],
         "description": str,
-        "example": str,
+        "examples": list[object],
         "format": str,
         "enum": list[str],
         "minimum": int,
         "maximum": int,
-        "maxLength": int,
-        "readOnly": bool,
         "items": "Schema",
         "anyOf": list["Schema"],
         "properties": dict[str, "Schema"],
         "required": list[str],
         "additionalProperties": bool,
+        "x-go-type": str,
     },
     total=False,
 )
@@ -40,7 +39,10 @@ class Body(TypedDict):
     content: dict[str, Media]
 
 
-Response = TypedDict("Response", {"$ref": str, "description": str, "content": dict[str, Media]}, total=False)
+Header = TypedDict("Header", {"$ref": str, "description": str, "schema": Schema}, total=False)
+Response = TypedDict(
+    "Response", {"$ref": str, "description": str, "headers": dict[str, Header], "content": dict[str, Media]}, total=False
+)
 
 # Python 3.10 has no `NotRequired`: the members that are always there stand in a base class.
 _Parameter = TypedDict("_Parameter", {"name": str, "in": str, "required": bool, "schema": Schema})
@@ -54,6 +56,7 @@ class Parameter(_Parameter, total=False):
 
 class _Endpoint(TypedDict):
     operationId: str
+    tags: list[str]
     summary: str
     description: str
     parameters: list[Parameter]
@@ -70,6 +73,13 @@ class Endpoint(_Endpoint, total=False):
 Paths = dict[str, dict[str, Endpoint]]
 
 
-def body_schema(endpoint: Endpoint) -> Schema:
+def resolved(schema: Schema, schemas: Schemas) -> Schema:
+    """The schema that a reference names; any other schema itself."""
+    return schemas[schema["$ref"].rpartition("/")[2]] if "$ref" in schema else schema
+
+
+def body_schema(endpoint: Endpoint, schemas: Schemas) -> Schema:
     """The schema of the request's body; empty when there is none."""
-    return endpoint["requestBody"]["content"]["application/json"]["schema"] if "requestBody" in endpoint else {}
+    if "requestBody" not in endpoint:
+        return {}
+    return resolved(endpoint["requestBody"]["content"]["application/json"]["schema"], schemas)

@@ -2,18 +2,19 @@
 
 import json
 
+from endpoints import operation
 from names import camel
-from openapi import TEXT, TEXTS, Document, operation
 from properties import Contract
-from shapes import Schema, Schemas, body_schema
+from schemas import TEXT, TEXTS, Components
+from shapes import Schema, Schemas, body_schema, resolved
 from web import Operation
 
 # Switches that are always on where a method has them.
 ALWAYS = ("explain", "linearizable")
 # Parameters that only programs need.
 HIDDEN = {*ALWAYS, "at_least", "effects_of", "region", "signature", "salt", "overrides"}
-# What only a new flag can set.
-FIXED = {"bucket_by"}
+# Longer lists of values cost a model more than the error message that has them.
+ENUM_MAX = 12
 ENVIRONMENT = TEXT | {"description": "organization/environment"}
 TERMS: Schemas = {
     "reason": TEXT | {"description": "Why, for reviewers and the history"},
@@ -22,16 +23,19 @@ TERMS: Schemas = {
 BASIS: Schemas = {"if_revision": {"type": "integer", "description": "The flag's revision that you read; fails if it changed"}}
 
 
-def compact(document: Document, schema: Schema, isDescribed: bool = False) -> Schema:
+def compact(document: Components, schema: Schema, isDescribed: bool = False) -> Schema:
     """A short schema without references, which some clients cannot follow."""
     if "$ref" in schema:
-        return compact(document, document.schemas[schema["$ref"].rpartition("/")[2]])
+        named = resolved(schema, document.schemas)
+        return compact(document, named | {"description": schema.get("description", "")}, isDescribed and "enum" in named)
+    if "anyOf" in schema:
+        return compact(document, schema["anyOf"][0])
     made: Schema = {}
     if "type" in schema:
         made["type"] = schema["type"]
-    if "enum" in schema:
+    if 0 < len(schema.get("enum", [])) <= ENUM_MAX:
         made["enum"] = schema["enum"]
-    if "format" in schema:
+    if schema.get("format") == "date-time":
         made["format"] = schema["format"]
     if "maximum" in schema:
         made["maximum"] = schema["maximum"]
@@ -40,20 +44,21 @@ def compact(document: Document, schema: Schema, isDescribed: bool = False) -> Sc
     if "items" in schema:
         made["items"] = compact(document, schema["items"])
     if "properties" in schema:
-        made["properties"] = {name: compact(document, one) for name, one in schema["properties"].items()}
-    if isDescribed and schema.get("description"):
-        made["description"] = schema["description"].partition(". ")[0].rstrip(".").replace("`nil`", "null")
+        shown = {name: one for name, one in schema["properties"].items() if name != "programs"}
+        made["properties"] = {name: compact(document, one) for name, one in shown.items()}
+    if isDescribed and schema.get("description") and "format" not in made:
+        made["description"] = schema["description"].partition(". ")[0].rstrip(".")
     return made
 
 
-def arguments(document: Document, one: Operation) -> tuple[Schema, list[str]]:
+def arguments(document: Components, one: Operation) -> tuple[Schema, list[str]]:
     """The schema of the path, the query and the body in one object, and the switches that are always on."""
     described = operation(document, one)
-    body = body_schema(described)
+    body = body_schema(described, document.schemas)
     query = [item for item in described["parameters"] if item["in"] == "query" and one.method]
     found = {item["name"]: item["schema"] | {"description": item.get("description", "")} for item in query}
     found |= body.get("properties", {})
-    hidden = HIDDEN | set(one.variables) | (FIXED if one.verb == "PATCH" else set())
+    hidden = HIDDEN | set(one.variables)
     properties = {name: ENVIRONMENT if name == "environment" else TEXT for name in one.variables}
     properties |= {name: compact(document, schema, True) for name, schema in found.items() if name not in hidden}
     required = [*one.variables, *(item["name"] for item in query if item["required"]), *body.get("required", [])]
@@ -64,7 +69,7 @@ def arguments(document: Document, one: Operation) -> tuple[Schema, list[str]]:
     return schema, [name for name in ALWAYS if name in found]
 
 
-def tool(document: Document, one: Operation, name: str, description: str) -> str:
+def tool(document: Components, one: Operation, name: str, description: str) -> str:
     """The Swift expression of one tool."""
     schema, switches = arguments(document, one)
     hints = {"readOnlyHint": bool(one.method), "openWorldHint": False}
@@ -153,7 +158,7 @@ WRITTEN = [
 
 def write(contract: Contract, found: list[Operation]) -> str:
     """The table of the tools."""
-    document = Document(contract)
+    document = Components(contract)
     chosen = {}
     for one in found:
         name, _, description = one.tool.partition(": ")

@@ -1,6 +1,13 @@
 import pytest
 
-from cluster import Organization
+from answers import API
+from cluster import Client, Organization
+
+
+@pytest.fixture(scope="session")
+def api():
+    """The OpenAPI document."""
+    return API(Client().get("/api/v1/openapi.json").json())
 
 
 @pytest.fixture(scope="module")
