@@ -9,34 +9,39 @@ internal import Replica
 /// How the cluster is, for operators.
 extension StatusRequest: ServedRequest {
     package func answer(in context: ServiceContext) throws(Status) -> AnswerSource<StatusResponse> {
+        .nodes { StatusResponse($0, in: context) }
+    }
+}
+
+extension StatusResponse {
+    /// The status as the caller may see it.
+    init(_ report: NodesReport, in context: ServiceContext) {
         // Tenants see how the nodes are, not where, nor how much all tenants write.
         let isOperator = context.caller.authority.permits(.manageCluster)
         let drill = isOperator && context.allowsDrills ? context.store.drill(at: context.now) : nil
-        return .nodes { report in
-            StatusResponse(
-                nodes: report.statuses(seenFrom: context.local).map { status in
-                    var status = status
-                    if isOperator {
-                        status.load = report.load(of: status.id)
-                    } else {
-                        (status.clientAddress, status.peerAddress) = ("", "")
-                        (status.snapshotBytes, status.snapshotReceivedBytes) = (0, 0)
-                        status.backups = nil
-                    }
-                    return status
-                },
-                leader: report.vitals(of: context.local)?.leader?.rawValue,
-                cluster: context.cluster,
-                answeredBy: context.local.id.rawValue,
-                logAppends: isOperator ? report.log.appends : 0,
-                logEntries: isOperator ? report.log.entries : 0,
-                replicatedTime: context.store.time.milliseconds,
-                time: context.now.milliseconds,
-                links: report.links,
-                drill: drill ?? "",
-                absentNodes: isOperator ? context.absentNodes() : []
-            )
-        }
+        self.init(
+            nodes: report.statuses(seenFrom: context.local).map { status in
+                var status = status
+                if isOperator {
+                    status.load = report.load(of: status.id)
+                } else {
+                    (status.clientAddress, status.peerAddress) = ("", "")
+                    (status.snapshotBytes, status.snapshotReceivedBytes) = (0, 0)
+                    status.backups = nil
+                }
+                return status
+            },
+            leader: report.vitals(of: context.local)?.leader?.rawValue,
+            cluster: context.cluster,
+            answeredBy: context.local.id.rawValue,
+            logAppends: isOperator ? report.log.appends : 0,
+            logEntries: isOperator ? report.log.entries : 0,
+            replicatedTime: context.store.time.milliseconds,
+            time: context.now.milliseconds,
+            links: report.links,
+            drill: drill ?? "",
+            absentNodes: isOperator ? context.absentNodes() : []
+        )
     }
 }
 

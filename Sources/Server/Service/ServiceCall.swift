@@ -24,6 +24,10 @@ package protocol ServiceCall: AnyObject {
     var isRepeated: Bool { get }
     /// Whether the node counts the evaluation of one flag, because the door's clients do not report it.
     var countsEvaluation: Bool { get }
+    /// The caller's name for a write, with which a retry makes the change only once.
+    var idempotencyKey: String? { get }
+    /// The request as it was sent, if the door reads another message from the same request each time.
+    var requestAsSent: [UInt8]? { get }
     /// Whether the answer comes from a node that is cut off from the cluster or behind it.
     ///
     /// The host sets it for every method; the transport must tell its caller, or refuse such calls.
@@ -45,6 +49,8 @@ extension ServiceCall {
     package var hasStream: Bool { false }
     package var isRepeated: Bool { false }
     package var countsEvaluation: Bool { false }
+    package var idempotencyKey: String? { nil }
+    package var requestAsSent: [UInt8]? { nil }
 
     /// Ends the call with its answer.
     package func answer(_ message: some WireMessage) { self.answer(self.packer.pack(message)) }
@@ -69,6 +75,8 @@ package struct PackedAnswer: Sendable {
     package var next: (name: String, value: String)?
     /// The media type of the body in HTTP.
     package var type = "application/json"
+    /// Whether it repeats the answer to an earlier request with the same idempotency key.
+    package var isReplayed = false
 
     package init(body: [UInt8]) { self.body = body }
 }

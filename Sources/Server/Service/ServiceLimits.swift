@@ -6,6 +6,14 @@ package enum ServiceLimits {
     static let underWayMilliseconds: Int64 = 30_000
     /// The longest time that one call waits for a release.
     static let waitMillisecondsMax: Int64 = 86_400_000
+    /// The length of an idempotency key.
+    static let idempotencyKeyBytesMax = 255
+    /// The lists of an answer that is kept for an idempotency key; in base64, all must fit a note of the log.
+    static let keptAnswerBytesMax = 24 << 10
+    /// The smallest clock difference in milliseconds that a health check warns about.
+    static let clockDifferenceMin: Int64 = 3_000
+    /// How many days before its end a node's certificate is first warned about.
+    package static let certificateNoticeDays: Int64 = 30
     /// Bytes of a list.
     package static let pageBytesMax = 4 << 20
     /// The words and bytes of a search, and its suggestions.

@@ -28,8 +28,6 @@ enum ProgramLimits {
     static let sessionMemoryMilliseconds: UInt64 = 1_800_000
     /// The time between two requests of 'history export --follow'.
     static let historyInterval = Duration.seconds(1)
-    /// The smallest clock difference in milliseconds that 'cluster status' warns about.
-    static let clockDifferenceMin: Int64 = 3_000
     /// How many milliseconds before its end the program says that a token expires.
     static let expiryNotice: Int64 = 14 * 86_400_000
 }

@@ -47,3 +47,15 @@ def test_plans_over_http(shop):
         client.change("PUT", f"{plans}/p{number}", {"plan": STEPS})
     assert "at most 50" in client.put(f"{plans}/more", json={"plan": STEPS}).text
     client.change("PUT", f"{plans}/SLOW", {"plan": STEPS})
+
+
+def test_the_preview_over_http_is_that_of_the_command_line(shop):
+    client, address = shop.operator, f"{shop.flags}/shop/release-preview"
+    # A start in the future makes the times independent of the clocks.
+    client.change("PATCH", f"{shop.flags}/shop", {"start_date": "2099-01-01T00:00:00Z"})
+    shop.catch_up()
+    preview = client.post(address, json=STEPS).json()
+    assert preview == shop.json("release preview shop --steps '10%:1h, 100%'")
+    assert [(step["step"], step["earliest_start"][:13]) for step in preview["steps"]] == [(1, "2099-01-01T00"), (2, "2099-01-01T01")]
+    assert client.post(address, json={"steps": []}).status_code == 400
+    assert client.post(f"{shop.flags}/missing/release-preview", json=STEPS).status_code == 404

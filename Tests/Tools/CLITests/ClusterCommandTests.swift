@@ -2,6 +2,7 @@ import ArgumentParser
 import BanderaClient
 import BanderaClientProtocol
 import Flags
+import Service
 import Testing
 
 @testable import CLI
@@ -183,12 +184,12 @@ import Testing
         #expect(ClusterVerifyCommand.failure(verification)?.next.contains("catch up") == true)
         var node = verification.rows[1].node
         (node.snapshotBytes, node.snapshotReceivedBytes) = (1_000, 489)
-        #expect(ClusterRendering.health(node) == "snapshot 48%")
+        #expect(node.healthText == "snapshot 48%")
         let status = StatusResponse(nodes: [node], leader: 1, cluster: "dev", answeredBy: 1)
         let obstacle = ClusterAction.promote(2).obstacle(before: status, commit: 1)
         #expect(obstacle == "node 2 is receiving a snapshot")
         node.condition = .diskFull
-        #expect(ClusterRendering.health(node) == "disk full")
+        #expect(node.healthText == "disk full")
     }
 
     private static func verification(

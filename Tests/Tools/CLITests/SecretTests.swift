@@ -1,5 +1,6 @@
 import ArgumentParser
 import Flags
+import Service
 import Testing
 
 @testable import CLI

@@ -1,9 +1,9 @@
+internal import Service
+
 /// Decides when it is said that a certificate expires soon: 30, 7 and 1 days before, and after it has.
 package struct ExpiryNotices: Sendable {
     private static let secondsPerDay: Int64 = 86_400
-    private static let days: [Int64] = [30, 7, 1, 0]
-    /// How long before the expiry the first notice is due.
-    package static let firstNoticeSeconds = Self.days[0] * Self.secondsPerDay
+    private static let days: [Int64] = [ServiceLimits.certificateNoticeDays, 7, 1, 0]
 
     /// When the certificate expires that the last notice was about.
     private var end: Int64?

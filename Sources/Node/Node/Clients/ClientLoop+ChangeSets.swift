@@ -85,7 +85,8 @@ extension ClientLoop {
                 call.refuse(isUnknown && prepared.isStaging ? .stagingInterrupted : status)
             }
         }
-        self.submitOwn(write, pending, as: caller)
+        let claim = prepared.isStaging ? nil : KeyClaim(of: call, answer: prepared.pendingAnswer)
+        self.submitOwn(write, pending, as: caller, claim: claim)
     }
 }
 

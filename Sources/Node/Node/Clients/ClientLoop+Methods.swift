@@ -39,6 +39,7 @@ extension ClientLoop {
             case .evaluate, .evaluateAll: self.metrics.count { $0.evaluations += 1 }
             default: break
             }
+            if try self.answerOnce(asked, call, caller, packed: body) { return }
             switch asked {
             case .watch(let request): try watch(request)
             case .evaluate(let request)
@@ -125,6 +126,22 @@ extension ClientLoop {
                 self.refuse(call, request, with: error)
             }
         }
+    }
+
+    /// Answers a write that has an idempotency key; `false` for every other call.
+    private func answerOnce(
+        _ asked: MethodCall,
+        _ call: any ServiceCall,
+        _ caller: Caller,
+        packed: [UInt8]
+    ) throws(Status) -> Bool {
+        guard call.idempotencyKey != nil, let request = asked.request as? any ServedRequest,
+            let keyed = try KeyedCall(call, asking: asked, by: caller, store: { self.store })
+        else { return false }
+        self.whenReadable(.zero, true, for: keyed) {
+            if !keyed.endIfSettled() { self.answer(request, keyed, caller, packed: packed) }
+        }
+        return true
     }
 
     /// Gets an answer from where it is.

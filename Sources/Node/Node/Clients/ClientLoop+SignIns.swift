@@ -14,7 +14,8 @@ extension ClientLoop {
     ) {
         let origin = self.surroundings.web?.origin(of: self.surroundings.local) ?? ""
         let pending = PendingCall.signIn(call) { self.reply(answer($0, origin), to: call) }
-        self.submitOwn(write, pending, as: caller)
+        let claim = KeyClaim(of: call, answer: answer(.zero, origin))
+        self.submitOwn(write, pending, as: caller, claim: claim)
     }
 
     /// Stores a link for the caller, and answers with its secret.

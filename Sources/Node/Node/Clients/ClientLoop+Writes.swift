@@ -30,6 +30,7 @@ extension ClientLoop {
             isProposal: write.isProposal,
             by: caller.actor
         )
+        let claim = KeyClaim(of: call, answer: answer)
         self.ask(.write(call, attempt, answer: answer)) { id in
             .submit(
                 surroundings.submission(
@@ -37,7 +38,8 @@ extension ClientLoop {
                     of: write,
                     body: packed,
                     reserving: reserved,
-                    in: caller
+                    in: caller,
+                    claim
                 )
             )
         }
@@ -76,7 +78,12 @@ extension ClientLoop {
         }
     }
 
-    func submitOwn(_ write: WriteRequest, _ pending: PendingCall, as caller: Caller? = nil) {
+    func submitOwn(
+        _ write: WriteRequest,
+        _ pending: PendingCall,
+        as caller: Caller? = nil,
+        claim: KeyClaim? = nil
+    ) {
         let surroundings = self.surroundings
         let reserved = self.store.revisionsToReserve(
             for: write.command,
@@ -89,7 +96,8 @@ extension ClientLoop {
                     of: write,
                     body: write.encode(),
                     reserving: reserved,
-                    in: caller ?? Caller(node: surroundings.local.id.rawValue)
+                    in: caller ?? Caller(node: surroundings.local.id.rawValue),
+                    claim
                 )
             )
         }
@@ -143,10 +151,11 @@ extension ClientLoop.Surroundings {
         of write: WriteRequest,
         body: [UInt8],
         reserving reserved: Int,
-        in caller: Caller
+        in caller: Caller,
+        _ claim: KeyClaim?
     ) -> Submission {
         let time = self.time.now
-        let command = LogCommand(
+        var command = LogCommand(
             origin: self.local.id,
             incarnation: self.incarnation,
             proposal: id.rawValue,
@@ -156,10 +165,12 @@ extension ClientLoop.Surroundings {
             token: caller.token ?? "",
             request: body
         )
+        if let claim { (command.key, command.note) = (claim.key, claim.note) }
         let own = caller.authority.organization
         return Submission(
             call: id,
             payload: command.encode(),
+            // A key is not enough: it keeps no refusal, so a second copy could be made after the first was refused.
             isRepeatable: write.session != .zero,
             // What opens a session names none, but its caller mostly belongs to one.
             organization: own.isEmpty ? write.command.organization : own,

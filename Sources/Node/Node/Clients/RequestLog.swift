@@ -30,7 +30,8 @@ final class RequestLog: Sendable {
         var metadata: Logger.Metadata = [
             "operation": "\(pending.name)", "duration_ms": .stringConvertible(duration),
         ]
-        if let call = pending.call as? WebCall { metadata["request_id"] = "\(call.requestID)" }
+        let call = (pending.call as? KeyedCall)?.outer ?? pending.call
+        if let call = call as? WebCall { metadata["request_id"] = "\(call.requestID)" }
         self.warn("slow operation", metadata)
     }
 

@@ -18,6 +18,7 @@ struct NodeActivity {
     fileprivate var nextCount: UInt64 = 0
     fileprivate var watches = 0
     fileprivate var slowestPushNanoseconds: UInt64 = 0
+    fileprivate var certificateEnd: Int64 = 0
 }
 
 extension ConsensusLoop {
@@ -37,6 +38,8 @@ extension ConsensusLoop {
                 $0 + $1.watchesOpened - $1.watchesEnded
             }
             self.activity.slowestPushNanoseconds = loops.map { $0.pushes.takeLongest() }.max() ?? 0
+            let own = surroundings.certificates.validities.first { $0.name == "node" }
+            self.activity.certificateEnd = (own?.end ?? 0) * 1_000
             let time = self.activity.meter.durableTime
             if time > 0 { surroundings.uptimeFile.write(time) }
         }
@@ -45,6 +48,7 @@ extension ConsensusLoop {
             watches: UInt64(clamping: self.activity.watches),
             slowestPushMicroseconds: self.activity.slowestPushNanoseconds / 1_000
         )
+        self.replica.activity?.certificateEnd = self.activity.certificateEnd
     }
 
     private func measureUptime(

@@ -114,19 +114,20 @@ package struct PreparedChangeSet: Sendable {
             if self.answer.id == .zero { self.answer.id = result }
             return
         }
-        guard let set = store.changeSet(result, of: self.submission.organization)?.set else {
-            // Somebody else made the same changes after the plan.
-            self.answer = ChangeResponse(revision: result, state: ChangeResponse.unchanged)
-            return
-        }
-        self.answer.isRepeated = result <= self.answer.revision
-        self.answer.complete(with: set)
-        guard set.state == .applied else { return }
+        self.answer = self.pendingAnswer
+        self.answer.commit(
+            as: result,
+            store.changeSet(result, of: self.submission.organization)?.set
+        )
+    }
+
+    /// The answer before its commit: each listed object has the position of its last part in place of a revision.
+    package var pendingAnswer: ChangeResponse {
+        var answer = self.answer
         for (index, part) in self.listedParts.enumerated() {
-            self.answer.changes[index].revision = Revision(
-                set.firstRevision.rawValue + UInt64(part)
-            )
+            answer.changes[index].revision = Revision(UInt64(part))
         }
+        return answer
     }
 }
 
@@ -151,6 +152,22 @@ extension ChangeResponse {
             },
             approvals: UInt32(plan.approvals)
         )
+    }
+
+    /// Completes a pending answer with the result of its last entry.
+    mutating func commit(as result: Revision, _ set: ChangeSet?) {
+        guard let set else {
+            // Somebody else made the same changes after the plan.
+            self = ChangeResponse(revision: result, state: Self.unchanged)
+            return
+        }
+        self.isRepeated = result <= self.revision
+        self.complete(with: set)
+        for index in self.changes.indices {
+            let part = self.changes[index].revision.rawValue
+            self.changes[index].revision =
+                set.state == .applied ? Revision(set.firstRevision.rawValue + part) : .zero
+        }
     }
 
     mutating func complete(with set: ChangeSet) {

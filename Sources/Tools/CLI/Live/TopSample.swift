@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Service
 
 /// The status of the cluster at one refresh of `cluster top`.
 struct TopSample {
@@ -21,7 +22,7 @@ struct TopSample {
                     self.rate(of: node, after: previous), "\(node.clockAheadMilliseconds) ms",
                 ]
                 return [
-                    String(node.id), node.region, node.role.rawValue, ClusterRendering.health(node),
+                    String(node.id), node.region, node.role.rawValue, node.healthText,
                 ]
                     + figures.map { node.isReporting ? $0 : "-" } + [node.name]
             }
@@ -32,7 +33,7 @@ struct TopSample {
             "Leader:  \(leader), term \(nodes.map(\.term).max() ?? 0), commit \(commit)",
             "Quorum:  \(self.quorum)", "", table.text,
         ]
-        return (lines + ClusterRendering.clockWarnings(self.status)).joined(separator: "\n")
+        return (lines + self.status.clockWarnings).joined(separator: "\n")
     }
 
     private var quorum: String {

@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaTLS
 internal import Flags
+internal import Service
 
 /// Prints certificates.
 enum CertificateRendering {

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
+internal import Service
 
 /// The links, the timing and the backups of a cluster.
 extension ClusterRendering {
@@ -13,38 +14,14 @@ extension ClusterRendering {
         return lines
     }
 
-    /// `nil` without links.
-    static func linkSummary(_ status: StatusResponse) -> String? {
-        guard !status.links.isEmpty else { return nil }
-        guard let longest = status.links.filter(\.isMeasured).map(\.roundTripMicroseconds).max()
-        else { return "no link is known to be broken" }
-        return "no link is known to be broken; the longest round trip is "
-            + self.milliseconds(longest)
-    }
-
-    /// The timing of the node that answered; `nil` if it does not say.
-    static func timingSummary(_ status: StatusResponse) -> String? {
-        status.nodes.first { $0.id == status.answeredBy }?.timing.map(self.text)
-    }
-
     private static func network(of node: NodeStatus, in status: StatusResponse) -> String? {
         guard let timing = node.timing else { return nil }
         let links = status.nodes.compactMap { other -> String? in
             guard let link = status.link(node.id, other.id) else { return nil }
-            let state = link.isMeasured ? self.milliseconds(link.roundTripMicroseconds) : link.state
+            let state = link.isMeasured ? link.roundTripText : link.state
             return "\(status.name(of: other.id)) \(state)"
         }
         let trips = links.isEmpty ? "" : "round trip to \(links.joined(separator: ", ")); "
-        return "Network of node \(node.id): \(trips)\(self.text(timing))."
-    }
-
-    private static func text(_ timing: NodeTiming) -> String {
-        "heartbeat \(timing.heartbeatMilliseconds) ms, election timeout "
-            + "\(timing.electionMilliseconds) ms (\(timing.isConfigured ? "configured" : "automatic"))"
-    }
-
-    private static func milliseconds(_ microseconds: UInt64) -> String {
-        let tenths = microseconds / 100
-        return tenths < 100 ? "\(tenths / 10).\(tenths % 10) ms" : "\(tenths / 10) ms"
+        return "Network of node \(node.id): \(trips)\(timing.text)."
     }
 }

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
+internal import Service
 
 /// Prints the status of a cluster and the results of changing it.
 enum ClusterRendering {
@@ -17,21 +18,13 @@ enum ClusterRendering {
                 [
                     String(node.id), node.name, node.region, node.zone, node.role.rawValue,
                     String(node.term), String(node.commit), String(node.applied),
-                    self.health(node), node.clientAddress,
+                    node.healthText, node.clientAddress,
                     node.wasHeard ? "\(node.lastHeardMilliseconds) ms" : "never",
                 ]
             }
         )
-        let lines = [table.text] + self.clockWarnings(status)
+        let lines = [table.text] + status.clockWarnings
         return Document(text: lines.joined(separator: "\n"), json: status)
-    }
-
-    /// The cause if it is known, because it is more useful than `lagging`.
-    static func health(_ node: NodeStatus) -> String {
-        guard node.condition == .unknown else { return node.condition.rawValue }
-        guard node.snapshotBytes > 0 else { return node.health.rawValue }
-        let share = min(1, Double(node.snapshotReceivedBytes) / Double(node.snapshotBytes))
-        return "snapshot \(Int(share * 100))%"
     }
 
     /// The result of a dry run.

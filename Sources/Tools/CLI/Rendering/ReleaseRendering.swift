@@ -117,7 +117,7 @@ enum ReleaseRendering {
     }
 
     /// The preview of a plan, a row for each step.
-    static func document(_ answer: ReleasePreviewAnswer) -> Document {
+    static func document(_ answer: PreviewReleaseResponse) -> Document {
         let table = Table(
             [
                 .numbers("STEP"), .words("EARLIEST START"),
@@ -126,7 +126,7 @@ enum ReleaseRendering {
             ],
             rows: answer.steps.map { step in
                 [
-                    String(step.step + 1), step.earliestStart.rfc3339, "\(step.rollout) %",
+                    String(step.step), step.earliestStart.rfc3339, "\(step.rollout) %",
                     FlagRendering.audience(step.audience),
                     self.conditions(step),
                 ]
@@ -146,7 +146,7 @@ enum ReleaseRendering {
     }
 
     /// What must happen before the next step starts.
-    private static func conditions(_ step: ReleasePreview) -> String {
+    private static func conditions(_ step: PreviewedStep) -> String {
         var parts: [String] = []
         if step.earliestEnd > step.earliestStart { parts.append(step.earliestEnd.rfc3339) }
         if step.approvals > 0 {

@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 internal import Flags
+internal import Service
 
 /// Prints organizations and the objects that belong to them.
 enum TenancyRendering {
@@ -171,5 +172,13 @@ enum TenancyRendering {
             ("watches", quotas.watches), ("writes/s", quotas.writesPerSecond),
         ]
         return parts.filter { $0.1 > 0 }.map { "\($0.1) \($0.0)" }.joined(separator: ", ")
+    }
+}
+
+extension RemainingTime {
+    /// The moment, and how long that is from now if it is so soon that somebody should act.
+    static func marked(_ end: Timestamp, now: Timestamp) -> String {
+        let isSoon = end.milliseconds(since: now) <= ProgramLimits.expiryNotice
+        return isSoon ? "\(end.rfc3339) (\(self.text(until: end, now: now)))" : end.rfc3339
     }
 }

@@ -2,6 +2,7 @@ internal import BanderaClient
 internal import BanderaClientProtocol
 internal import BanderaTLS
 internal import Flags
+internal import Service
 internal import Synchronization
 
 /// What the program says about the secrets that it was given: one line each on standard error.

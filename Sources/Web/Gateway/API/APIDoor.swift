@@ -105,6 +105,7 @@ package struct APIDoor: WebDoor {
         case .watch(let watch) where watch.context != nil: false
         case .watch: found.acknowledgement != nil || (try? call.request.level()) != 0
         case .topology: call.hasStream
+        case .clusterHealth: true
         default: found.isEvaluation
         }
     }

@@ -28,8 +28,11 @@ struct ChangePacker: AnswerPacker {
         var json = JSONWriter()
         json.beginObject()
         answer.writeContents(to: &json)
-        if !response.warnings.isEmpty { json.member("warnings", response.warnings) }
-        if let secret, !self.terms.isDryRun { json.member("secret", secret) }
+        // A repeated request has made a secret of its own, which no token has.
+        let isSecretLost = self.secret != nil && response.isReplayed
+        let warnings = response.warnings + (isSecretLost ? [Phrase.secretNotKept.english] : [])
+        if !warnings.isEmpty { json.member("warnings", warnings) }
+        if let secret, !self.terms.isDryRun, !isSecretLost { json.member("secret", secret) }
         json.endObject()
         var packed = PackedAnswer(body: json.bytes)
         if !self.terms.isDryRun { packed.tag = "\(response.revision)" }

@@ -31,6 +31,7 @@ enum HTTPStatusText {
         case 412: "Precondition Failed"
         case 413: "Content Too Large"
         case 421: "Misdirected Request"
+        case 422: "Unprocessable Content"
         case 429: "Too Many Requests"
         case 431: "Request Header Fields Too Large"
         case 503: "Service Unavailable"

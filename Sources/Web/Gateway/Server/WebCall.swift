@@ -1,5 +1,6 @@
 internal import BanderaClientProtocol
 package import BanderaTLS
+internal import BanderaValues
 package import BanderaWire
 internal import Doors
 package import NIOCore
@@ -49,6 +50,23 @@ package final class WebCall: HoldableCall {
         if let ticket { return Credentials(ticket: ticket) }
         return Credentials(tokenHash: self.tokenHash)
     }
+    /// The standard writes the header in quotation marks, and most clients do not.
+    package var idempotencyKey: String? {
+        guard let key = self.request.header("idempotency-key") else { return nil }
+        let isQuoted = key.count >= 2 && key.hasPrefix("\"") && key.hasSuffix("\"")
+        return isQuoted ? String(key.dropFirst().dropLast()) : key
+    }
+    /// The message of a request depends on the state, and that of a new token has a random secret.
+    package var requestAsSent: [UInt8]? {
+        let address = self.request.address
+        let query = address.query.sorted { $0.name < $1.name }.map { ($0.name, $0.value) }
+        let lines = [
+            self.request.verb, address.path.map(WebAddress.encode).joined(separator: "/"),
+            WebAddress.encode(query: query), self.request.header("if-match") ?? "",
+            self.request.header("if-none-match") ?? "", "",
+        ]
+        return Array(lines.joined(separator: "\n").utf8) + self.request.body
+    }
     package var certificate: PeerCertificate? { nil }
     package var answerBytesMax: Int { GatewayLimits.answerBytesMax }
     package var millisecondsRemaining: Int64 {
@@ -69,6 +87,7 @@ package final class WebCall: HoldableCall {
 
     package func answer(_ packed: PackedAnswer) {
         if let refusal = packed.refusal { return self.refuse(refusal) }
+        if packed.isReplayed { self.headers.append(("idempotent-replayed", "true")) }
         self.respond(self.dialect.response(to: packed, of: self.request))
     }
 

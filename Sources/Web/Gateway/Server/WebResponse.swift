@@ -40,6 +40,7 @@ extension Status {
         case "HEADERS_TOO_LARGE": return 431
         case "METHOD_NOT_ALLOWED": return 405
         case "MISDIRECTED": return 421
+        case "IDEMPOTENCY_KEY_REUSED": return 422
         default: break
         }
         return switch self.code {

@@ -1,6 +1,8 @@
 internal import ArgumentParser
 internal import BanderaClient
+internal import BanderaClientProtocol
 internal import Glibc
+internal import Service
 
 /// The command `bandera cluster health`.
 struct ClusterHealthCommand: AsyncParsableCommand {
@@ -34,17 +36,21 @@ struct ClusterHealthCommand: AsyncParsableCommand {
                 about: .node
             ) { session in
                 let status = try await session.client.status()
-                let health = ClusterHealth(
+                let health = ClusterHealthResponse(
                     status,
                     expiries: await session.certificateExpiries(status),
-                    channels: await session.notificationChannels()
+                    channels: await session.notificationChannels(),
+                    now: status.clusterTime ?? SystemClock.now
                 )
-                Self.finish(health, in: format, status: health.level == .ok ? .success : .failed)
+                let exit: ExitStatus = health.status == .ok ? .success : .failed
+                Self.finish(health, of: status.nodes, in: format, status: exit)
             }
         } catch let failure as CommandFailure {
             guard format == .nagios || format == .prometheus || failure.status == .unavailable
             else { throw failure }
-            Self.finish(ClusterHealth(failure), in: format, status: failure.status)
+            let level: HealthLevel = failure.status == .unavailable ? .critical : .unknown
+            let check = HealthFinding(name: "connection", status: level, message: failure.what)
+            Self.finish(ClusterHealthResponse([check]), of: [], in: format, status: failure.status)
         }
     }
 
@@ -65,10 +71,14 @@ struct ClusterHealthCommand: AsyncParsableCommand {
     }
 
     /// Prints the result, and ends the program if it must report a failure.
-    private static func finish(_ health: ClusterHealth, in format: HealthFormat, status: ExitStatus)
-    {
-        StandardStreams.output(HealthRendering.text(health, in: format))
+    private static func finish(
+        _ health: ClusterHealthResponse,
+        of nodes: [NodeStatus],
+        in format: HealthFormat,
+        status: ExitStatus
+    ) {
+        StandardStreams.output(HealthRendering.text(health, of: nodes, in: format))
         guard status != .success, format != .prometheus else { return }
-        Glibc.exit(format == .nagios ? health.level.rawValue : status.rawValue)
+        Glibc.exit(format == .nagios ? health.status.code : status.rawValue)
     }
 }

@@ -1,9 +1,8 @@
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
-internal import BanderaReleases
-internal import FlagStore
 internal import Flags
+internal import Service
 
 /// The command `bandera release preview`.
 struct ReleasePreviewCommand: AsyncParsableCommand {
@@ -39,16 +38,9 @@ struct ReleasePreviewCommand: AsyncParsableCommand {
         _ session: ClusterSession
     ) async throws {
         let flag = try await session.client.getFlag(key, in: environment).flag
-        // The first step's time begins when the flag does.
-        let now = SystemClock.now
-        let preview = plan.preview(from: flag, startingAt: max(now, flag.start ?? now))
-        let answer = ReleasePreviewAnswer(
-            environment: environment,
-            key: flag.key,
-            steps: preview,
-            guardrails: plan.guardrails
-        )
-        for warning in plan.guardrailWarnings(for: flag) { StandardStreams.warn(warning.english) }
+        var answer = PreviewReleaseResponse(plan, of: flag, in: environment, now: SystemClock.now)
+        for warning in answer.warnings { StandardStreams.warn(warning) }
+        answer.warnings = []
         session.answer(ReleaseRendering.document(answer))
     }
 }

@@ -1,11 +1,11 @@
-internal import Flags
+package import Flags
 
 /// How long something is still valid, in words.
-enum RemainingTime {
+package enum RemainingTime {
     private static let day: Int64 = 86_400_000
 
     /// Such as `expired`, `in 5 hours` or `in 12 days`.
-    static func text(until end: Timestamp, now: Timestamp) -> String {
+    package static func text(until end: Timestamp, now: Timestamp) -> String {
         let left = end.milliseconds(since: now)
         let hours = left / (Self.day / 24)
         let days = left / Self.day
@@ -15,11 +15,5 @@ enum RemainingTime {
         case ..<(2 * Self.day): return "in \(hours) hour\(hours == 1 ? "" : "s")"
         default: return "in \(days) days"
         }
-    }
-
-    /// The moment, and how long that is from now if it is so soon that somebody should act.
-    static func marked(_ end: Timestamp, now: Timestamp) -> String {
-        let isSoon = end.milliseconds(since: now) <= ProgramLimits.expiryNotice
-        return isSoon ? "\(end.rfc3339) (\(self.text(until: end, now: now)))" : end.rfc3339
     }
 }
