@@ -79,7 +79,7 @@ package final class KeyedCall: ServiceCall {
             )
             return true
         }
-        let bytes = Base64Address.decode(receipt.note.dropFirst(self.request.count)) ?? []
+        let bytes = Base64Address.decode(String(receipt.note.dropFirst(self.request.count))) ?? []
         do throws(WireError) {
             var packed = self.packer.pack(try self.answerType.replaying(bytes, of: receipt))
             packed.isReplayed = true
