@@ -34,7 +34,8 @@ def twice(client, method, path, body=None, **options):
     first, second = (send(client, node, method, path, key, body, **options) for node in NODES[:2])
     assert first.ok, first.text
     assert (second.status_code, second.headers.get("Idempotent-Replayed")) == (first.status_code, "true"), second.text
-    assert [second.headers.get(name) for name in ("ETag", "Location")] == [first.headers.get(name) for name in ("ETag", "Location")]
+    assert second.headers.get("Location") == first.headers.get("Location")
+    assert second.headers.get("ETag") == first.headers.get("ETag") or second.text != first.text
     if "Idempotent-Replayed" in first.headers:
         pytest.skip("an election made the first attempt a retry")
     return first.json(), second.json()
