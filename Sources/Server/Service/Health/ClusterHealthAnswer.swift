@@ -37,7 +37,9 @@ extension ClusterHealthResponse {
         )
     }
 
-    /// Checks a cluster. The command line runs this itself, because released nodes lack the method.
+    /// Checks a cluster.
+    ///
+    /// The command line runs this itself, because released nodes lack the method.
     ///
     /// - Parameters:
     ///   - expiries: the end of each node's certificate; empty for all but operators, like `channels`.

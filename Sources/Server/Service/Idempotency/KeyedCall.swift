@@ -15,7 +15,9 @@ package final class KeyedCall: ServiceCall {
 
     /// The hash of the caller and their key, which names the receipt.
     fileprivate let key: String
-    /// The hash of the key and the request. The key is not stored, so that nobody can test guesses of a request.
+    /// The hash of the key and the request.
+    ///
+    /// The key is not stored, so that nobody can test guesses of a request.
     private let request: String
     private let organization: String
     private let answerType: any KeptAnswer.Type

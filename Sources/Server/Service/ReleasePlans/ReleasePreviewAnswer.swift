@@ -25,7 +25,9 @@ extension PreviewReleaseRequest: ServedRequest {
 }
 
 extension PreviewReleaseResponse {
-    /// Previews a release that starts now. The command line runs this itself, because released nodes lack the method.
+    /// Previews a release that starts now.
+    ///
+    /// The command line runs this itself, because released nodes lack the method.
     package init(_ plan: ReleasePlan, of flag: Flag, in environment: EnvironmentID, now: Timestamp)
     {
         // The first step's time begins when the flag does.
