@@ -181,9 +181,9 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             ArgumentParser Backups BanderaChecksum BanderaClient BanderaClientProtocol BanderaCrypto
             BanderaReleases BanderaTLS BanderaTransport BanderaUsage BanderaValues BanderaWire
-            Declarative DrillRunner Drills Experiments FlagStore Flags LocalCluster Logging MCP
-            Markup NIOCore NIOPosix Node Notifications PeerProtocol Raft Service ServiceLifecycle
-            Spreadsheets TimeZones UnixSignals
+            Declarative DrillRunner Drills Experiments FlagStore Flags Gateway LocalCluster Logging
+            MCP Markup NIOCore NIOPosix Node Notifications PeerProtocol Raft Service
+            ServiceLifecycle Spreadsheets TimeZones UnixSignals
             """,
             embeds: "drills"
         ),

@@ -1,3 +1,5 @@
+package import BanderaWire
+
 /// An error in the client or in its communication with the cluster.
 ///
 /// Two errors are equal if their codes are equal.
@@ -75,6 +77,8 @@ public struct BanderaError: Error, Sendable {
     public let message: String
     /// The reason code of a node's refusal, such as `NOT_CAUGHT_UP`; empty if there is none.
     package var reason = ""
+    /// The answer of the node that refused the call; `nil` if no node did.
+    package var status: Status?
 
     /// Creates an error with a code and a message.
     public init(_ code: Code, _ message: String) {

@@ -37,10 +37,11 @@ struct Bandera: AsyncParsableCommand {
 
     /// Runs the command and exits with its status.
     fileprivate static func runAndExit() async {
+        let arguments = Array(CommandLine.arguments.dropFirst())
         do {
             var command = try Self.parseAsRoot()
             try RepeatedOptions.check(
-                Array(CommandLine.arguments.dropFirst()),
+                arguments,
                 of: type(of: command),
                 isInteractive: Confirmation.isPossible && StandardStreams.isErrorTerminal
             ).forEach(StandardStreams.warn)
@@ -50,8 +51,14 @@ struct Bandera: AsyncParsableCommand {
                 try command.run()
             }
         } catch {
-            let ending = Ending(error, for: Self.self)
+            let ending = Ending(error, arguments: arguments)
             StandardStreams.output(ending.output)
+            // A script that reads a result, or lines of results, expects nothing after it.
+            if let failure = ending.failure, !StandardStreams.hasOutput,
+                UnparsedOptions(arguments).asksForJSON(Files.environment, read: Files.read)
+            {
+                StandardStreams.output(failure.problemLine)
+            }
             StandardStreams.error(ending.complaint)
             ProgramExit.exit(ending.status)
         }

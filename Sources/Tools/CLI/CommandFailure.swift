@@ -5,6 +5,8 @@ internal import Declarative
 struct CommandFailure: Error, Equatable, Sendable, CustomStringConvertible {
     /// The exit status of the program.
     let status: ExitStatus
+    /// The kind of failure, for programs.
+    private(set) var code: FailureCode
     /// What failed, on which object: one sentence without a full stop.
     let what: String
     /// What the user can do next; may be empty.
@@ -12,8 +14,10 @@ struct CommandFailure: Error, Equatable, Sendable, CustomStringConvertible {
     /// The errors of a file, if it is about one.
     var problems: [FileProblem] = []
 
-    init(_ status: ExitStatus, _ what: String, next: String = "") {
+    /// Without `code`, the failure has the general code of its exit status.
+    init(_ status: ExitStatus, code: FailureCode? = nil, _ what: String, next: String = "") {
         self.status = status
+        self.code = code ?? FailureCode(exit: status)
         self.what = what
         self.next = next
     }
@@ -21,6 +25,24 @@ struct CommandFailure: Error, Equatable, Sendable, CustomStringConvertible {
     /// An invalid value or combination of options, found before anything is sent.
     static func usage(_ what: String, next: String = "") -> CommandFailure {
         CommandFailure(.usage, what, next: next)
+    }
+
+    /// A connection setting or a profile that is missing or invalid.
+    static func setting(_ what: String, next: String = "") -> CommandFailure {
+        CommandFailure(.usage, code: .invalidSettings, what, next: next)
+    }
+
+    /// A file or folder that does not exist or cannot be read.
+    static func unreadable(_ path: String, _ reason: String) -> CommandFailure {
+        CommandFailure(.usage, code: .unreadableFile, FileTexts.cannotRead(path, reason))
+    }
+
+    /// The user interrupted the command, or did not confirm it.
+    static func cancelled(
+        _ what: String = "cancelled: nothing was changed",
+        next: String = ""
+    ) -> CommandFailure {
+        CommandFailure(.usage, code: .cancelled, what, next: next)
     }
 
     /// The text for standard error.
@@ -72,5 +94,6 @@ extension CommandFailure {
         default:
             self.init(.failed, sentence)
         }
+        self.code = FailureCode(error)
     }
 }

@@ -114,6 +114,12 @@ def test_production_waits_for_a_person(team, assistant, requires_approvals):
     assert re.match("Assistant: first half .*approved by .*ana", row["reason"])
 
 
+def test_tools_take_the_own_organization_and_the_usual_name_of_a_flag(team, assistant):
+    assert "staging" in json.dumps(assistant.data("list_environments"))
+    release = {"steps": [{"rollout_percentage": 100}], "reason": "r", "dry_run": True}
+    assert assistant.data("start_release", **team.flag, **release)["outcome"] == "preview"
+
+
 def test_staging_changes_at_once(team, assistant):
     flag = {"environment": team.staging, "key": "menu"}
     created = assistant.data("create_flag", **flag, enabled=True, status="active", reason="new")

@@ -12,7 +12,7 @@ import Testing
             if !(command is any AsyncParsableCommand) { try command.run() }
             return nil
         } catch {
-            return Ending(error, for: Bandera.self)
+            return Ending(error, arguments: arguments)
         }
     }
 
@@ -52,10 +52,53 @@ import Testing
         _ status: CLI.ExitStatus
     ) {
         let failure = CommandFailure(BanderaError(code, "because"), doing: "cannot list flags")
-        let ending = Ending(failure, for: Bandera.self)
+        let ending = Ending(failure, arguments: [])
         #expect(ending.status == status)
         #expect(ending.complaint.hasPrefix("error: cannot list flags: because\n"))
         #expect(ending.output.isEmpty)
+    }
+
+    @Test func everyCommandHasAProblemForAnUnknownOption() throws {
+        for command in Bandera.leaves("") {
+            let arguments = command.split(separator: " ").map(String.init) + ["--bogus"]
+            let error = try #require(throws: (any Error).self) {
+                try Bandera.parseAsRoot(arguments)
+            }
+            #expect(Ending(error, arguments: arguments).failure?.code == .usage, "\(command)")
+        }
+    }
+
+    @Test func aMistypedCommandGetsASuggestion() throws {
+        let ending = try #require(self.ending("flags", "list"))
+        #expect(ending.complaint.hasSuffix("\nnext: did you mean 'bandera flag list'?\n"))
+        #expect(
+            ending.failure?.problemLine == """
+                {"type":"about:blank","title":"Bad Request","status":400,\
+                "detail":"'bandera flags' is not a command","code":"unknown_command","exit_status":2,\
+                "next":"did you mean 'bandera flag list'?"}
+
+                """
+        )
+        let help = try #require(self.ending("help", "flags"))
+        #expect(help.status == .success && help.failure == nil)
+        #expect(help.complaint.contains("did you mean 'bandera flag'?"))
+    }
+
+    @Test(arguments: [
+        ("flag list -o json", "", true), ("flags --output=json", "", true),
+        ("flag list --output json", "table", true), ("alert list -wo json", "", true),
+        ("flag list -o=json", "", true), ("flag list", "json", true),
+        ("flag list --profile robot", "", true), ("flag list --profile=robot", "table", false),
+        ("flag list --profile missing", "json", true), ("flag list --timeout x", "json", true),
+        ("flag list", "", false), ("flag list -o json -o table", "json", false),
+        ("flag get -- -o json", "", false), ("flag list -o", "", false), ("mcp", "json", false),
+    ])
+    func onlyARequestForJSONGetsAProblem(line: String, variable: String, isJSON: Bool) {
+        let options = UnparsedOptions(line.split(separator: " ").map(String.init))
+        let found = options.asksForJSON(["BANDERA_OUTPUT": variable, "HOME": "/home/ana"]) {
+            $0.hasSuffix("/robot.json") ? Array(#"{"output": "json"}"#.utf8) : nil
+        }
+        #expect(found == isJSON)
     }
 
     @Test func theNumbersAreThoseThatScriptsKnow() {

@@ -88,10 +88,11 @@ import Testing
             "expected an object"
         )
         let expected = """
-            {"errors":[{"file":"x.yaml","line":3,"member":"flags[0]","message":"expected an object"}]}
+            "code":"invalid_file","exit_status":2,\
+            "errors":[{"file":"x.yaml","line":3,"member":"flags[0]","message":"expected an object"}]}
             """
-        #expect(CommandFailure(failure).document?.json == expected)
-        #expect(CommandFailure.usage("x").document == nil)
+        #expect(CommandFailure(failure).problemLine.hasSuffix(expected + "\n"))
+        #expect(!CommandFailure.usage("x").problemLine.contains("errors"))
     }
 
     @Test(

@@ -164,14 +164,16 @@ import Testing
 
     @Test func whatIsMissingIsSaidWithTheWayOut() throws {
         let settings = try self.settings()
-        #expect(throws: CommandFailure.usage(Texts.noEndpoint, next: Texts.nextNoEndpoint)) {
+        #expect(throws: CommandFailure.setting(Texts.noEndpoint, next: Texts.nextNoEndpoint)) {
             try settings.administration()
         }
-        #expect(throws: CommandFailure.usage(Texts.noEnvironment, next: Texts.nextNoEnvironment)) {
+        #expect(throws: CommandFailure.setting(Texts.noEnvironment, next: Texts.nextNoEnvironment))
+        {
             try settings.requiredEnvironment()
         }
         let some = try self.settings(["--endpoint", "a:1"])
-        #expect(throws: CommandFailure.usage(Texts.noCredentials, next: Texts.nextNoCredentials)) {
+        #expect(throws: CommandFailure.setting(Texts.noCredentials, next: Texts.nextNoCredentials))
+        {
             try some.administration()
         }
     }

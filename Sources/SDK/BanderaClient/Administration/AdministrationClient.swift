@@ -102,7 +102,7 @@ package final class AdministrationClient: Sendable {
                 if error.code == .unauthorized { _ = try await send(nil) }
                 guard error.isOutage else { throw error }
                 var unchanged = BanderaError(error.code, error.message + CallPlan.unchanged)
-                unchanged.reason = error.reason
+                (unchanged.reason, unchanged.status) = (error.reason, error.status)
                 throw unchanged
             }
             do throws(BanderaError) {

@@ -145,7 +145,11 @@ package struct CallPlan: Sendable {
         }
         let isUnchanged = self.isWrite && !self.mayHaveHappened
         var error = self.final(code, self.report + (isUnchanged ? Self.unchanged : ""))
-        if self.awaitsLeader { error.reason = "NO_LEADER" }
+        if self.awaitsLeader {
+            error.reason = "NO_LEADER"
+        } else if case .ended(let status) = failure, status.detail != nil {
+            error.status = status
+        }
         return error
     }
 
@@ -172,6 +176,7 @@ package struct CallPlan: Sendable {
         )
         // Only a node of an earlier release lacks a method.
         error.reason = status.code == .unimplemented ? "FORMAT_LEVEL" : status.detail?.reason ?? ""
+        error.status = status
         return error
     }
 

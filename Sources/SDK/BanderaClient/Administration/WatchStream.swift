@@ -139,7 +139,8 @@ private final class WatchFlow: Sendable {
             },
             ended: { _, status, _ in
                 begun.fail(status)
-                let reason = BanderaError(CallPlan.code(of: status), "\(status)")
+                var reason = BanderaError(CallPlan.code(of: status), "\(status)")
+                reason.status = status
                 continuation.finish(throwing: status.code == .ok ? nil : reason)
             }
         )

@@ -100,7 +100,7 @@ package struct AccessPolicy: Sendable {
 
     /// Refuses unless `caller` may make `call`.
     ///
-    /// The refusal is the same whether there is what was asked for or not.
+    /// The refusal reveals nothing about objects that the caller may not read.
     ///
     /// - Parameter store: where it is looked up who has the right; `nil` leaves that out.
     package func check(
@@ -116,14 +116,44 @@ package struct AccessPolicy: Sendable {
                 environment: question.environment
             )
         else {
-            let denial = caller.authority.denial(of: question.action, in: question.environment)
-            let advised = store?.advising(denial, on: question, to: caller.authority)
+            let needed = store?.permission(for: call, beyond: question, of: caller) ?? question
+            let denial = caller.authority.denial(of: needed.action, in: needed.environment)
+            let advised = store?.advising(denial, on: needed, to: caller.authority)
             throw Status(
                 code: .permissionDenied,
                 message: .callerRefused(caller.actor, advised ?? denial),
                 detail: ErrorDetail(reason: "permission_denied")
             )
         }
+    }
+}
+
+extension FlagStore {
+    /// The higher permission that a refused write needs in this state, such as for an active flag.
+    ///
+    /// Without it, the advice would name a role that is refused too.
+    ///
+    /// - Returns: `nil` if `least` is enough, or if the caller may not read the environment.
+    fileprivate func permission(
+        for call: MethodCall,
+        beyond least: AccessQuestion,
+        of caller: Caller
+    ) -> AccessQuestion? {
+        let place = EnvironmentID(organization: least.organization, environment: least.environment)
+        guard case .write(let write) = call, [.prepare, .overrideBelow].contains(least.action),
+            caller.authority.permits(.readFlags, in: place)
+        else { return nil }
+        let stamp = CommandStamp(
+            revision: Revision(self.applied.rawValue + 1),
+            time: self.time,
+            actor: caller.actor,
+            authority: Authority(role: least.action.leastRole, organization: least.organization)
+        )
+        var trial = self
+        guard case .refused(let refusal) = trial.apply(write.command, stamp: stamp).outcome,
+            let needed = refusal.needed, !caller.authority.permits(needed.action, in: place)
+        else { return nil }
+        return needed
     }
 }
 

@@ -107,6 +107,7 @@ struct ApplyRun: Sendable {
                 guard terms.isProposal || !terms.at.isEmpty else { return nil }
                 throw CommandFailure(
                     .failed,
+                    code: .formatLevel,
                     "\(set.failure): --propose and --at need change sets, which some nodes lack",
                     next: "upgrade all nodes first"
                 )
@@ -115,6 +116,7 @@ struct ApplyRun: Sendable {
             let others = done.map(\.organization).joined(separator: ", ")
             throw CommandFailure(
                 failure.status,
+                code: failure.code,
                 failure.what + (done.isEmpty ? "" : "; the change sets of \(others) were accepted"),
                 next: error.code == .stale
                     ? "somebody changed the object meanwhile: check it, and run the command again"

@@ -1,9 +1,13 @@
 internal import Declarative
-internal import Flags
 
 extension CommandFailure {
     init(_ failure: FileFailure) {
-        self.init(failure.isConflict ? .failed : .usage, failure.what, next: failure.next)
+        self.init(
+            failure.isConflict ? .failed : .usage,
+            code: failure.isConflict ? .fileConflict : .invalidFile,
+            failure.what,
+            next: failure.next
+        )
         self.problems = failure.problems
     }
 
@@ -18,28 +22,10 @@ extension CommandFailure {
         }
     }
 
-    /// Prints the errors of the file for programs, if the output is JSON.
-    func printProblems(_ settings: ConnectionSettings) {
-        guard let document, OutputFormat.chosen(settings.output) == .json else { return }
-        StandardStreams.output(document.rendered(.json))
-    }
-
-    /// The errors of the file, for programs; `nil` when it is another failure.
-    var document: Document? {
-        guard !self.problems.isEmpty else { return nil }
-        return Document(text: "") { json in
-            json.beginObject()
-            json.members("errors", self.problems) { problem, json in
-                json.beginObject()
-                json.member("file", problem.file)
-                json.name("line")
-                if let line = problem.line { json.integer(line) } else { json.null() }
-                json.member("member", problem.member)
-                json.member("message", problem.message)
-                json.endObject()
-            }
-            json.endObject()
-        }
+    /// Prints the errors of a file for programs, also if the output is JSON only by default.
+    func printProblems(_ output: OutputFormat?) {
+        guard !self.problems.isEmpty, OutputFormat.chosen(output) == .json else { return }
+        StandardStreams.output(self.problemLine)
     }
 }
 
@@ -52,7 +38,7 @@ extension ConnectionSource {
             if !error.problems.isEmpty {
                 let environment = Files.environment
                 error.printProblems(
-                    try self.settings(environment: environment, read: Files.read)
+                    try self.settings(environment: environment, read: Files.read).output
                 )
             }
             throw error

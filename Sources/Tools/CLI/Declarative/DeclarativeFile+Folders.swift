@@ -11,7 +11,7 @@ extension DeclarativeFile {
     /// The bytes of a file that must exist, within the bound.
     static func bytes(_ path: String) throws(CommandFailure) -> [UInt8] {
         guard let bytes = try Files.read(path) else {
-            throw .usage(FileTexts.cannotRead(path, "the file does not exist"))
+            throw .unreadable(path, "the file does not exist")
         }
         guard bytes.count <= FileLimits.local.bytes else {
             throw .usage(FileTexts.fileTooLarge(path, line: nil))
@@ -42,7 +42,7 @@ extension DeclarativeFile {
     private static func paths(_ path: String) throws(CommandFailure) -> [String] {
         guard path != "-", Files.exist("\(path)/.") else { return [path] }
         guard let names = try? FileManager.default.subpathsOfDirectory(atPath: path) else {
-            throw .usage(FileTexts.cannotRead(path, "check the permissions of the folder"))
+            throw .unreadable(path, "check the permissions of the folder")
         }
         let files = names.filter { name in
             let name = name.lowercased()
@@ -51,7 +51,7 @@ extension DeclarativeFile {
                 && !name.split(separator: "/").contains { $0.hasPrefix(".") }
         }
         guard !files.isEmpty else {
-            throw .usage(FileTexts.cannotRead(path, "the folder has no .yaml, .yml or .json file"))
+            throw .unreadable(path, "the folder has no .yaml, .yml or .json file")
         }
         return files.sorted().map { path.hasSuffix("/") ? path + $0 : "\(path)/\($0)" }
     }

@@ -101,7 +101,7 @@ struct SingleWrites: Sendable {
     }
 
     private func interruption(after done: Int) -> CommandFailure {
-        .usage(
+        .cancelled(
             "cancelled; \(done) of \(self.steps.count) changes were made",
             next: "apply the file again to continue: finished changes are not repeated"
         )
@@ -116,6 +116,7 @@ struct SingleWrites: Sendable {
         let more = others == 0 ? "" : "; \(others) other changes failed, too"
         return CommandFailure(
             failure.status,
+            code: failure.code,
             "\(failure.what)\(more); \(done) of \(self.steps.count) changes were made",
             next: failure.next.isEmpty
                 ? "fix the cause and apply the file again: finished changes are not repeated"

@@ -85,6 +85,7 @@ extension JoinToken {
         if self.expiry <= SystemClock.now {
             return CommandFailure(
                 .unauthorized,
+                code: .unauthenticated,
                 "cannot join: the join token expired at \(self.expiry.rfc3339)",
                 next: Self.renewal
             )
@@ -92,6 +93,7 @@ extension JoinToken {
         guard error.code != .handshake else {
             return CommandFailure(
                 .unauthorized,
+                code: .unauthenticated,
                 "cannot join: \(self.address) has no valid certificate from the CA in the join "
                     + "token, so the token was not sent: \(error)",
                 next: "check this machine's clock; if the token is from an earlier cluster, "

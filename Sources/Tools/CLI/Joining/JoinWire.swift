@@ -108,7 +108,11 @@ enum JoinWire {
         } catch let status as Status {
             let isOutage = status.code == .unavailable || status.code == .deadlineExceeded
             let exit: ExitStatus = status.code == .unauthenticated ? .unauthorized : .failed
-            throw CommandFailure(isOutage ? .unavailable : exit, "cannot join: \(status.message)")
+            throw CommandFailure(
+                isOutage ? .unavailable : exit,
+                code: FailureCode(status),
+                "cannot join: \(status.message)"
+            )
         } catch let error as TransportError {
             throw token.failure(error)
         }

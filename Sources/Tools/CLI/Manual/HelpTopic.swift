@@ -47,6 +47,9 @@ struct HelpTopic {
               5  cluster unavailable, or timeout
               6  a release can no longer reach the awaited state
               7  a release or the nodes did not reach the awaited state in time
+
+            With -o json, a command that fails without a result prints a problem
+            document. Its field "code" names the failure, as in the HTTP API.
             """
     )
 

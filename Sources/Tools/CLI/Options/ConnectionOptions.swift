@@ -156,16 +156,27 @@ extension ConnectionSource {
         environment: [String: String],
         read: (String) throws(CommandFailure) -> [UInt8]?
     ) throws(CommandFailure) -> ConnectionSettings {
+        try ConnectionSettings(
+            self.merged(environment: environment, read: read) { SecretWarnings.check($0, at: $1) }
+        )
+    }
+
+    /// The settings in force, unchecked; `found` receives the profile that is used, and its path.
+    func merged(
+        environment: [String: String],
+        read: (String) throws(CommandFailure) -> [UInt8]?,
+        found: (Profile, String) -> Void = { _, _ in }
+    ) throws(CommandFailure) -> GivenSettings {
         var given = GivenSettings.variables(environment).overridden(by: self.given)
         let named = self.profile ?? environment["BANDERA_PROFILE"].flatMap { $0.isEmpty ? nil : $0 }
         let name = named ?? Profile.defaultName
         let path = try Profile.path(of: name, environment: environment)
         if let bytes = try read(path) {
             let profile = try Profile.parse(bytes, path: path)
-            SecretWarnings.check(profile, at: path)
+            found(profile, path)
             given = GivenSettings.profile(profile, path: path).overridden(by: given)
         } else if named != nil {
-            throw .usage("profile '\(name)' does not exist: cannot find \(path)")
+            throw .setting("profile '\(name)' does not exist: cannot find \(path)")
         } else if given.endpoints.isEmpty {
             // Only without endpoints: the local administrator's identity is not for other clusters.
             let standalone = StandaloneNode.dataFolder(environment)
@@ -173,11 +184,11 @@ extension ConnectionSource {
             for path in [Profile.systemPath, standalone].compactMap(\.self) {
                 guard let bytes = try? read(path) else { continue }
                 let profile = try Profile.parse(bytes, path: path)
-                SecretWarnings.check(profile, at: path)
+                found(profile, path)
                 given = GivenSettings.profile(profile, path: path).overridden(by: given)
                 break
             }
         }
-        return try ConnectionSettings(given)
+        return given
     }
 }

@@ -63,6 +63,7 @@ struct FolderScan {
     private static func unreadable(_ name: String) -> CommandFailure {
         CommandFailure(
             .failed,
+            code: .unreadableFile,
             FileTexts.cannotRead(name, Files.reason()),
             next: "make the file readable, or skip it with --exclude"
         )

@@ -7,12 +7,12 @@ extension ClusterAction {
     ///
     /// - Throws: if the leader would reject the action.
     func isNew(to status: StatusResponse, doing what: String) throws(CommandFailure) -> Bool {
-        func refusal(_ reason: String) -> CommandFailure {
-            CommandFailure(.failed, "\(what): \(reason)", next: Texts.nextNodeNotFound)
+        func refusal(_ reason: String, _ code: FailureCode? = nil) -> CommandFailure {
+            CommandFailure(.failed, code: code, "\(what): \(reason)", next: Texts.nextNodeNotFound)
         }
         func member(_ id: UInt64) throws(CommandFailure) -> NodeStatus {
             guard let node = status.nodes.first(where: { $0.id == id }) else {
-                throw refusal("node \(id) is not a member of the cluster")
+                throw refusal("node \(id) is not a member of the cluster", .notFound)
             }
             return node
         }

@@ -1,5 +1,6 @@
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import BanderaWire
 internal import Declarative
 internal import Flags
 
@@ -47,11 +48,11 @@ struct ClusterSession: Sendable {
             }
             await SecretWarnings.announceExpiry(in: session)
         } catch let failure as CommandFailure {
-            failure.printProblems(settings)
+            failure.printProblems(settings.output)
             throw failure
         } catch let error as FileFailure {
             let failure = CommandFailure(error)
-            failure.printProblems(settings)
+            failure.printProblems(settings.output)
             throw failure
         } catch let error as BanderaError {
             throw CommandFailure(error, doing: what)
@@ -98,11 +99,13 @@ extension AdministrationClient {
     func require(_ action: AccessAction) async throws(BanderaError) {
         let caller = try await self.whoAmI()
         guard !caller.authority.permits(action) else { return }
-        throw BanderaError(
+        var error = BanderaError(
             .unauthorized,
             "\(caller.actor) has the role \(caller.authority.role.rawValue); this requires the role "
                 + action.leastRole.rawValue
         )
+        error.status = Status(code: .permissionDenied)
+        throw error
     }
 }
 

@@ -21,7 +21,12 @@ enum Comparison {
             }
             if isDifferent { throw DifferencesFound() }
         } catch let failure as CommandFailure where failure.status == .failed {
-            throw CommandFailure(.comparisonFailed, failure.what, next: failure.next)
+            throw CommandFailure(
+                .comparisonFailed,
+                code: failure.code,
+                failure.what,
+                next: failure.next
+            )
         }
     }
 }

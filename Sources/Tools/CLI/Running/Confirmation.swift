@@ -24,7 +24,7 @@ enum Confirmation {
     static func confirm(_ effects: [UserEffect]) throws(CommandFailure) {
         guard !effects.losses.isEmpty else { return }
         self.showLosses(effects)
-        guard self.ask("Continue?") else { throw .usage("cancelled: nothing was changed") }
+        guard self.ask("Continue?") else { throw .cancelled() }
     }
 
     /// Prints the losses that a question is about.
@@ -44,10 +44,7 @@ enum Confirmation {
 
     /// The failure of a command that was not confirmed with `name`.
     static func missing(_ name: String) -> CommandFailure {
-        .usage(
-            "cancelled: nothing was changed",
-            next: "to confirm the command, use --confirm \(name)"
-        )
+        .cancelled(next: "to confirm the command, use --confirm \(name)")
     }
 
     /// Whether an answer means yes, in English or in Spanish.

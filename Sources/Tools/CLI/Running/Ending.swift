@@ -3,36 +3,44 @@ internal import Glibc
 
 /// The output and exit status of the program after an error.
 struct Ending: Equatable {
-    let output: String
-    let complaint: String
-    let status: ExitStatus
+    private(set) var output = ""
+    private(set) var complaint = ""
+    private(set) var status = ExitStatus.success
+    /// The failure for programs; `nil` if the command has a result instead.
+    private(set) var failure: CommandFailure?
 
     /// The parser also throws help and version texts, which are a success.
-    init(_ error: any Error, for command: any ParsableCommand.Type) {
+    init(_ error: any Error, arguments: [String]) {
         if let failure = error as? CommandFailure {
-            self.init(output: "", complaint: failure.description + "\n", status: failure.status)
+            (self.failure, self.status) = (failure, failure.status)
+            self.complaint = failure.description + "\n"
             return
         }
         if error is DifferencesFound {
-            self.init(output: "", complaint: "", status: .failed)
+            self.status = .failed
             return
         }
-        let code = command.exitCode(for: error)
-        let message = command.fullMessage(for: error)
+        let message = Bandera.fullMessage(for: error)
         let text = message.isEmpty ? "" : message + "\n"
-        switch code {
+        let guess = CommandGuess(arguments)
+        switch Bandera.exitCode(for: error) {
         case .success where message == ProgramVersion.text:
-            self.init(output: text, complaint: ProgramVersion.details, status: .success)
-        case .success: self.init(output: text, complaint: "", status: .success)
-        case .validationFailure: self.init(output: "", complaint: text, status: .usage)
-        default: self.init(output: "", complaint: text, status: .failed)
+            (self.output, self.complaint) = (text, ProgramVersion.details)
+        case .success:
+            // The parser answers 'bandera help flags' with the help of the nearest group.
+            self.output = text
+            if let guess, guess.failure.code == .unknownCommand {
+                self.complaint = "warning: \(guess.failure.what)\nnext: \(guess.failure.next)\n"
+            }
+        case .validationFailure:
+            self.status = .usage
+            self.complaint = text + (guess.map { "next: \($0.failure.next)\n" } ?? "")
+            self.failure =
+                guess?.failure ?? CommandFailure(.usage, code: .usage, Bandera.message(for: error))
+        default:
+            (self.complaint, self.status) = (text, .failed)
+            self.failure = CommandFailure(.failed, Bandera.message(for: error))
         }
-    }
-
-    private init(output: String, complaint: String, status: ExitStatus) {
-        self.output = output
-        self.complaint = complaint
-        self.status = status
     }
 }
 

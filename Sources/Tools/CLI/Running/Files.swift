@@ -1,4 +1,3 @@
-internal import Declarative
 internal import FoundationEssentials
 internal import Glibc
 
@@ -9,7 +8,7 @@ enum Files {
         let file = unsafe open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else {
             if errno == ENOENT { return nil }
-            throw .usage(FileTexts.cannotRead(path, Self.reason()))
+            throw .unreadable(path, Self.reason())
         }
         defer { close(file) }
         return try self.read(file, named: path, bytesMax: .max)
@@ -36,7 +35,7 @@ enum Files {
             if count > 0 {
                 bytes.append(contentsOf: part[..<count])
             } else if errno != EINTR {
-                throw .usage(FileTexts.cannotRead(path, Self.reason()))
+                throw .unreadable(path, Self.reason())
             }
         }
     }

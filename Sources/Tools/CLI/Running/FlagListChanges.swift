@@ -130,6 +130,7 @@ struct FlagListChanges: Equatable {
             let known = present.prefix(20).joined(separator: ", ")
             throw CommandFailure(
                 .failed,
+                code: .notFound,
                 "flag \(flag.key) has no \(kind) '\(name)'",
                 next: known.isEmpty ? "it has no \(kind)s" : "its \(kind)s are: \(known)"
             )

@@ -11,10 +11,10 @@ enum HistoryExport {
         var rows: [ChainedRow] = []
         var number = 0
         guard let bytes = SavedText.utf8(bytes) else {
-            throw .usage(FileTexts.cannotRead(path, FileTexts.notUTF8))
+            throw .unreadable(path, FileTexts.notUTF8)
         }
         guard bytes.contains(where: { $0 > 0x20 }) else {
-            throw .usage(FileTexts.cannotRead(path, FileTexts.fileIsEmpty))
+            throw .unreadable(path, FileTexts.fileIsEmpty)
         }
         for line in bytes.split(separator: UInt8(ascii: "\n")) {
             number += 1

@@ -143,6 +143,7 @@ struct Mutation: Sendable {
             let rows = await self.changes(since: basis, in: session)
             throw CommandFailure(
                 .failed,
+                code: FailureCode(error),
                 "cannot \(self.action) \(self.kind) \(self.name): \(error.message)"
                     + rows.map { "\n" + AuditRendering.line($0) }.joined(),
                 next:

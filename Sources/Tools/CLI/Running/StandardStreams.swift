@@ -4,6 +4,11 @@ internal import Synchronization
 
 /// The standard streams, without buffering, so that nothing is lost when the program ends.
 enum StandardStreams {
+    private static let isOutputUsed = Atomic(false)
+
+    /// Whether anything was printed to standard output.
+    static var hasOutput: Bool { self.isOutputUsed.load(ordering: .relaxed) }
+
     /// Whether standard output is a terminal.
     static var isOutputTerminal: Bool { isatty(STDOUT_FILENO) == 1 }
 
@@ -14,7 +19,10 @@ enum StandardStreams {
     static var isErrorTerminal: Bool { isatty(STDERR_FILENO) == 1 }
 
     /// Prints to standard output.
-    static func output(_ text: String) { self.write(text, to: STDOUT_FILENO) }
+    static func output(_ text: String) {
+        if !text.isEmpty { self.isOutputUsed.store(true, ordering: .relaxed) }
+        self.write(text, to: STDOUT_FILENO)
+    }
 
     /// Prints to standard error.
     static func error(_ text: String) { self.write(text, to: STDERR_FILENO) }

@@ -33,7 +33,7 @@ struct ConnectionSettings: Equatable, Sendable {
     init(_ given: GivenSettings) throws(CommandFailure) {
         for text in given.endpoints {
             guard let endpoint = Endpoint(text.text) else {
-                throw .usage(Texts.invalidEndpoint(text.text, from: text.source))
+                throw .setting(Texts.invalidEndpoint(text.text, from: text.source))
             }
             self.endpoints.append(endpoint)
         }
@@ -43,7 +43,7 @@ struct ConnectionSettings: Equatable, Sendable {
         self.cluster = given.cluster?.text ?? ""
         if let text = given.timeout {
             guard let timeout = DurationText.duration(text.text) else {
-                throw .usage(Texts.invalidDuration(text.text, from: text.source))
+                throw .setting(Texts.invalidDuration(text.text, from: text.source))
             }
             self.timeout = timeout
         }
@@ -51,12 +51,12 @@ struct ConnectionSettings: Equatable, Sendable {
             do throws(FlagsError) {
                 self.environment = try EnvironmentID(parsing: text.text)
             } catch {
-                throw .usage("invalid environment (\(text.source)): \(error.message)")
+                throw .setting("invalid environment (\(text.source)): \(error.message)")
             }
         }
         if let text = given.output {
             guard let output = OutputFormat(rawValue: text.text) else {
-                throw .usage(
+                throw .setting(
                     "'\(text.text)' (\(text.source)) is not an output format: expected table or "
                         + "json"
                 )
@@ -81,7 +81,7 @@ struct ConnectionSettings: Equatable, Sendable {
     /// The environment; throws if none is set.
     func requiredEnvironment() throws(CommandFailure) -> EnvironmentID {
         guard let environment = self.environment else {
-            throw .usage(Texts.noEnvironment, next: Texts.nextNoEnvironment)
+            throw .setting(Texts.noEnvironment, next: Texts.nextNoEnvironment)
         }
         return environment
     }
@@ -89,10 +89,10 @@ struct ConnectionSettings: Equatable, Sendable {
     /// The configuration of an administration client; throws if a required setting is missing.
     func administration() throws(CommandFailure) -> AdministrationConfiguration {
         guard !self.endpoints.isEmpty else {
-            throw .usage(Texts.noEndpoint, next: Texts.nextNoEndpoint)
+            throw .setting(Texts.noEndpoint, next: Texts.nextNoEndpoint)
         }
         guard let credentials = self.credentials else {
-            throw .usage(Texts.noCredentials, next: Texts.nextNoCredentials)
+            throw .setting(Texts.noCredentials, next: Texts.nextNoCredentials)
         }
         return AdministrationConfiguration(
             endpoints: self.endpoints,
@@ -107,7 +107,7 @@ struct ConnectionSettings: Equatable, Sendable {
         _ given: GivenSettings
     ) throws(CommandFailure) -> ClientConfiguration.Credentials? {
         guard (given.certificate == nil) == (given.key == nil) else {
-            throw .usage(
+            throw .setting(
                 "--certificate and --key must be set together",
                 next: Texts.nextNoCredentials
             )

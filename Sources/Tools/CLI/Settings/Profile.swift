@@ -32,7 +32,7 @@ struct Profile: Equatable, Sendable {
                 && (scalar.properties.isAlphabetic || ".-_0123456789".contains(Character(scalar)))
         }
         guard allowed, !name.isEmpty, !name.hasPrefix(".") else {
-            throw .usage(
+            throw .setting(
                 "invalid profile name '\(name)': use only letters, digits, '.', '-' and '_'"
             )
         }
@@ -47,7 +47,7 @@ struct Profile: Equatable, Sendable {
         do throws(FlagsError) {
             return try Profile(try JSONReader.settings(bytes)).resolved(from: path)
         } catch {
-            throw .usage("cannot read profile \(path): \(error.message)")
+            throw .setting("cannot read profile \(path): \(error.message)")
         }
     }
 

@@ -1,5 +1,5 @@
 package import BanderaWire
-internal import Flags
+package import Flags
 package import Service
 
 /// How the API tells what came of a call: JSON, and problem details (RFC 9457) for what failed.
@@ -35,11 +35,7 @@ package struct ProblemDialect: WebDialect {
     ) -> WebResponse {
         var json = JSONWriter()
         json.beginObject()
-        json.member("type", "about:blank")
-        json.member("title", HTTPStatusText.text(status.httpStatus))
-        json.member("status", UInt32(status.httpStatus))
-        json.member("detail", status.message)
-        json.member("code", status.word)
+        status.writeProblem(to: &json)
         json.member("request_id", requestID)
         json.endObject()
         var response = WebResponse.json(
@@ -53,6 +49,15 @@ package struct ProblemDialect: WebDialect {
 }
 
 extension Status {
+    /// Writes the members that the problem documents of the API and of the command line share.
+    package func writeProblem(to json: inout JSONWriter) {
+        json.member("type", "about:blank")
+        json.member("title", HTTPStatusText.text(self.httpStatus))
+        json.member("status", UInt32(self.httpStatus))
+        json.member("detail", self.message)
+        json.member("code", self.word)
+    }
+
     /// What kind of failure it is, for programs: in lower case with underscores.
     var word: String {
         if let reason = self.detail?.reason, !reason.isEmpty { return reason.lowercased() }

@@ -25,6 +25,21 @@ struct Tool: Sendable {
 
     var isReadOnly: Bool { self.listing["annotations"]["readOnlyHint"] == true }
 
+    /// The arguments with `key`, as most tools call a flag, renamed for a tool that calls it `flag`.
+    func namingFlag(in arguments: Value) -> Value {
+        guard self.path.contains("{flag}"), arguments["flag"] == .null, arguments["key"] != .null
+        else { return arguments }
+        return arguments.keeping { $0 != "key" }.setting("flag", to: arguments["key"])
+    }
+
+    /// The arguments with the caller's own organization, if the tool needs one and they name none.
+    func naming(_ organization: String, in arguments: Value) -> Value {
+        guard self.path.contains("{organization}"), !organization.isEmpty,
+            case .object = arguments, arguments["organization"] == .null
+        else { return arguments }
+        return arguments.setting("organization", to: .string(organization))
+    }
+
     /// Opens the arguments; rejects those that the schema does not have.
     func reader(of arguments: Value) throws(FlagsError) -> DocumentReader {
         let names = self.listing["inputSchema"]["properties"].objectFields.map(\.name)

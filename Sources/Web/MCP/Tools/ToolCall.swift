@@ -10,7 +10,7 @@ package struct ToolCall {
     private static let terms = ["reason", "dry_run", "if_revision"]
 
     private let tool: Tool
-    private let arguments: Value
+    private var arguments: Value
     private let writesFloats: Bool
     private let floatParts: [Int]
 
@@ -21,7 +21,7 @@ package struct ToolCall {
             throw RPCError(.invalidParameters, "unknown tool: see tools/list", httpStatus: 200)
         }
         self.tool = tool
-        self.arguments = arguments == .null ? [:] : arguments
+        self.arguments = tool.namingFlag(in: arguments == .null ? [:] : arguments)
         self.writesFloats = request.writesFloats
         self.floatParts = request.floatParts
     }
@@ -32,8 +32,11 @@ package struct ToolCall {
     /// Runs the tool.
     func result(from backend: any ToolBackend) async -> ToolResult {
         do throws(ToolFailure) {
-            let policy = WritePolicy(authority: try await backend.authority())
-            let (request, packer) = try self.parse()
+            let authority = try await backend.authority()
+            let policy = WritePolicy(authority: authority)
+            var call = self
+            call.arguments = self.tool.naming(authority.organization, in: self.arguments)
+            let (request, packer) = try call.parse()
             if let write = request as? WriteRequest {
                 return try await FlagChange(write, backend: backend).result(under: policy)
             }

@@ -39,6 +39,7 @@ enum CertificateFiles {
         for path in [certificate, key] where Files.exist(path) && !isReplacing {
             throw CommandFailure(
                 .failed,
+                code: .alreadyExists,
                 "\(path) already exists",
                 next: name == "ca"
                     ? "choose another --directory, or remove the file first"

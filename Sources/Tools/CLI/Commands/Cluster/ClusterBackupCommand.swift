@@ -63,7 +63,12 @@ struct ClusterBackupCommand: AsyncParsableCommand {
             return try await client.call(request)
         } catch {
             guard error.isOutage else { throw error }
-            throw CommandFailure(.unavailable, "\(outage): \(error.message)", next: next)
+            throw CommandFailure(
+                .unavailable,
+                code: FailureCode(error),
+                "\(outage): \(error.message)",
+                next: next
+            )
         }
     }
 
@@ -83,7 +88,7 @@ struct ClusterBackupCommand: AsyncParsableCommand {
         func read(at offset: UInt64) async throws -> ReadBackupResponse {
             guard !Interruption.isRequested else {
                 _ = try? await client.call(ReadBackupRequest(id: start.id, offset: .max))
-                throw CommandFailure.usage("the backup was cancelled")
+                throw CommandFailure.cancelled("the backup was cancelled")
             }
             return try await self.call(
                 ReadBackupRequest(id: start.id, offset: offset),

@@ -55,6 +55,7 @@ enum ClusterChange {
             } catch let error as BanderaError where error.code == .outcomeUnknown {
                 throw CommandFailure(
                     .unavailable,
+                    code: FailureCode(error),
                     "\(doing): \(error.message)",
                     next:
                         "the change may have been applied: check 'bandera cluster status'; it "
@@ -63,6 +64,7 @@ enum ClusterChange {
             } catch let error as BanderaError where error.code == .notFound {
                 throw CommandFailure(
                     .failed,
+                    code: FailureCode(error),
                     "\(doing): \(error.message)",
                     next: Texts.nextNodeNotFound
                 )

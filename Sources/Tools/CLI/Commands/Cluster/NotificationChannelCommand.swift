@@ -175,6 +175,7 @@ struct NotificationChannelCommand: AsyncParsableCommand {
                 guard let channel = channels.first(where: { $0.name == self.name }) else {
                     throw CommandFailure(
                         .failed,
+                        code: .notFound,
                         "the organization has no notification channel \(self.name)",
                         next: "list the channels with 'bandera notification channel list'"
                     )

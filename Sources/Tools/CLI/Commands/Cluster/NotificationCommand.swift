@@ -132,6 +132,11 @@ struct NotificationTestCommand: AsyncParsableCommand {
 
 extension CommandFailure {
     fileprivate init(unknownChannel message: String) {
-        self.init(.failed, message, next: "list the channels with 'bandera notification status'")
+        self.init(
+            .failed,
+            code: .notFound,
+            message,
+            next: "list the channels with 'bandera notification status'"
+        )
     }
 }

@@ -1,5 +1,4 @@
 internal import BanderaClient
-internal import Declarative
 internal import Drills
 internal import Flags
 internal import FoundationEssentials
@@ -71,7 +70,7 @@ enum DrillArchive {
         }
         guard let report = DrillFolder.decode(bytes)
         else {
-            throw .usage(FileTexts.cannotRead(path, "it is not a drill report of this version"))
+            throw .unreadable(path, "it is not a drill report of this version")
         }
         return report
     }

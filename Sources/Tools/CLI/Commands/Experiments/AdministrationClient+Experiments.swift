@@ -20,6 +20,7 @@ extension AdministrationClient {
         else {
             throw CommandFailure(
                 .failed,
+                code: .notFound,
                 "there is no experiment\(id.map { " \($0)" } ?? "") of flag \(key) in \(environment)",
                 next: "'bandera experiment list --finished' lists the experiments"
             )

@@ -152,7 +152,7 @@ struct ApplyCommand: AsyncParsableCommand {
         let names = summary.names(countMax: ProgramLimits.removalsListedMax)
         Confirmation.show("not in the file:\n\(names)\n")
         guard Confirmation.ask("\(subject): \(summary.text)?") else {
-            throw .usage("cancelled: nothing was changed")
+            throw .cancelled()
         }
     }
 }

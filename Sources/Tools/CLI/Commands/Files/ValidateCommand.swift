@@ -47,9 +47,7 @@ struct ValidateCommand: ParsableCommand {
         do throws(CommandFailure) {
             StandardStreams.output(try CommandFailure.catching(self.validated).rendered(format))
         } catch {
-            if format == .json, let errors = error.document {
-                StandardStreams.output(errors.rendered(.json))
-            }
+            error.printProblems(format)
             throw error
         }
     }

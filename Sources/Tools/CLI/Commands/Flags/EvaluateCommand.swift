@@ -116,6 +116,7 @@ struct EvaluateCommand: AsyncParsableCommand {
             }
         throw CommandFailure(
             .failed,
+            code: code == .flagNotFound ? .notFound : nil,
             "cannot evaluate flag \(key.rawValue) for this context: \(code.rawValue)",
             next: next
         )

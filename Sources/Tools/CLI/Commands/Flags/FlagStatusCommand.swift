@@ -52,6 +52,7 @@ struct FlagStatusCommand<Move: StatusMove>: AsyncParsableCommand {
             guard flag.status == .draft else { return }
             throw CommandFailure(
                 .failed,
+                code: .illegalTransition,
                 "\(doing): it is a draft",
                 next: "to give it to users, use 'bandera flag \(command) \(key)'"
             )

@@ -57,6 +57,7 @@ struct FlagWatchCommand: AsyncParsableCommand {
             if let count, seen < count {
                 throw CommandFailure(
                     .unavailable,
+                    code: .timedOut,
                     "the watch timed out after \(seen) of \(count) changes"
                 )
             }

@@ -116,6 +116,7 @@ struct SegmentCommand: AsyncParsableCommand {
                 guard let segment = found.first(where: { $0.key == key }) else {
                     throw CommandFailure(
                         .failed,
+                        code: .notFound,
                         "segment \(key) does not exist in \(environment.description)",
                         next: "'bandera segment list' lists the segments of an environment"
                     )

@@ -290,7 +290,7 @@ struct HistoryOwnerOption: ParsableArguments {
     func id(_ settings: ConnectionSettings) throws(CommandFailure) -> String {
         guard !self.platform else { return "" }
         guard let id = self.organization ?? settings.environment?.organization else {
-            throw .usage(Texts.noOrganization, next: Texts.nextNoOrganization)
+            throw .setting(Texts.noOrganization, next: Texts.nextNoOrganization)
         }
         return id
     }

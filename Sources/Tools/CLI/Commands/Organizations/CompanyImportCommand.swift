@@ -123,7 +123,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
             return sign
         }
         guard let bytes = try Files.read(self.file) else {
-            throw .usage(FileTexts.cannotRead(self.file, "the file does not exist"))
+            throw .unreadable(self.file, "the file does not exist")
         }
         do throws(SheetProblem) {
             return try CompanySheet(
@@ -134,7 +134,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
                 decimalSign: decimalSign
             )
         } catch {
-            throw .usage(FileTexts.cannotRead(self.file, error.description))
+            throw .unreadable(self.file, error.description)
         }
     }
 

@@ -61,7 +61,7 @@ extension ConnectionSettings {
     ) throws(CommandFailure) -> (EnvironmentID, EnvironmentID) {
         let named = [first, second].first { $0.contains("/") }?.prefix { $0 != "/" }
         guard let organization = named.map(String.init) ?? self.environment?.organization else {
-            throw .usage(
+            throw .setting(
                 Texts.noOrganization,
                 next: "name the environments in full, such as acme/staging"
             )

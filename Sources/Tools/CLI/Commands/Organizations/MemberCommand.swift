@@ -26,7 +26,7 @@ struct MemberCommand: AsyncParsableCommand {
         let trial = try await session.client.write(command, on: WriteTerms(isDryRun: true))
         guard let warning = trial.warnings.first else { return }
         guard Confirmation.ask("\(warning). Continue?") else {
-            throw CommandFailure.usage("cancelled: nothing was changed")
+            throw CommandFailure.cancelled()
         }
     }
 
@@ -172,6 +172,7 @@ struct MemberCommand: AsyncParsableCommand {
                 guard try await self.isRecorded(in: owner, session) else {
                     throw CommandFailure(
                         .failed,
+                        code: .notFound,
                         "the records of \(owner) do not name a member \(self.name)",
                         next: "'bandera history export --kind member' shows all former members"
                     )

@@ -10,7 +10,7 @@ struct OrganizationOption: ParsableArguments {
     /// The ID: that of --organization, or of the environment.
     func id(_ settings: ConnectionSettings) throws(CommandFailure) -> String {
         guard let id = self.organization ?? settings.environment?.organization else {
-            throw .usage(Texts.noOrganization, next: Texts.nextNoOrganization)
+            throw .setting(Texts.noOrganization, next: Texts.nextNoOrganization)
         }
         return id
     }

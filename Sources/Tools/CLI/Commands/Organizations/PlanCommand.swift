@@ -79,6 +79,7 @@ struct PlanCommand: AsyncParsableCommand {
                 guard let plan = tenancy.plans.first(where: { $0.id == self.id }) else {
                     throw CommandFailure(
                         .failed,
+                        code: .notFound,
                         "plan \(self.id) does not exist in organization \(owner)",
                         next: "'bandera plan list' lists the plans of an organization"
                     )

@@ -141,6 +141,7 @@ struct TokenCommand: AsyncParsableCommand {
             }
             throw CommandFailure(
                 .failed,
+                code: .formatLevel,
                 "cannot create token \(token.id): the cluster does not support scopes",
                 next: "upgrade all nodes first"
             )

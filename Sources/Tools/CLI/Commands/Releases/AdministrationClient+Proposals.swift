@@ -20,6 +20,7 @@ extension AdministrationClient {
         guard let found = response.proposals.first, found.id == id else {
             throw CommandFailure(
                 .failed,
+                code: .notFound,
                 "there is no proposal \(id) in \(environment)",
                 next: "'bandera proposal list --finished' lists the proposals"
             )

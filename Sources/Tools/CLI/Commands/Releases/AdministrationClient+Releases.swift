@@ -14,6 +14,7 @@ extension AdministrationClient {
         guard let release = try await self.releases(request).releases.first else {
             throw CommandFailure(
                 .failed,
+                code: .notFound,
                 "flag \(key.rawValue) has no releases",
                 next: "start one with 'bandera release start \(key.rawValue) --steps …'"
             )

@@ -61,6 +61,7 @@ struct ReleaseControlCommand<Control: ReleaseControl>: AsyncParsableCommand {
                 let state = release.state == .rolledBack ? "rolled back" : release.state.rawValue
                 throw CommandFailure(
                     .failed,
+                    code: FailureCode(error),
                     "\(what): it was \(state)",
                     next:
                         "'bandera release show \(key)' has the details, and 'bandera release start' starts another"

@@ -1,0 +1,163 @@
+internal import ArgumentParser
+internal import BanderaValues
+
+/// The diagnosis of arguments that name no command, with the commands that the user may have meant.
+struct CommandGuess {
+    private static let suggestionsMax = 3
+    private static let wordBytesMax = 64
+
+    /// Words of other programs, and the names that commands have here instead.
+    private static let synonyms: [(words: Set<String>, names: [String])] = [
+        (
+            ["get", "show", "describe", "view", "info", "inspect", "status"],
+            ["get", "show", "status"]
+        ),
+        (["get", "show", "ls", "search", "find", "log", "members", "nodes"], ["list"]),
+        (["list", "ls", "members", "nodes"], ["status", "export", "query"]),
+        (["create", "add", "new"], ["create", "put", "start", "set", "save", "issue", "add"]),
+        (["update", "edit", "set", "put", "change", "rename"], ["update", "put", "set", "save"]),
+        (
+            ["delete", "remove", "rm", "del", "destroy"],
+            ["archive", "delete", "remove", "revoke", "cancel", "abort"]
+        ),
+        (["stop", "cancel", "abort", "end"], ["stop", "cancel", "abort", "reject", "disable"]),
+        (["toggle", "switch"], ["enable", "disable"]),
+        (["on"], ["enable"]), (["off"], ["disable"]), (["kill"], ["emergency-rollback"]),
+        (["revert", "restore"], ["rollback", "undo"]), (["copy", "cp"], ["clone", "promote"]),
+        (["log", "logs"], ["history", "audit"]), (["accept"], ["approve"]), (["deny"], ["reject"]),
+        (["evaluate", "eval", "why", "test"], ["explain"]), (["compare"], ["diff"]),
+        (["feature", "features"], ["flag"]), (["user", "users"], ["member"]),
+        (["tenant", "project"], ["organization"]), (["companies"], ["company"]),
+        (["server", "serve", "start", "run"], ["node", "demo"]),
+        (["ui", "dashboard", "open"], ["panel"]), (["import", "sync"], ["apply"]),
+    ]
+
+    /// Commands that other programs have and this one does not need.
+    private static let answers: [(words: Set<String>, next: String)] = [
+        (
+            ["login", "logout", "signin", "auth", "config", "configure", "profile"],
+            "set BANDERA_ENDPOINTS, BANDERA_CA and BANDERA_TOKEN, or write a profile: see 'bandera "
+                + "explain settings'; 'bandera whoami' checks them, and 'bandera panel' signs you "
+                + "in to the panel"
+        ),
+        (["completion", "completions"], "use 'bandera --generate-completion-script bash'"),
+    ]
+
+    let failure: CommandFailure
+
+    /// `nil` if the arguments name a command, or only a group.
+    init?(_ arguments: [String]) {
+        var words = arguments.dropFirst(arguments.first == "help" ? 1 : 0)
+        var group = CommandPath()
+        while let word = words.first, let child = group.child(word) {
+            (group, words) = (child, words.dropFirst())
+        }
+        guard let word = words.first, !group.children.isEmpty else { return nil }
+        guard !word.hasPrefix("-") else {
+            guard words.contains(where: { group.child($0) != nil }) else { return nil }
+            self.failure = CommandFailure(
+                .usage,
+                code: .usage,
+                "an option comes before the command",
+                next: "put options after the command, as in 'bandera flag list -o json'"
+            )
+            return
+        }
+        let typed = words.prefix { !$0.hasPrefix("-") }.prefix(3).map {
+            String(decoding: $0.utf8.prefix(Self.wordBytesMax), as: UTF8.self)
+        }
+        self.failure = CommandFailure(
+            .usage,
+            code: .unknownCommand,
+            "'\(group.text) \(Table.printable(typed[0]))' is not a command",
+            next: Self.advice(for: typed.map { $0.lowercased() }, in: group)
+        )
+    }
+
+    private static func advice(for words: [String], in group: CommandPath) -> String {
+        if group.names.isEmpty,
+            let answer = self.answers.first(where: { $0.words.contains(words[0]) })
+        {
+            return answer.next
+        }
+        let found = self.suggestions(for: words, in: group).prefix(self.suggestionsMax)
+        guard !found.isEmpty else { return "'\(group.text) --help' lists the commands" }
+        return "did you mean \(found.map { "'\($0.text)'" }.joined(separator: " or "))?"
+    }
+
+    /// The commands of the first kind of mistake that explains the words.
+    private static func suggestions(for words: [String], in group: CommandPath) -> [CommandPath] {
+        // The verb comes first, as in `list flags`.
+        if words.count > 1 {
+            let swapped = self.similar(to: words[1], in: group).flatMap {
+                self.similar(to: words[0], in: $0)
+            }
+            if !swapped.isEmpty, self.spelled(like: words[0], in: group).isEmpty { return swapped }
+        }
+        let meant = self.similar(to: words[0], in: group)
+        if !meant.isEmpty { return meant.flatMap { self.completing($0, with: words.dropFirst()) } }
+        // The group is missing, as in `enable KEY`; flags are the usual subject.
+        let groups =
+            group.children.filter { $0.name == "flag" }
+            + group.children.filter { $0.name != "flag" }
+        let below = groups.compactMap { $0.child(words[0]) }
+        if !below.isEmpty { return below.flatMap { self.completing($0, with: words.dropFirst()) } }
+        // The group is too much, as in `flag export`.
+        if let top = CommandPath().child(words[0]) {
+            return self.completing(top, with: words.dropFirst())
+        }
+        return group.child("flag").map { self.similar(to: words[0], in: $0) } ?? []
+    }
+
+    /// Follows the remaining words as far as they are, or resemble, subcommands.
+    private static func completing(
+        _ path: CommandPath,
+        with words: ArraySlice<String>
+    ) -> [CommandPath] {
+        let next = words.first.map { self.similar(to: $0, in: path) } ?? []
+        return next.isEmpty ? [path] : next.flatMap { self.completing($0, with: words.dropFirst()) }
+    }
+
+    /// The commands of a group with the meaning or the spelling of a word.
+    private static func similar(to word: String, in group: CommandPath) -> [CommandPath] {
+        if let child = group.child(word) { return [child] }
+        for (words, names) in self.synonyms where words.contains(word) {
+            let found = group.children.filter { names.contains($0.name) }
+            if !found.isEmpty { return found }
+        }
+        return self.spelled(like: word, in: group)
+    }
+
+    /// The commands of a group of which a word is a plural, an abbreviation or a misspelling.
+    private static func spelled(like word: String, in group: CommandPath) -> [CommandPath] {
+        let stem = word.hasSuffix("s") ? String(word.dropLast()) : word
+        let begun = group.children.filter { stem.count >= 3 && $0.name.hasPrefix(stem) }
+        guard begun.isEmpty else { return begun }
+        var nearest = NearestName(to: word)
+        for child in group.children { nearest.consider(child.name) }
+        return group.children.filter { $0.name == nearest.found }
+    }
+}
+
+/// A command or a group, with the words that lead to it.
+struct CommandPath {
+    private(set) var command: any ParsableCommand.Type = Bandera.self
+    /// Without the name of the program.
+    private(set) var names: [String] = []
+
+    var name: String { self.names.last ?? "" }
+
+    /// The words as they are typed.
+    var text: String { (["bandera"] + self.names).joined(separator: " ") }
+
+    var children: [CommandPath] {
+        self.command.configuration.subcommands.map {
+            CommandPath(command: $0, names: self.names + [$0._commandName])
+        }
+    }
+
+    /// The subcommand with this name or alias.
+    func child(_ word: String) -> CommandPath? {
+        self.children.first { $0.name == word || $0.command.configuration.aliases.contains(word) }
+    }
+}
