@@ -211,6 +211,12 @@ def test_status_is_documented(method, status):
     assert str(status) in OPENAPI["paths"][FLAG][method]["responses"]
 
 
+@pytest.mark.parametrize("option", ["dry_run", "proposal"])
+def test_change_of_nodes_refuses_options_that_it_would_ignore(operator, option):
+    response = operator.post(f"/api/v1/cluster/nodes/1/promote?{option}")
+    assert (response.status_code, response.json()["detail"]) == (400, f"this request has no {option}")
+
+
 def test_history_can_be_read_from_the_beginning(operator, address):
     assert operator.get(address("/organizations/{organization}/history")).status_code == 200
 
