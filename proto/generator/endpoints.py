@@ -9,7 +9,7 @@ from fields import members
 from names import words
 from notation import Block
 from properties import Property
-from schemas import SCALARS, TEXT, Components, Member, Members, described, isNeeded, nullable, schema_name, sentence
+from schemas import PREFIX, SCALARS, TEXT, Components, Member, Members, described, isNeeded, nullable, schema_name, sentence
 from shapes import Endpoint, Header, Parameter, Response, Schema, resolved
 from web import ENVIRONMENT, PARTS, Operation, element, json_name, rest, whole
 
@@ -127,12 +127,11 @@ def answer(components: Components, one: Operation) -> Schema:
 
 def creation(components: Components, made: Schema) -> Schema:
     """The schema of the answer to a write that also shows the object which it has made."""
-    found = components.members("WriteResult")
-    shown = found["object"].schema
-    either: Schema = {"anyOf": [{"$ref": shown["$ref"]}, made]}
+    name = made["$ref"].removeprefix(PREFIX)
     doc = "The object after the write, if the caller may read it. With `proposal`, the proposal."
-    found["object"] = Member(described(either, doc), False, False)
-    return components.add(made["$ref"].rpartition("/")[2] + "WriteResult", "The result of a write, with its object.", found)
+    shown = Member(described(components.parsed(f"Proposal | {name}"), doc), False, False)
+    found = components.members("WriteResult") | {"object": shown}
+    return components.add(f"{name}WriteResult", "The result of a write, with its object.", found)
 
 
 def parameter(name: str, place: str, schema: Schema, isRequired: bool) -> Parameter:

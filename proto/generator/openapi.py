@@ -6,13 +6,14 @@ import sys
 
 import endpoints
 from properties import Contract
-from schemas import PREFIX, Components, described
+from schemas import PREFIX, TEXT, Components
 from shapes import Header, Paths, Response, Schema, Schemas
 from web import PARTS, Operation
 
 DESCRIPTION = (
     "Feature flags and releases. Every node answers every request. Later releases add members to responses, and "
-    "values to the enums that also allow any string: ignore those that you do not know."
+    "values to the enums named `Extensible…`. In `updateFlag`, an empty list clears its field: generate Java with "
+    "`containerDefaultToNull=true`."
 )
 # The first pattern that an operation's path has gives its tag.
 TAGS = {
@@ -68,8 +69,9 @@ def write(contract: Contract, found: list[Operation]) -> str:
     received = reachable(components.schemas, [errors, [one["responses"] for one in offered]])
     for name in received & components.always.keys():
         publish(components, name, isSent=name in sent)
+    used = reachable(components.schemas, [errors, paths])
     for name, block in components.blocks["example"].items():
-        if name not in sent | received:
+        if name not in used:
             sys.exit(f"{block.place}: no operation uses the schema {name}")
         components.schemas[name]["examples"] = [block.value]
     document = {
@@ -83,7 +85,7 @@ def write(contract: Contract, found: list[Operation]) -> str:
             "securitySchemes": {"token": {"type": "http", "scheme": "bearer"}},
             "headers": headers,
             "responses": errors,
-            "schemas": {name: components.schemas[name] for name in sorted(sent | received)},
+            "schemas": {name: components.schemas[name] for name in sorted(used)},
         },
     }
     return lines(document, {"paths": {}, "components": {"schemas": {}}})
@@ -154,10 +156,14 @@ def extensible(schemas: Schemas, schema: Schema) -> Schema:
     """The schema of a member, where an enum that may be extended also allows any string."""
     if "items" in schema:
         return schema | {"items": extensible(schemas, schema["items"])}
-    first, *others = schema.get("anyOf", [schema])
-    name = first.get("$ref", "").removeprefix(PREFIX)
+    if "anyOf" in schema:
+        return schema | {"anyOf": [extensible(schemas, one) for one in schema["anyOf"]]}
+    name = schema.get("$ref", "").removeprefix(PREFIX)
     if name in CLOSED or "enum" not in schemas.get(name, {}):
         return schema
-    # Go's enums are strings anyway, and its generators would wrap a union.
-    made: Schema = {"anyOf": [{"$ref": first["$ref"]}, {"type": "string"}, *others], "x-go-type": name}
-    return described(made, schema.get("description", ""))
+    # Generators would call an inline union in `Clause.operator` by the name of its enum.
+    schemas[f"Extensible{name}"] = {
+        "description": "A known value, or one that a later release has added.",
+        "anyOf": [{"$ref": PREFIX + name}, TEXT],
+    }
+    return schema | {"$ref": f"{PREFIX}Extensible{name}"}

@@ -203,7 +203,9 @@ class Components:
         if type.endswith(" | null"):
             return nullable(self.parsed(type.removesuffix(" | null")))
         if " | " in type:
-            return {"anyOf": [self.parsed(one) for one in type.split(" | ")]}
+            # Generators name the class of a union after its title.
+            types = type.split(" | ")
+            return {"title": "Or".join(one[0].upper() + one[1:] for one in types), "anyOf": [self.parsed(one) for one in types]}
         if type.startswith("["):
             return {"type": "array", "items": self.parsed(type[1:-1])}
         return SCALARS[type] if type in SCALARS else self.reference(type)

@@ -7,6 +7,7 @@ Schema = TypedDict(
     {
         "$ref": str,
         "type": str | list[str],
+        "title": str,
         "description": str,
         "examples": list[object],
         "format": str,
@@ -18,7 +19,6 @@ Schema = TypedDict(
         "properties": dict[str, "Schema"],
         "required": list[str],
         "additionalProperties": bool,
-        "x-go-type": str,
     },
     total=False,
 )

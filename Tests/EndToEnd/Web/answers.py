@@ -16,11 +16,9 @@ def strict(part):
         return [strict(one) for one in part]
     if not isinstance(part, dict):
         return part
-    made = {name: strict(one) for name, one in part.items()}
+    made = {name: one["anyOf"][0] if name.startswith("Extensible") else strict(one) for name, one in part.items()}
     if made.get("type") == "object" and "properties" in made:
         made.setdefault("additionalProperties", False)
-    if "x-go-type" in made:
-        made["anyOf"].remove({"type": "string"})
     return made
 
 
