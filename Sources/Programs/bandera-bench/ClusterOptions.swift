@@ -72,6 +72,23 @@ struct ClusterOptions: ParsableArguments {
 }
 
 extension LocalCluster {
+    /// The access with the bench's token, in a cluster that the bench started.
+    var tokenAccess: ClusterAccess {
+        var access = self.access
+        if let authority = self.certificates?.authorityPath {
+            access.credentials = .token(BenchToken.text, authority: authority)
+        }
+        return access
+    }
+
+    /// The port at which a node serves HTTP.
+    func webPort(of id: UInt64) throws -> Int {
+        guard let port = try self.node(id).webPort else {
+            throw BenchError("the node serves no HTTP")
+        }
+        return port
+    }
+
     /// The options with which the command line reaches the first node.
     var connectionArguments: [String] {
         get throws {

@@ -4,8 +4,8 @@ internal import ArgumentParser
 struct CompareCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare",
-        abstract: "Measures Bandera and etcd or Redis in turns, and reports the ratios.",
-        subcommands: [Etcd.self, Redis.self]
+        abstract: "Measures Bandera beside etcd or Redis, or gRPC beside its other protocols.",
+        subcommands: [Etcd.self, Redis.self, GRPC.self]
     )
 
     struct Etcd: AsyncParsableCommand {

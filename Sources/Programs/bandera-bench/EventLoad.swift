@@ -1,7 +1,6 @@
 internal import BanderaTLS
 internal import Flags
 internal import NIOCore
-internal import NIOPosix
 
 /// What a measurement of server-sent events found.
 struct EventOutcome: Sendable {
@@ -38,38 +37,24 @@ struct EventLoad: Sendable {
         readers: Int,
         on eventLoop: any EventLoop
     ) async throws -> EventLoad {
-        let tls = try TLSContext.make(
-            TLSConfiguration(
-                role: .client,
-                alpn: "http/1.1",
-                certificate: nil,
-                key: nil,
-                authority: .file(authority),
-                peers: .anyNodeOfAuthority
-            )
+        let dialer = try await WebDialer(
+            port: port,
+            authority: authority,
+            alpn: "http/1.1",
+            on: eventLoop
         )
-        let (core, buffers) = try await eventLoop.submit {
-            (
-                NIOLoopBound(Core(), eventLoop: eventLoop),
-                NIOLoopBound(TLSLoopBuffers(), eventLoop: eventLoop)
-            )
-        }.get()
+        let core = try await eventLoop.submit { NIOLoopBound(Core(), eventLoop: eventLoop) }.get()
         let request =
             "GET /api/v1/environments/\(environment)/events HTTP/1.1\r\nhost: bench\r\n"
             + "authorization: Bearer \(BenchToken.text)\r\n\r\n"
-        let bootstrap = ClientBootstrap(group: eventLoop).channelInitializer { channel in
-            channel.eventLoop.makeCompletedFuture {
-                let pipeline = channel.pipeline.syncOperations
-                try pipeline.addHandler(TLSHandler(context: tls, buffers: buffers.value))
-                try pipeline.addHandler(EventReader(request) { core.value.received($0) })
-            }
-        }
         var load = EventLoad(eventLoop: eventLoop, core: core, channels: [])
         let ready = load.next(readers)
         var channels: [any Channel] = []
         while channels.count < readers {
             let batch = min(BenchLimits.fillersMax, readers - channels.count)
-            let dials = (0..<batch).map { _ in bootstrap.connect(host: "127.0.0.1", port: port) }
+            let dials = (0..<batch).map { _ in
+                dialer.dial { EventReader(request) { core.value.received($0) } }
+            }
             for dial in dials { channels.append(try await dial.get()) }
         }
         _ = try await ready.get()

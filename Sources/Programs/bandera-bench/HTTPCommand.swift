@@ -72,7 +72,7 @@ struct HTTPCommand: AsyncParsableCommand {
             connections: self.connections
         )
         let node = cluster.nodes[0]
-        guard let port = node.webPort else { throw BenchError("the node serves no HTTP") }
+        let port = try cluster.webPort(of: node.id)
         var found: [String: [HTTPLoad.Outcome]] = [:]
         for round in 1...self.rounds {
             BenchProcess.progress("round \(round) of \(self.rounds)")

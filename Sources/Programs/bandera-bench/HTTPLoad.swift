@@ -1,3 +1,4 @@
+internal import Flags
 internal import FoundationEssentials
 internal import LocalCluster
 
@@ -6,8 +7,15 @@ struct HTTPLoad {
     static let wrk = "/usr/bin/wrk"
     static let nginx = "/usr/sbin/nginx"
     static let curl = "/usr/bin/curl"
-    private static let context =
+    static let context =
         #"{"context":{"targetingKey":"user-1234","plan":"PREMIUM","role":"ADMIN","region":"MX"}}"#
+    /// The same context, for the protocols that send protobuf.
+    static let evaluationContext = EvaluationContext(
+        targetingKey: "user-1234",
+        plan: "PREMIUM",
+        role: "ADMIN",
+        region: "MX"
+    )
 
     struct Outcome {
         var perSecond: Double

@@ -65,6 +65,12 @@ struct PushLoad: Sendable {
         try await self.eventLoop.flatSubmit { core.value.subscribe(connections) }.get()
     }
 
+    /// Opens so many gRPC watches; done when each has its snapshot.
+    func subscribe(_ count: Int, overGRPC dialer: WebDialer) async throws {
+        let core = self.core
+        try await self.eventLoop.flatSubmit { core.value.subscribe(count, overGRPC: dialer) }.get()
+    }
+
     /// Makes so many changes, one after the other.
     func run(changes: Int) async throws -> PushOutcome {
         let core = self.core

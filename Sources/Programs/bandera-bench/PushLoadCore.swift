@@ -11,14 +11,12 @@ internal import NIOCore
 final class PushLoadCore {
     /// One subscription and how far it has come.
     private final class Subscriber {
-        let connection: TransportConnection
+        var close: () -> Void = {}
         var call: ClientCall?
         var isReady = false
         /// How many changes have come.
         var received = 0
         var acknowledged = Revision.zero
-
-        init(connection: TransportConnection) { self.connection = connection }
     }
 
     private enum Phase {
@@ -34,6 +32,8 @@ final class PushLoadCore {
     private var phase = Phase.idle
     private var outcome = PushOutcome()
     private var unready = 0
+    /// Connects the next gRPC subscriber, if one is left.
+    private var connectNext: () -> Void = {}
     /// The changes that were begun.
     private var begun = 0
     /// The change that ends this run.
@@ -59,17 +59,11 @@ final class PushLoadCore {
     // MARK: - Subscribing
 
     func subscribe(_ connections: [TransportConnection]) -> EventLoopFuture<Void> {
-        let promise = self.eventLoop.makePromise(of: Void.self)
-        self.phase = .subscribing(promise)
-        self.subscribers = connections.map(Subscriber.init(connection:))
-        self.unready = connections.count
-        let body = WatchRequest(
-            environment: self.plan.environment,
-            from: self.plan.basis ?? .zero,
-            hasBasis: self.plan.basis != nil
-        ).encode()
-        for subscriber in self.subscribers {
-            subscriber.call = subscriber.connection.openStream(
+        let ready = self.expect(connections.count)
+        let body = self.request
+        for (subscriber, connection) in zip(self.subscribers, connections) {
+            subscriber.close = { connection.close() }
+            subscriber.call = connection.openStream(
                 ClientMethod.watch.rawValue,
                 body: body,
                 credit: UInt32(BenchLimits.changesMax) + 1_000,
@@ -79,6 +73,43 @@ final class PushLoadCore {
                 )
             )
         }
+        return ready
+    }
+
+    /// Connects a bounded number at a time: each snapshot makes room for the next subscriber.
+    func subscribe(_ count: Int, overGRPC dialer: WebDialer) -> EventLoopFuture<Void> {
+        let ready = self.expect(count)
+        var waiting = self.subscribers
+        self.connectNext = {
+            guard let subscriber = waiting.popLast() else { return }
+            let watch = GRPCWatch(
+                self.request,
+                message: { self.received($0, by: subscriber) },
+                ended: { self.fail("a watch ended: \($0)") }
+            )
+            let bound = NIOLoopBound(watch, eventLoop: self.eventLoop)
+            let channel = dialer.dial { bound.value }
+            channel.assumeIsolated().whenFailure { self.fail("cannot connect: \($0)") }
+            subscriber.close = { channel.whenSuccess { $0.close(promise: nil) } }
+        }
+        for _ in 0..<BenchLimits.dialsMax { self.connectNext() }
+        return ready
+    }
+
+    private var request: [UInt8] {
+        WatchRequest(
+            environment: self.plan.environment,
+            from: self.plan.basis ?? .zero,
+            hasBasis: self.plan.basis != nil
+        ).encode()
+    }
+
+    /// Succeeds when so many new subscribers have their snapshots.
+    private func expect(_ count: Int) -> EventLoopFuture<Void> {
+        let promise = self.eventLoop.makePromise(of: Void.self)
+        self.phase = .subscribing(promise)
+        self.subscribers = (0..<count).map { _ in Subscriber() }
+        self.unready = count
         self.watchForStall()
         return promise.futureResult
     }
@@ -116,6 +147,7 @@ final class PushLoadCore {
         guard !subscriber.isReady else { return }
         subscriber.isReady = true
         self.unready -= 1
+        self.connectNext()
         guard self.unready == 0, case .subscribing(let promise) = self.phase else { return }
         self.phase = .idle
         promise.succeed()
@@ -266,7 +298,8 @@ final class PushLoadCore {
     func close() {
         self.phase = .idle
         for timer in self.timers { timer.cancel() }
-        for subscriber in self.subscribers { subscriber.connection.close() }
+        self.connectNext = {}
+        for subscriber in self.subscribers { subscriber.close() }
         self.writer.close()
     }
 }

@@ -6,7 +6,7 @@ internal import NIOCore
 
 /// The subscribers of one node, and the changes that are pushed to them.
 final class PushTurns: Contestant {
-    private static let environmentName = "pushes"
+    static let environmentName = "pushes"
 
     let environment: EnvironmentID
     let key = FlagKey("pushes-\(String(UInt64.random(in: .min ... .max), radix: 36))")
@@ -30,7 +30,12 @@ final class PushTurns: Contestant {
     }
 
     /// Creates the flag, and connects the subscribers.
-    init(_ cluster: LocalCluster, _ options: PushOptions, changes: Int) async throws {
+    init(
+        _ cluster: LocalCluster,
+        _ options: PushOptions,
+        changes: Int,
+        usesGRPC: Bool = false
+    ) async throws {
         let client = try cluster.access.client(timeout: .seconds(20))
         defer { client.shutdown() }
         let tenant = LoadTenant(client: client)
@@ -63,7 +68,7 @@ final class PushTurns: Contestant {
         )
         self.figures.usesIOURing = cluster.usesIOURing(self.node)
         let idle = self.usage
-        try await self.subscribe(options)
+        try await self.subscribe(options, usesGRPC: usesGRPC)
         if let idle, let busy = self.usage {
             self.figures.bytes = busy.bytes(over: idle) / Double(options.subscribers)
         }
@@ -94,15 +99,22 @@ final class PushTurns: Contestant {
     /// `nil` when another program started the node.
     private var usage: ProcessUsage? { try? self.cluster.usage(of: self.node) }
 
-    private func subscribe(_ options: PushOptions) async throws {
+    private func subscribe(_ options: PushOptions, usesGRPC: Bool) async throws {
+        BenchProcess.progress("connecting \(options.subscribers) subscribers")
         var access = self.cluster.access
         if let certificates = self.cluster.certificates {
-            access.credentials =
-                options.token
-                ? .token(BenchToken.text, authority: certificates.authorityPath)
-                : certificates.credentials("sdk")
+            if usesGRPC {
+                let dialer = try await WebDialer(
+                    port: self.cluster.webPort(of: self.node),
+                    authority: certificates.authorityPath,
+                    alpn: "h2",
+                    on: BenchProcess.eventLoop
+                )
+                return try await self.load.subscribe(options.subscribers, overGRPC: dialer)
+            }
+            access.credentials = certificates.credentials("sdk")
+            if options.token { access = self.cluster.tokenAccess }
         }
-        BenchProcess.progress("connecting \(options.subscribers) subscribers")
         let connections = try await LoadDialer(access, on: BenchProcess.eventLoop)
             .dial(self.cluster.node(self.node).client, count: options.subscribers)
         try await self.load.subscribe(connections)
